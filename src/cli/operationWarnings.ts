@@ -101,6 +101,12 @@ function explainControllerWait(state: ClusterState, { needed, availableVoters }:
   if (facts === undefined) return undefined;
   if (state.controller?.status === "down") return 'The controller is down. Start it with "restartController".';
   if (state.controller?.status === "paused") return 'The controller is paused. Resume it with "resumeController".';
+  const group = state.controller?.placement?.group;
+  if (group?.election !== undefined) return `The controller's members are holding an election. ${RUN_LONGER}`;
+  if (group !== undefined && group.leader === undefined)
+    return group.members.some(({ status }) => status === "wiped")
+      ? 'The controller has lost its majority, and a wiped member has no vote. Rebuild it with "restartController".'
+      : `The controller has lost its majority. Restart or reconnect members until ${group.needed} of ${group.members.length} are together.`;
   const able = listRunningReplicas(state).filter((id) => facts.eligible.includes(id));
   if (facts.eligible.length === 0) return 'No replica is in sync. Choose a leader with "promote".';
   if (able.length === 0) return 'No in-sync replica is running. Bring one back, or choose a leader with "promote".';

@@ -1,10 +1,12 @@
 // Judges the stories of a cluster with a controller by the model's state, and by what the run does afterwards.
+
 import { present } from "../../src/base/assert.ts";
 import { type Address, CONTROLLER, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import type { ClusterState } from "../../src/model/cluster/state.ts";
 import { isDisconnected } from "../../src/model/network/network.ts";
+import { silenceLimitOf } from "../../src/model/protocol/effectiveConfig.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
 import { findSkipTarget } from "../../src/view/store/countdowns.ts";
@@ -30,7 +32,7 @@ function findFalseClaims(story: Story, claims: readonly Claim[]): readonly strin
 
 /** Checks the wording, the buttons and every statement about the present. */
 export function findPresentProblems(story: Story, state: ClusterState): readonly string[] {
-  const { assignment, status, contacts } = present(state.controller, "the controller");
+  const { assignment, status, contacts, placement } = present(state.controller, "the controller");
   const options = present(state.config.cluster.controller, "its options");
   const member = (id: ReplicaId) =>
     present(
@@ -41,8 +43,26 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
   const isSet = (ids: readonly ReplicaId[]) => `${ids}` === `${assignment.inSync}`;
   const isAppointed = (ids: readonly ReplicaId[]) => ids.at(-1) === assignment.leader;
   const leads = (id: ReplicaId) => member(id).alive && member(id).status.role === "leader";
+  const group = placement?.group;
+  const voting = group?.members.filter((one) => one.status === "up").length ?? 0;
   const claims = findFalseClaims(story, [
-    ["[Vv]ot(e|ing)|[Mm]ajorit|[Cc]andidate|(?<!unclean )\\b[Ee]lect|[Qq]uorum|[Pp]rimary|undefined|NaN", () => false],
+    ["[Cc]andidate|[Qq]uorum|[Pp]rimary|undefined|NaN", () => false],
+    ["[Vv]ot(e|ing)|[Mm]ajorit|(?<!unclean )\\b[Ee]lect", () => group !== undefined],
+    ["majority|can vote|Rebuild the", () => group?.leader === undefined && group?.election === undefined],
+    [
+      "(\\d) of (\\d) controller members",
+      (_, [, some, all]) =>
+        Number(some) <= voting && 2 * Number(some) <= Number(all) && Number(all) === group?.members.length,
+    ],
+    ["works with (\\d) of", (_, [, some]) => Number(some) === voting && group?.leader !== undefined],
+    ["holding an election|members (must|have) elect", () => group?.election !== undefined],
+    ["cut off from the controller|controller is cut off", () => group === undefined || group.leader !== undefined],
+    ["r\\d+ does not accept writes yet", (ids) => ids.every((id) => member(id).status.takeover !== undefined)],
+    ["Writes continue|Every write waits|immediately", () => member(assignment.leader).status.takeover === undefined],
+    ["clients stay with r\\d+", ([id]) => state.clients.some(({ believedLeader }) => believedLeader === id)],
+    ["sticky|reconnect", () => options.client === "sticky"],
+    ["failsafe", () => options.failsafe === true],
+    ["too few followers", () => options.minFollowers !== undefined],
     [`(?:^|[.|] |leader )${NAMES} (is|are) down`, (ids) => ids.every((id) => !member(id).alive)],
     [`believes that ${NAMES}`, (ids) => ids.every((id) => contacts.get(id)?.isDown)],
     [`${NAMES} (is|are) paused`, (ids) => ids.every((id) => member(id).conditions.paused)],
@@ -58,13 +78,13 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
       (ids) => ids.every((id) => !assignment.inSync.includes(id) || member(id).disk.restoredAt !== undefined),
     ],
     [`waiting for ${NAMES}(?=.*still in the)`, (ids) => ids.every((id) => assignment.inSync.includes(id))],
-    ["leader r\\d+|appointed r\\d+|r\\d+ is (the new|now the) leader", isAppointed],
+    ["leader r\\d+|appointed r\\d+|r\\d+ is (the new|now the|the) leader", isAppointed],
     ["r\\d+ (was replaced|still acts)", (ids) => ids.every(leads) && !isAppointed(ids)],
     ["r\\d+('s lease has run out| no longer leads| has not taken over)", (ids) => !ids.some(leads)],
     ["lease", () => options.lease !== undefined],
     [
       "([\\d.,]+ \\w+) of (silence|lag)",
-      (_, [, span, kind]) => span === formatShortDuration(kind === "lag" ? options.maxLag : options.failoverAfter),
+      (_, [, span, kind]) => span === formatShortDuration(kind === "lag" ? options.maxLag : silenceLimitOf(options)),
     ],
   ]);
   const { sentence, reason, question = "", more, step, otherStep, note } = story;
@@ -107,19 +127,37 @@ export function findFutureProblems(
   const target = action?.kind === "skip" ? findSkipTarget(config, action.countdown) : now;
   // A client may have to time out on each replica in turn.
   const clientDelay = config.cluster.replicaCount * config.workload.clientTimeout;
+  // A rolling restart can bring a replica back before its timeout ends.
+  const isBackEarly =
+    options.members !== undefined &&
+    story.note?.includes("rolling restart") === true &&
+    happens("commandDone", at, target);
   return findFalseClaims(story, [
     [
-      "^Writes (have stopped|are waiting)|No client can write",
+      "^Writes (have stopped|are waiting)|No client can write|but the clients stay|no client has reconnected",
       () => !happens("writeAcknowledged", at + IN_FLIGHT, shownUntil),
     ],
-    ["How can writes resume", () => !happens("writeAcknowledged", at + IN_FLIGHT, now)],
+    // A leader that refuses new writes may still complete those that it accepted before.
+    [
+      "refuses writes.*How can writes resume",
+      () => !events.some(({ at: end, fact }) => fact.kind === "writeAcknowledged" && end - fact.latency > at),
+    ],
+    ["^(?!.*refuses writes).*How can writes resume", () => !happens("writeAcknowledged", at + IN_FLIGHT, now)],
     [
       "Writes continue|Every write waits|immediately|can still acknowledge",
       () => shownUntil - at < clientDelay || happens("writeAcknowledged", at, shownUntil),
     ],
     ["Nothing was lost", () => !happens("writeLost", 0, now)],
-    ["of silence", () => happensBy("declaredDown", target)],
-    ["of lag", () => happensBy("waitsFor", target)],
+    ["after the election", () => happensBy("controllerResumed", target)],
+    ["does not accept writes yet", () => happensBy("takeoverEnded", target) || happensBy("steppedDown", target)],
+    ["reviews the set only", () => happensBy("waitsFor", soon)],
+    // In failsafe mode, a follower's next ping can still vouch for the leader.
+    [
+      "of silence",
+      () => happensBy("declaredDown", target + (options.failsafe ? options.failoverAfter : 0)) || isBackEarly,
+    ],
+    ["restarted r\\d+'s timeout", () => happensBy("declaredDown", target) || isBackEarly],
+    ["of lag", () => happensBy("waitsFor", target + (options.inSyncChanges === "nextLoop" ? options.pingInterval : 0))],
     ["cannot renew|to step down\\.", () => happensBy("steppedDown", target)],
     ["then appoints a leader|for its promotion", () => happensBy("leaderAppointed", soon)],
     ["does not know that yet", () => happensBy("becameLeader", soon)],

@@ -232,7 +232,9 @@ export function findButtonProblem(
         ? undefined
         : `“${label}”, and it never broke`;
     case "skip":
-      return state.controller?.countdowns.includes(action.countdown) ? undefined : `“${label}” without a countdown`;
+      return state.controller?.countdowns.some((one) => one === action.countdown)
+        ? undefined
+        : `“${label}” without a countdown`;
     case "endScript":
       return state.travelled.scriptEnd === undefined ? `“${label}”, and there is none` : undefined;
     case "closeWindow":

@@ -1,8 +1,10 @@
 /** Reduces a cluster to the small diagram that a phone draws during an exercise. */
+
 import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
 import { remainingReplicas } from "../../model/cluster/membership.ts";
 import type { ClusterState } from "../../model/cluster/state.ts";
 import type { Member } from "../../model/cluster/world.ts";
+import { conditionOf } from "../../model/protocol/controllerMembers.ts";
 
 /** The replicas, clients and controller on each side of a partition. A connected cluster has one side. */
 export type ClusterSketch = readonly (readonly { readonly name: string; readonly role: string }[])[];
@@ -24,13 +26,19 @@ export function sketchCluster(state: ClusterState): ClusterSketch {
     const joined = sides.filter((side) => reaches(replica.id, side));
     sides = [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), replica]];
   }
+  const condition =
+    state.controller && conditionOf({ status: state.controller.status, group: state.controller.placement?.group });
   const controller =
-    state.controller === undefined ? [] : [{ name: nameOf(CONTROLLER), role: state.controller.status }];
+    condition === undefined
+      ? []
+      : [{ name: nameOf(CONTROLLER), role: condition === "noMajority" ? "no majority" : condition }];
+  // Members without a leading one reach nobody, but no partition isolates them.
+  const isVacant = state.controller?.placement !== undefined && condition !== "up";
   const sketch = sides.map((side) => [
     ...side.map((replica) => ({ name: nameOf(replica.id), role: describeRole(replica, state) })),
-    ...(reaches(CONTROLLER, side) ? controller : []),
+    ...(isVacant || reaches(CONTROLLER, side) ? controller : []),
     ...state.clients.filter(({ id }) => reaches(id, side)).map(({ id }) => ({ name: nameOf(id), role: "client" })),
   ]);
-  const isIsolated = controller.length > 0 && !sides.some((side) => reaches(CONTROLLER, side));
+  const isIsolated = controller.length > 0 && !isVacant && !sides.some((side) => reaches(CONTROLLER, side));
   return isIsolated ? [...sketch, controller] : sketch;
 }

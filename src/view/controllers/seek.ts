@@ -1,13 +1,12 @@
 /** Moves the playhead through virtual time. While the user drags it, only one seek runs at a time. */
 import { formatClock } from "../../base/formatTime.ts";
 import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
-import type { Countdown } from "../../model/protocol/controller.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClusterSession, SeekableEvent, SeekDestination, SeekResult } from "../../model/protocol/session.ts";
 import { describeEvent } from "../narration/eventText.ts";
 import { describeShardedKeyEvent } from "../narration/shardedEventText.ts";
 import { getEventContext } from "../store/clusterKind.ts";
-import { findSkipTarget } from "../store/countdowns.ts";
+import { findSkipTarget, type Wait } from "../store/countdowns.ts";
 import { findNextKeyEvent, findPreviousKeyEvent } from "../store/keyEvents.ts";
 import { getLessonPauseReason } from "../store/lessonProgress.ts";
 import { notifyOnError } from "./notifyOnError.ts";
@@ -87,7 +86,7 @@ export async function seekToLatest(services: AppServices): Promise<void> {
 }
 
 /** Advances the run to just after `countdown` ends. A run that was playing continues from there. */
-export async function skipCountdown(services: AppServices, countdown: Countdown | undefined): Promise<void> {
+export async function skipCountdown(services: AppServices, countdown: Wait | undefined): Promise<void> {
   const { config, playing, virtualNow } = services.frames.latest ?? services.store.getState();
   const target = config && countdown && findSkipTarget(config, countdown);
   if (target === undefined) return;

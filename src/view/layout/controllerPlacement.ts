@@ -16,12 +16,15 @@ const LARGE = { widths: [224, 232, 280], rows: 5, rowHeight: 19, padding: 17, ma
 const SMALL = { widths: [144, 148, 170], rows: 4, rowHeight: 15, padding: 10, margin: 5, gap: 8 };
 const NAME_ONLY = { widths: [80], rows: 1, rowHeight: 15, padding: 5, margin: 2, gap: 3 };
 
+/** The row of members comes in addition to `rows`, with this space above it. */
+const MEMBER_ROW_GAP = 3;
+
 const MIN_LARGE_STAGE = { width: 620, height: 470 };
 /** The smallest stage on which the box has more than a name. */
 const MIN_LISTING_STAGE = { width: 240, height: 160, heightPerReplica: 10 };
 
 /** The size depends on nothing that the controller decides, so that a failover moves no replica. */
-export function placeController(stage: StageSize, replicaCount: number): ControllerBox {
+export function placeController(stage: StageSize, replicaCount: number, hasMembers = false): ControllerBox {
   const isLarge = stage.width >= MIN_LARGE_STAGE.width && stage.height >= MIN_LARGE_STAGE.height;
   const hasLists =
     stage.width >= MIN_LISTING_STAGE.width &&
@@ -30,7 +33,7 @@ export function placeController(stage: StageSize, replicaCount: number): Control
   const { widths, rows, rowHeight, padding, margin, gap } = form;
   const wanted = widths[Math.ceil(replicaCount / 3) - 1] ?? Math.max(...widths);
   const width = hasLists ? Math.min(wanted, stage.width - 2 * CLIENT_COLUMN_WIDTH) : wanted;
-  const height = rows * rowHeight + padding;
+  const height = rows * rowHeight + padding + (hasMembers && hasLists ? rowHeight + MEMBER_ROW_GAP : 0);
   const reservedHeight = margin + height + gap;
   return { x: Math.round((stage.width - width) / 2), y: margin, width, height, rows, isLarge, reservedHeight };
 }

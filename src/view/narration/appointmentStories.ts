@@ -1,7 +1,9 @@
 /** Stories for the time in which a cluster with a controller has no working leader. */
+
 import { nameOf } from "../../base/ids.ts";
-import { allowsUncleanElection } from "../../model/protocol/effectiveConfig.ts";
+import { allowsUncleanElection, silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
+import { explainLostMajority } from "../store/controllerStatusText.ts";
 import { formatShortDuration } from "../store/format.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
@@ -16,6 +18,7 @@ import {
   isHeard,
   isInContact,
   isInSync,
+  isRestarted,
   nameOrCount,
   suggestRepair,
   suggestSkipping,
@@ -79,6 +82,14 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
   const needsRepair = (reason: string): Outlook => ({ reason, ...suggestRepair(context) });
   if (controller.status !== "up")
     return needsRepair(`Only the controller can appoint a leader, and it is ${controller.status}.`);
+  const { group } = controller;
+  if (group?.election !== undefined)
+    return {
+      reason: "The controller can appoint nobody until its members have elected one of them to lead it.",
+      ...suggestSkipping(context, group.election, "What happens after the election?"),
+    };
+  if (group !== undefined && group.leader === undefined)
+    return needsRepair(`Only the controller can appoint a leader. ${explainLostMajority(group)}`);
   const promoted = findPendingPromotion(context);
   if (promoted !== undefined)
     return {
@@ -92,10 +103,14 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
   const silence = findCountdown(context, blockers, "silence");
   if (silence !== undefined) {
     const isLeaseWait =
-      options.detectsDisconnect && options.lease !== undefined && !appointed.alive && silence.replicaId === replicaId;
+      options.detectsDisconnect &&
+      options.lease !== undefined &&
+      !appointed.alive &&
+      silence.replicaId === replicaId &&
+      !isRestarted(context, silence);
     return {
       reason: isLeaseWait
-        ? `${nameOf(replicaId)} held a lease (a permission to lead), so the controller waits for ${formatShortDuration(options.failoverAfter)} of silence.`
+        ? `${nameOf(replicaId)} held a lease (a permission to lead), so the controller waits for ${formatShortDuration(silenceLimitOf(options))} of silence.`
         : describeCountdown(context, silence),
       ...suggestSkipping(context, silence, "Can another replica take over?"),
     };

@@ -1,5 +1,8 @@
 /** Chooses the highest-priority story for an unsharded cluster with a controller. This module is loaded lazily. */
+
 import type { Micros } from "../../base/units.ts";
+import { findReelectionTime } from "../../model/protocol/controllerMembers.ts";
+import { silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
 import { findLeaders } from "../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { narrateVacancy } from "./appointmentStories.ts";
@@ -15,11 +18,13 @@ import { narrateFencedLeader, narrateLostContact, narrateUnfencedLeader } from "
 import {
   narrateAbsentFollowers,
   narrateRejoining,
+  narrateTooFewFollowers,
   narrateUnheardFollowers,
   narrateWaitingWrites,
 } from "./inSyncStories.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite, narrateRejectedWrite } from "./requestStories.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
+import { narrateHeldClients } from "./stickyClientStory.ts";
 import type { Story } from "./storyTypes.ts";
 import { narrateLossWithController } from "./uncleanElectionStories.ts";
 
@@ -66,18 +71,26 @@ function narrateCluster(context: ControllerContext): Story {
       ...suggestWatching(context, "Can another replica take over?"),
     };
   if (!leaders.includes(leader) || !isResponsive(leader)) return narrateVacancy(context, leader);
+  if (leader.lacksFollowers) return narrateTooFewFollowers(context, leader);
+  const canAcknowledge = canAcknowledgeWrites(health, leader);
+  const held = canAcknowledge ? narrateHeldClients(context, leader) : undefined;
+  if (held !== undefined) return held;
   if (!isInContact(context, leader)) return narrateLostContact(context, leader);
-  return canAcknowledgeWrites(health, leader)
-    ? narrateWorkingLeader(context, leader, deposed[0])
-    : narrateWaitingWrites(context, leader);
+  return canAcknowledge ? narrateWorkingLeader(context, leader, deposed[0]) : narrateWaitingWrites(context, leader);
 }
 
 /** When the cluster last reacted to the command at `commandAt`. Requests from before then may still time out. */
 function findLastReaction({ past, options }: ControllerContext, commandAt: Micros): Micros | undefined {
   // Later changes mean that the cluster is not settling, which is no excuse for failing requests.
-  const limit = commandAt + 2 * Math.max(options.failoverAfter, options.maxLag) + options.demoteAfter;
+  const limit =
+    commandAt +
+    2 * Math.max(silenceLimitOf(options), options.maxLag) +
+    options.demoteAfter +
+    findReelectionTime(options) +
+    (options.promotionTime ?? 0);
   const reaction = past.events.findLast(
-    ({ at, fact }) => at <= limit && (fact.kind === "waitsFor" || fact.kind === "steppedDown"),
+    ({ at, fact }) =>
+      at <= limit && (fact.kind === "waitsFor" || fact.kind === "steppedDown" || fact.kind === "takeoverEnded"),
   );
   return reaction?.at;
 }

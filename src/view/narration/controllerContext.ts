@@ -1,15 +1,20 @@
 /** The input to the stories of an unsharded cluster with a controller, and the phrases and suggestions that they share. */
+
 import { CONTROLLER, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { ControllerConfig, ControllerFrame, Countdown } from "../../model/protocol/controller.ts";
+import { conditionOf } from "../../model/protocol/controllerMembers.ts";
+import { silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
+import type { Wait } from "../store/countdowns.ts";
 import { formatNames, formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { isReachableByClient, isResponsive } from "./clusterHealth.ts";
 import { createSkipButton } from "./controllerButtons.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
+import { createHealButton } from "./storyButtons.ts";
 import { offerSpeedUp, type StoryContext, suggestWaiting } from "./storyContext.ts";
 import { formatReplicaCount } from "./storyPhrases.ts";
-import type { StorySuggestion } from "./storyTypes.ts";
+import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
 import { findWritableReplicas } from "./writeAvailability.ts";
 
@@ -21,7 +26,7 @@ export interface ControllerContext extends StoryContext {
 /** True if the replica's pings arrive, whether or not the replies do. */
 export function isHeard({ controller, facts }: ControllerContext, replica: ReplicaSummary): boolean {
   const isCut = facts.cuts.some(({ from, to }) => from === replica.replicaId && to === CONTROLLER);
-  return controller.status === "up" && isResponsive(replica) && !isCut;
+  return conditionOf(controller) === "up" && isResponsive(replica) && !isCut;
 }
 
 /** True if the replica's pings are answered. */
@@ -71,12 +76,22 @@ export function describeInSyncSet({
     : `The in-sync set has ${nameOrCount(inSync)}.`;
 }
 
+/** True if the controller's members have elected a leading member since this silence began. */
+export function isRestarted({ past }: ControllerContext, { since }: Countdown): boolean {
+  return past.events.some(({ at, fact }) => at > since && fact.kind === "controllerResumed" && fact.isElected);
+}
+
 /** Gives the whole timeout rather than the time left, so that screen readers do not repeat the story. */
-export function describeCountdown({ options, controller }: ControllerContext, { kind, replicaId }: Countdown): string {
+export function describeCountdown(context: ControllerContext, countdown: Countdown): string {
+  const { options, controller } = context;
+  const { kind, replicaId } = countdown;
   const who = nameOf(replicaId);
+  const silence = formatShortDuration(silenceLimitOf(options));
   switch (kind) {
     case "silence":
-      return `The controller gives up on ${who} after ${formatShortDuration(options.failoverAfter)} of silence.`;
+      return isRestarted(context, countdown)
+        ? `The controller's election restarted ${who}'s timeout of ${silence}.`
+        : `The controller gives up on ${who} after ${silence} of silence.`;
     case "lag":
       return `${nameOf(controller.assignment.leader)} gives up on ${who} after ${formatShortDuration(options.maxLag)} of lag.`;
     case "lease":
@@ -93,7 +108,7 @@ export function describeWrites({ health, facts }: ControllerContext, leader: Rep
     : "No client can write.";
 }
 
-export function suggestSkipping({ facts }: ControllerContext, countdown: Countdown, question: string): StorySuggestion {
+export function suggestSkipping({ facts }: ControllerContext, countdown: Wait, question: string): StorySuggestion {
   return { question, step: createSkipButton(countdown, facts.virtualNow) };
 }
 
@@ -114,5 +129,13 @@ export function suggestRepair({ health }: ControllerContext): StorySuggestion {
       question: "How can writes resume?",
       step: { label: "Restart run", action: { kind: "restart" } },
     }
+  );
+}
+
+/** Offers whatever lets `replica` reach a working controller again. */
+export function findReconnectButton({ health }: ControllerContext, { replicaId }: ReplicaSummary): StoryButton {
+  return (
+    suggestFix(health, ({ facts }) => facts.controller?.connected.includes(replicaId) === true)?.step ??
+    createHealButton()
   );
 }

@@ -1,4 +1,5 @@
 /** The story of a healthy cluster with a controller, which suggests the faults that the user has not tried. */
+import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
@@ -47,10 +48,15 @@ function suggestExperiment(context: ControllerContext, leader: ReplicaSummary): 
 
 function describeNews(context: ControllerContext, leader: ReplicaSummary): string | undefined {
   const last = context.past.done.at(-1);
+  const { members = [] } = context.controller.group ?? {};
+  const running = members.filter(({ status }) => status === "up").length;
+  if (running < members.length) return `The controller works with ${running} of its ${members.length} members.`;
   // The usual headline already says what a write waits for.
   if (last === undefined || last.command.kind === "setMode" || last.command.kind === "setQuorum") return undefined;
   if (last.command.kind === "restartController" || last.command.kind === "resumeController")
-    return "The controller is back.";
+    return last.command.member === undefined
+      ? "The controller is back."
+      : `Member #${last.command.member} of the controller is back.`;
   const isNew = (findAppointment(context)?.event.sequence ?? 0) > last.event.sequence;
   return (
     describeLastChange(context, leader) ??
@@ -63,15 +69,17 @@ export function narrateControllerTour(context: ControllerContext, leader: Replic
   if (health.total === 1) return narrateHealthyCluster(context, leader);
   const { inSync } = controller.assignment;
   const who = nameOf(leader.replicaId);
+  const members =
+    controller.group && `The controller has ${plural(controller.group.members.length, "member")} (the small squares)`;
   const [rule, detail] =
     inSync.length === 1
       ? [
           `${who} acknowledges writes immediately.`,
-          `The controller appointed ${who} as leader. ${describeInSyncSet(context)}`,
+          `${members ? `${members}, and` : "The controller"} appointed ${who} as leader. ${describeInSyncSet(context)}`,
         ]
       : [
           `Every write waits for ${nameOrCount(inSync)}.`,
-          `They form the in-sync set. A controller records that set and appoints the leader.`,
+          `They form the in-sync set. ${members ? `${members},` : "A controller records that set"} and appoints the leader.`,
         ];
   const news = describeNews(context, leader) ?? describeLaggingFollowers(context, leader);
   const sentence = news ?? rule;

@@ -1,5 +1,8 @@
 /** Stories about a leader that has lost contact with the controller, or that the controller has replaced. */
+
 import { nameOf } from "../../base/ids.ts";
+import { conditionOf } from "../../model/protocol/controllerMembers.ts";
+import { describeControllerFault, explainLostMajority } from "../store/controllerStatusText.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { canAcknowledgeWrites, findReachableReplicas, isReachableByClient, isResponsive } from "./clusterHealth.ts";
 import {
@@ -7,6 +10,7 @@ import {
   describeCountdown,
   describeWrites,
   findCountdown,
+  findReconnectButton,
   isInContact,
   isInSync,
   suggestRepair,
@@ -16,20 +20,21 @@ import {
 import { describeWaitingWrites } from "./inSyncStories.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
-import { createHealButton, createKillButton, createRecoverControllerButton } from "./storyButtons.ts";
+import { createHealButton, createKillButton } from "./storyButtons.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 
 function describeLostContact({ controller }: ControllerContext, { replicaId }: ReplicaSummary): string {
-  return controller.status === "up"
+  const condition = conditionOf(controller);
+  return condition === "up"
     ? `${nameOf(replicaId)} is cut off from the controller.`
-    : `The controller is ${controller.status}.`;
+    : `The controller ${describeControllerFault(condition)}.`;
 }
 
-/** Without a lease, a leader carries on for as long as nothing else fails. */
+/** Without a lease or in failsafe mode, a leader carries on for as long as nothing else fails. */
 function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSummary): Omit<Story, "sentence"> {
-  const { controller, health } = context;
-  const repair = controller.status === "up" ? createHealButton() : createRecoverControllerButton(controller.status);
-  if (controller.status === "up" && controller.down.includes(leader.replicaId))
+  const { controller, health, options } = context;
+  const repair = findReconnectButton(context, leader);
+  if (conditionOf(controller) === "up" && controller.down.includes(leader.replicaId))
     return {
       reason: `The controller believes that ${nameOf(leader.replicaId)} is down, but has found no replica that it may appoint.`,
       question: "What happens when the partition heals?",
@@ -43,7 +48,10 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
     };
   const { replicaId } = health.alive.find((one) => one !== leader && isInSync(context, one)) ?? leader;
   return {
-    reason: "Writes do not pass through the controller.",
+    reason:
+      options.failsafe && options.lease !== undefined
+        ? `In failsafe mode, ${nameOf(leader.replicaId)} leads while every other replica answers it.`
+        : "Writes do not pass through the controller.",
     more: repair,
     question: `What if ${nameOf(replicaId)} dies now?`,
     step: createKillButton(replicaId),
@@ -52,32 +60,35 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
 
 /** The story while the pings of the current leader go unanswered. */
 export function narrateLostContact(context: ControllerContext, leader: ReplicaSummary): Story {
-  const { health } = context;
+  const { health, controller } = context;
+  const { group } = controller;
   const about = leader.replicaId;
   const fault = describeLostContact(context, leader);
   const countdown = findCountdown(context, [about], "lease", "silence");
-  const next =
-    countdown &&
-    suggestSkipping(
-      context,
-      countdown,
-      countdown.kind === "lease" ? "What happens when the lease runs out?" : "Can another replica take over?",
-    );
+  const question =
+    countdown?.kind === "lease" ? "What happens when the lease runs out?" : "Can another replica take over?";
+  const next = group?.election
+    ? {
+        reason: "Its members must elect one of them to lead it, which restarts its timeouts.",
+        ...suggestSkipping(context, group.election, "What happens after the election?"),
+      }
+    : countdown && { reason: describeCountdown(context, countdown), ...suggestSkipping(context, countdown, question) };
+  const shortfall = group && conditionOf(controller) === "noMajority" ? explainLostMajority(group) : undefined;
   if (!canAcknowledgeWrites(health, leader))
     return {
       about,
       explains: "writeOutage",
       sentence: describeWaitingWrites(context, leader),
-      reason: `${fault} ${countdown ? describeCountdown(context, countdown) : `${nameOf(about)} cannot change the in-sync set without the controller.`}`,
       ...(next ?? suggestRepair(context)),
+      reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : `${nameOf(about)} cannot change the in-sync set without the controller.`}`,
     };
+  const outlook = next ?? explainUnsupervisedWrites(context, leader);
   return {
     about,
     explains: isReachableByClient(health, leader) ? "someFailures" : "writeOutage",
     sentence: `${fault} ${describeWrites(context, leader)}`,
-    ...(countdown
-      ? { reason: describeCountdown(context, countdown), ...next }
-      : explainUnsupervisedWrites(context, leader)),
+    ...outlook,
+    reason: shortfall === undefined ? outlook.reason : `${shortfall} ${outlook.reason}`,
   };
 }
 
@@ -90,8 +101,8 @@ function suggestDemotion(context: ControllerContext, deposed: ReplicaSummary, qu
     isInContact(context, deposed) ||
     findReachableReplicas(health, deposed).some((one) => isResponsive(one) && one.term > deposed.term);
   if (!willHear && facts.cuts.length > 0) return { question, step: createHealButton() };
-  if (!willHear && controller.status !== "up")
-    return { question, step: createRecoverControllerButton(controller.status) };
+  if (!willHear && controller.group?.election) return suggestSkipping(context, controller.group.election, question);
+  if (!willHear && conditionOf(controller) !== "up") return { question, step: findReconnectButton(context, deposed) };
   return suggestWatching(context, question);
 }
 
@@ -130,7 +141,9 @@ export function narrateFencedLeader(
     };
   const obstacle = canAcknowledgeWrites(context.health, deposed)
     ? "no client can reach it"
-    : "cannot get its in-sync set to confirm a write";
+    : deposed.lacksFollowers
+      ? "hears too few followers to accept a write"
+      : "cannot get its in-sync set to confirm a write";
   return (
     narrateStaleAnswer(context, deposed) ?? {
       ...told,

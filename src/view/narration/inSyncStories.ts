@@ -1,11 +1,13 @@
 /** Stories about the in-sync set of a leader that is in contact with the controller: waiting, shrinking and rejoining. */
+
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import { minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { minFollowersOf, minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
+import { formatShortDuration } from "../store/format.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { findStoringReplicas, isReachableByClient, isResponsive } from "./clusterHealth.ts";
+import { findReachableReplicas, findStoringReplicas, isReachableByClient, isResponsive } from "./clusterHealth.ts";
 import {
   type ControllerContext,
   describeCountdown,
@@ -22,6 +24,7 @@ import {
 } from "./controllerContext.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import { createExplainButton, createHealButton } from "./storyButtons.ts";
+import { suggestWaiting } from "./storyContext.ts";
 import { disablesReplica, findElectionWin } from "./storyHistory.ts";
 import {
   formatClientsByReplica,
@@ -29,6 +32,7 @@ import {
   formatReplicaNames,
   isOrAre,
   pickFittingHeadline,
+  spellQuantity,
 } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 import { groupUnavailable, suggestForUnavailable } from "./unavailableReplicaStories.ts";
@@ -59,6 +63,30 @@ export function describeWaitingWrites(context: ControllerContext, leader: Replic
   return `Writes are waiting for ${missing.length === 0 ? "the in-sync set to grow" : nameOrCount(missing)}.`;
 }
 
+/** The story while `minFollowers` makes `leader` refuse writes. */
+export function narrateTooFewFollowers(context: ControllerContext, leader: ReplicaSummary): Story {
+  const { health, config, facts } = context;
+  const minimum = minFollowersOf(config);
+  const heard = findReachableReplicas(health, leader).filter(isResponsive);
+  const absent = listReplicaIds(health.facts.replicas.filter((one) => !heard.includes(one)));
+  const countdown = findCountdown(context, [leader.replicaId], "silence", "lease");
+  const rule = `It accepts writes only while at least ${spellQuantity(minimum, "follower answers", "followers answer")}.`;
+  const wait = context.controller.group?.election ?? countdown;
+  const isAboutToHear =
+    heard.length > minimum || facts.replicas.some((one) => one.membership === "learner" && isResponsive(one));
+  return {
+    about: leader.replicaId,
+    explains: "writeOutage",
+    sentence: `${nameOf(leader.replicaId)} refuses writes: it hears too few followers.`,
+    reason: absent.length === 0 ? rule : `${rule} ${describeAbsence(context, leader, absent)}.`,
+    ...(isAboutToHear
+      ? suggestWaiting(context, "When do writes resume?", "A follower is about to answer.")
+      : wait
+        ? suggestSkipping(context, wait, "Can another replica take over?")
+        : suggestRepair(context)),
+  };
+}
+
 /** The story while `leader` cannot acknowledge writes. */
 export function narrateWaitingWrites(context: ControllerContext, leader: ReplicaSummary): Story {
   const { health, config, controller } = context;
@@ -66,7 +94,9 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
   const storing = findStoringReplicas(health, leader);
   const missing = findMissing(context, leader);
   const minimum = `A write needs at least ${formatReplicaCount(minimumInSync(config))} in the in-sync set.`;
-  if (!health.rules.canAcknowledge(leader.replicaId, storing)) {
+  // `minFollowers` has its own timeout, and its own story once that has run out.
+  const lacksOnlyFollowers = storing.length <= minFollowersOf(config) && storing.length >= minimumInSync(config);
+  if (!health.rules.canAcknowledge(leader.replicaId, storing) && !lacksOnlyFollowers) {
     const absent = listReplicaIds(health.facts.replicas).filter((id) => !storing.includes(id));
     const cause =
       absent.length > 0 ? describeAbsence(context, leader, absent) : "Joining it takes contact with the controller";
@@ -90,7 +120,7 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
   if (countdown === undefined)
     return {
       ...told,
-      reason: `${fault} ${who} needs the controller to change the set.`,
+      reason: `${fault} ${who} ${context.options.inSyncChanges === "nextLoop" ? `reviews the set only every ${formatShortDuration(context.options.pingInterval)}` : "needs the controller to change the set"}.`,
       ...suggestWatching(context, question),
     };
   return {

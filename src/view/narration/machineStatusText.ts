@@ -1,5 +1,7 @@
 /** Describes the machines of a sharded cluster that are down, isolated or paused. */
+
 import { machineName } from "../../model/protocol/shards.ts";
+import { describeControllerFault } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { summarizeController } from "../store/shardedController.ts";
 import type { MachineSummary } from "../store/shardedSelectors.ts";
@@ -22,7 +24,7 @@ export function describeUnavailableMachines({ dead, paused, cutOff, machines, sh
     who.length === 0 ? [] : `${formatMachineNames(who)} ${isOrAre(who)} ${how}`,
   );
   const fault = summarizeController(sharded)?.fault;
-  return formatList(fault === undefined ? said : [`The controller is ${fault}`, ...said]);
+  return formatList(fault === undefined ? said : [`The controller ${describeControllerFault(fault)}`, ...said]);
 }
 
 /** Both sentences if they are short enough together, otherwise the last one that is not empty. */

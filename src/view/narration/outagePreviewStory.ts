@@ -1,9 +1,12 @@
 /** The story that predicts what a machine or zone failure would do to a sharded cluster. */
+
 import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
+import { listOwnMembers, type SupposedChange } from "../../model/protocol/controllerMembers.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
+import { describeControllerFault } from "../store/controllerStatusText.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
-import { summarizeController } from "../store/shardedController.ts";
+import { summarizeController, supposeShardedController } from "../store/shardedController.ts";
 import { pickMachineToKill } from "../store/shardedSelectors.ts";
 import {
   acceptsClientWrites,
@@ -16,10 +19,13 @@ import { createCommandButton, createKillButton } from "./storyButtons.ts";
 import { pickFittingHeadline, spellQuantity } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 
-function explainControllerStop(sharded: ShardedStoryContext["sharded"]): string | undefined {
+function explainControllerStop(sharded: ShardedStoryContext["sharded"], change: SupposedChange): string | undefined {
   const controller = summarizeController(sharded);
   if (controller === undefined) return undefined;
-  if (controller.fault !== undefined) return `The controller is ${controller.fault}, so it could not react.`;
+  if (controller.fault !== undefined && controller.fault !== "electing")
+    return `The controller ${describeControllerFault(controller.fault)}, so it could not react.`;
+  if (summarizeController(supposeShardedController(sharded, change))?.fault === "noMajority")
+    return "The controller would lose its majority too, so it could not react.";
   return `Too few in-sync replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
 }
 
@@ -45,7 +51,11 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
   const elect = fates.flatMap((fate, shard) => (fate === "elects" ? [shardName(shard)] : []));
   const led = elect.length === 1 ? `Shard ${elect[0]} elects a new leader.` : `${formatList(elect)} elect new leaders.`;
   const waiting = fates.filter((fate) => fate === "appoints" || fate === "adapts").length;
-  const resumption = waiting > 0 && stopped.length === 0 ? "They resume once the controller reacts." : "";
+  const resume =
+    cluster.controller?.client === "sticky"
+      ? "After a power cut, sticky clients stay with a lost leader."
+      : "They resume once the controller reacts.";
+  const resumption = waiting > 0 && stopped.length === 0 ? resume : "";
   const bad = seconds.filter((one) => one.stopped.length > 0).length;
   const second =
     stopped.length > 0 || seconds.length === 0 || already.length > 0
@@ -57,10 +67,15 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
       : "";
   const key = pickMachineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
-  const zoneOutageButton = createCommandButton("Power off the zone", crash(machine), ...others.map(crash));
+  const members = listOwnMembers(summarizeController(sharded)?.group)
+    .filter((member) => member.zone === zone && member.ownStatus !== "down")
+    .map(({ number }) => ({ kind: "crashController", member: number }) as const);
+  const zoneOutageButton = createCommandButton("Power off the zone", crash(machine), ...others.map(crash), ...members);
   const tooFew = `Too few replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
   const usual =
-    stopped.length === 0 ? "Its shards have replicas elsewhere." : (explainControllerStop(sharded) ?? tooFew);
+    stopped.length === 0
+      ? "Its shards have replicas elsewhere."
+      : (explainControllerStop(sharded, { stopped: machines, zone }) ?? tooFew);
   const unharmed = already.length === 0 ? "all shards stay available" : "no more shards stop";
   return {
     sentence:

@@ -19,6 +19,7 @@ import { narrateMembershipChange } from "./membershipChangeStories.ts";
 import { narrateMembershipOutcome } from "./membershipOutcomeStories.ts";
 import { createStoryContext, type StoryContext } from "./storyContext.ts";
 import type { Story, StoryState } from "./storyTypes.ts";
+import { narrateTakeover } from "./takeoverStory.ts";
 
 export type { Story, StoryAction, StoryButton, StoryState, StoryTrace } from "./storyTypes.ts";
 
@@ -86,6 +87,8 @@ function buildStory(facts: StoryState): Story {
   const outage = narratePowerOutage(facts);
   if (outage !== undefined) return outage;
   const context = createStoryContext(facts, config);
+  const takeover = narrateTakeover(context);
+  if (takeover !== undefined) return takeover;
   const [controller, options] = [facts.controller, config.cluster.controller];
   if (controller !== undefined && options !== undefined)
     return controllerStories.loaded?.narrateControllerCluster({ ...context, controller, options }) ?? LOADING_STORY;

@@ -1,13 +1,14 @@
 /** Determines which shards accept writes, both now and if certain machines were to fail. */
 
-import { slotOf } from "../../base/ids.ts";
+import { type ClientId, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { clusterOfSize } from "../../model/protocol/effectiveConfig.ts";
+import { clusterOfSize, minFollowersOf } from "../../model/protocol/effectiveConfig.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { filterVoters } from "../store/membershipView.ts";
+import { supposeShardedController } from "../store/shardedController.ts";
 import {
   findPartitionSides,
   getRunningMachinesInZone,
@@ -22,6 +23,7 @@ import {
   assessClusterHealth,
   type ClusterHealth,
   findReachableReplicas,
+  findStoringReplicas,
   isReachableByClient,
   isResponsive,
 } from "./clusterHealth.ts";
@@ -85,7 +87,30 @@ export function keepsLeader(health: ClusterHealth): boolean {
 
 /** True if some client can write to the shard, either now or after its next election. */
 export function acceptsClientWrites(health: ClusterHealth, when: When): boolean {
-  return findWritableReplicas(health, when).some((copy) => isReachableByClient(health, copy));
+  const { clients, cuts, controller } = health.facts;
+  const isHeldFrom = (client: ClientId, copy: ReplicaId): boolean =>
+    (controller?.heldClients ?? []).some(
+      ({ clientId, replicaId, isReconnecting }) =>
+        clientId === client && (isReconnecting ? when === "now" : replicaId !== copy),
+    );
+  return findWritableReplicas(health, when).some(({ replicaId }) =>
+    clients.some(({ clientId }) => isConnected(cuts, clientId, replicaId) && !isHeldFrom(clientId, replicaId)),
+  );
+}
+
+/** What keeps clients from writing to a shard that already has its new leader. */
+export function findLeaderObstacle(
+  health: ClusterHealth,
+): "takeover" | "followers" | "reconnect" | "sticky" | undefined {
+  const [leader] = health.leaders;
+  const { controller } = health.facts;
+  if (leader === undefined || !isResponsive(leader) || leader.term < (controller?.assignment.term ?? 0))
+    return undefined;
+  if (leader.takeover !== undefined) return "takeover";
+  if (leader.lacksFollowers) return "followers";
+  const { heldClients = [] } = controller ?? {};
+  if (heldClients.length === 0 || !isShardWritable(health)) return undefined;
+  return heldClients.some(({ isReconnecting }) => isReconnecting) ? "reconnect" : "sticky";
 }
 
 /** True if a partition lets some of the clients write to the shard, but not all. */
@@ -102,8 +127,8 @@ export function isPartlyReachable(health: ClusterHealth): boolean {
  * True if the shard could complete writes, now or after an election, but no client can reach the replicas that would.
  */
 export function isUnreachableByClients(health: ClusterHealth): boolean {
-  const couldSave = isShardWritable(health) || canElectWritableLeader(health);
-  return couldSave && !acceptsClientWrites(health, "now") && !acceptsClientWrites(health, "next");
+  const able = [...findWritableReplicas(health, "now"), ...findWritableReplicas(health, "next")];
+  return able.length > 0 && !able.some((copy) => isReachableByClient(health, copy));
 }
 
 /** True if a partition separates a replica on one of `machines` from a replica that it may need to catch up from. */
@@ -160,18 +185,33 @@ export function mapReplicasOnMachines(
   return { ...sharded, shards };
 }
 
+/** False if every leader that takes writes now will lose its lease, or stop for lack of followers. */
+function canSustainLeader(health: ClusterHealth): boolean {
+  const { config, rules, facts } = health;
+  if (facts.controller === undefined) return true;
+  return findWritableReplicas(health, "now").some((leader) => {
+    const storing = findStoringReplicas(health, leader);
+    const keepsLease = config.controller?.lease === undefined || rules.canKeepLeading(storing, leader.replicaId);
+    return keepsLease && storing.length > minFollowersOf(config);
+  });
+}
+
 /** Predicts the effect on each shard if these machines fail, allowing for elections. */
 function predictShardImpacts(
   sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
   shops: ClientSummaries,
   dead: readonly MachineId[],
+  zone?: string,
 ): readonly ShardImpact[] {
-  const after = mapReplicasOnMachines(sharded, dead, (copy) => ({ ...copy, alive: false }));
+  const after = mapReplicasOnMachines(supposeShardedController(sharded, { stopped: dead, zone }), dead, (copy) => ({
+    ...copy,
+    alive: false,
+  }));
   return after.shards.map((_, shard) => {
     const health = assessShardHealth(after, shard, cluster, shops);
     if (!health.alive.some(isResponsive)) return "silent";
-    if (acceptsClientWrites(health, "now")) return "same";
+    if (acceptsClientWrites(health, "now") && canSustainLeader(health)) return "same";
     if (!acceptsClientWrites(health, "next")) return "stuck";
     if (!hasController(cluster)) return "elects";
     return keepsLeader(health) ? "adapts" : "appoints";
@@ -208,7 +248,7 @@ export function predictOutage(
   if (supposed?.what === "dark") {
     const { zone } = supposed;
     const machines = getRunningMachinesInZone(sharded, zone);
-    const fates = predictShardImpacts(sharded, cluster, shops, machines);
+    const fates = predictShardImpacts(sharded, cluster, shops, machines, zone);
     return machines.length === 0 ? undefined : { machines, zone, fates, seconds: [], pairs: { all: 0, bad: 0 } };
   }
   const machine = supposed?.what === "dies" ? supposed.machine : undefined;

@@ -18,6 +18,7 @@ import {
   assessShardHealth,
   type ClientSummaries,
   canElectWritableLeader,
+  findLeaderObstacle,
   isShardWritable,
   isUnreachableByClients,
   keepsLeader,
@@ -33,8 +34,17 @@ export interface ShardProblems {
   readonly copies: readonly (string | undefined)[];
 }
 
+const LEADER_OBSTACLE_LABELS = {
+  takeover: "taking over",
+  followers: "few followers",
+  reconnect: "reconnecting",
+  sticky: "clients stuck",
+};
+
 function labelShardProblem(health: ClusterHealth): string | undefined {
   if (acceptsClientWrites(health, "now")) return undefined;
+  const wait = findLeaderObstacle(health);
+  if (wait !== undefined) return LEADER_OBSTACLE_LABELS[wait];
   if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
   const { controller } = health.facts;
   const running = listReplicaIds(health.alive.filter(isResponsive));

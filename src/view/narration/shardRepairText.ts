@@ -15,6 +15,7 @@ import { placeMissingReplicas } from "../../model/protocol/placement.ts";
 import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
+import { supposeShardedController } from "../store/shardedController.ts";
 import { diffPlacements, getPlacementState, type ReplacementReplica } from "./rebalancePlan.ts";
 import { spellQuantity } from "./storyPhrases.ts";
 
@@ -102,12 +103,13 @@ export function predictRepairs(
   const healAfter = healingTime({ ...config, shards: sharded.config });
   if (healAfter === undefined) return undefined;
   const now = getPlacementState(sharded);
+  const { shards } = supposeShardedController(sharded, { stopped: dying });
   const missing = now.table.flatMap((places, shard) => {
     const lost = places.flatMap((machine, slot) => {
       const isMissing = sharded.missing.some((one) => one.shard === shard && slotOf(one.copy) === slot);
       return machine && (isMissing || dying.includes(machine)) ? [{ shard, copy: replicaId(slot + 1), machine }] : [];
     });
-    const { controller, copies = [] } = sharded.shards[shard] ?? {};
+    const { controller, copies = [] } = shards[shard] ?? {};
     const running = copies.flatMap(({ alive, status, machine }, slot) =>
       alive && !status.conditions.paused && !dying.some((id) => id === machine) ? [replicaId(slot + 1)] : [],
     );

@@ -1,8 +1,11 @@
 /** What the stories of a sharded cluster say about its controller: outages, timeouts and why a shard has stopped. */
+import { plural } from "../../base/formatText.ts";
 import { slotOf } from "../../base/ids.ts";
-import { minimumInSync } from "../../model/protocol/effectiveConfig.ts";
+import { conditionOf } from "../../model/protocol/controllerMembers.ts";
+import { minFollowersOf, minimumInSync } from "../../model/protocol/effectiveConfig.ts";
 import { findControllerObstacle } from "../../model/protocol/healing.ts";
 import { machineName, shardName } from "../../model/protocol/shards.ts";
+import { describeControllerFault, explainLostMajority } from "../store/controllerStatusText.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import { listShardCountdowns, type ShardCountdown, summarizeController } from "../store/shardedController.ts";
 import { type ClusterHealth, isResponsive } from "./clusterHealth.ts";
@@ -10,11 +13,13 @@ import { createSkipButton } from "./controllerButtons.ts";
 import {
   acceptsClientWrites,
   assessShardHealth,
+  findLeaderObstacle,
   isUnreachableByClients,
   keepsLeader,
   type ShardedStoryContext,
 } from "./shardAvailability.ts";
 import { createShowShardButton, pickBestRecoveryButton } from "./shardedStoryButtons.ts";
+import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
 import { findWritableReplicas } from "./writeAvailability.ts";
 
@@ -37,12 +42,37 @@ function offerSkip(
   { sharded, cluster, facts }: ShardedStoryContext,
   shards?: readonly number[],
 ): { readonly note: string; readonly step: StoryButton } | undefined {
+  const { election } = summarizeController(sharded)?.group ?? {};
+  if (election !== undefined)
+    return {
+      note: "The controller's members elect one to lead it, which restarts its timeouts.",
+      step: createSkipButton(election, facts.virtualNow),
+    };
   const all = listShardCountdowns(sharded).filter(({ shard }) => shards?.includes(shard) ?? true);
   const [first] = all;
   if (first === undefined || cluster.controller === undefined) return undefined;
   const roundEnd = first.endsAt + cluster.controller.pingInterval;
   const last = all.findLast(({ kind, endsAt }) => kind === first.kind && endsAt <= roundEnd) ?? first;
   return { note: describeTimeout(first), step: createSkipButton(last, facts.virtualNow) };
+}
+
+/** Why a shard takes no writes although it has its leader; undefined if it has none, or nothing else is in the way. */
+export function explainLeaderObstacle(shard: number, health: ClusterHealth): string | undefined {
+  const name = shardName(shard);
+  switch (findLeaderObstacle(health)) {
+    case "takeover":
+      return health.facts.controller
+        ? `The new leader of ${name} refuses writes until its promotion is done.`
+        : `The new leader of ${name} waits for its silent predecessor to time out.`;
+    case "followers":
+      return `The leader of ${name} refuses writes, because too few followers answer it.`;
+    case "reconnect":
+      return `${name} has a leader, but its clients have yet to reconnect.`;
+    case "sticky":
+      return `${name} has a new leader, but its clients stay with the silent old one.`;
+    default:
+      return undefined;
+  }
 }
 
 /** Why a shard does not recover by itself. */
@@ -52,6 +82,8 @@ function explainStop(shard: number, health: ClusterHealth): string {
   const running = listReplicaIds(health.alive.filter(isResponsive));
   if (running.length === 0) return `No replica of ${name} is running.`;
   if (isUnreachableByClients(health)) return `The network separates the clients from ${name}.`;
+  if (controller?.group !== undefined && conditionOf(controller) === "noMajority" && !findLeaderObstacle(health))
+    return `${explainLostMajority(controller.group)} ${name} needs the controller.`;
   if (controller?.eligible.length === 0)
     return `No replica of ${name} is in sync, so you must promote one inside the shard.`;
   switch (controller && findControllerObstacle(controller, running)) {
@@ -60,7 +92,9 @@ function explainStop(shard: number, health: ClusterHealth): string {
     case "controller":
       return `Without the controller, ${name} can neither get a leader nor change its in-sync set.`;
     default:
-      return `${name} needs ${minimumInSync(health.config, health.total)} working replicas in its in-sync set.`;
+      return minFollowersOf(health.config) >= minimumInSync(health.config, health.total)
+        ? `A leader of ${name} needs ${plural(minFollowersOf(health.config), "follower")} to accept writes.`
+        : `${name} needs ${minimumInSync(health.config, health.total)} working replicas in its in-sync set.`;
   }
 }
 
@@ -87,12 +121,15 @@ export function suggestControllerRecovery(
     return {
       question: "How can writes resume?",
       step: repair ?? createShowShardButton(shard),
-      note: explainStop(shard, health),
+      note: explainLeaderObstacle(shard, health) ?? explainStop(shard, health),
       ...(skip && { more: skip.step }),
     };
   }
   if (skip !== undefined) return { question: "What happens when the time is up?", ...skip };
-  const waiting = { question: "When do writes resume?", note: describeRecovery(first.shard, first.health) };
+  const waiting = {
+    question: "When do writes resume?",
+    note: explainLeaderObstacle(first.shard, first.health) ?? describeRecovery(first.shard, first.health),
+  };
   return facts.playing ? waiting : { ...waiting, step: { label: "Continue", action: { kind: "play" } } };
 }
 
@@ -132,13 +169,19 @@ export function narrateDeposedLeader(context: ShardedStoryContext): Story | unde
 /** The story while every shard accepts writes, although some or all machines cannot reach the controller. */
 export function narrateControllerOutage(context: ShardedStoryContext): Story | undefined {
   const { sharded, cutOff, dead } = context;
-  const { fault, disconnected = [] } = summarizeController(sharded) ?? {};
+  const { fault, group, disconnected = [] } = summarizeController(sharded) ?? {};
   const unheard = disconnected.find((id) => !cutOff.includes(id) && !dead.some((one) => one.id === id));
   const told =
     fault !== undefined
       ? {
-          sentence: `The controller is ${fault}. All shards are available.`,
-          reason: "Writes do not pass through it, but no shard can get a new leader or change its in-sync set.",
+          sentence: pickFittingHeadline(
+            `The controller ${describeControllerFault(fault)}. All shards are available.`,
+            `The controller ${describeControllerFault(fault)}.`,
+          ),
+          reason:
+            group && fault === "noMajority"
+              ? `${explainLostMajority(group)} All shards are available, but none can fail over.`
+              : "Writes do not pass through it, but no shard can get a new leader or change its in-sync set.",
         }
       : unheard && {
           sentence: `${machineName(unheard)} is disconnected from the controller.`,

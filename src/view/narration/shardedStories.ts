@@ -8,9 +8,10 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
+import { explainLostMajority } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { countLostWrites } from "../store/lostWrites.ts";
-import { listShardCountdowns } from "../store/shardedController.ts";
+import { listShardCountdowns, summarizeController } from "../store/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -28,6 +29,7 @@ import {
   acceptsClientWrites,
   assessShardHealth,
   createShardedStoryContext,
+  findLeaderObstacle,
   isPartlyReachable,
   isUnreachableByClients,
   type ShardedStoryContext,
@@ -36,6 +38,7 @@ import {
 } from "./shardAvailability.ts";
 import { assessShardedExperience, putShardedClientsFirst } from "./shardedClientExperience.ts";
 import {
+  explainLeaderObstacle,
   narrateControllerOutage,
   narrateDeposedLeader,
   suggestControllerRecovery,
@@ -43,7 +46,7 @@ import {
 } from "./shardedControllerStories.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { describeUnderReplication } from "./shardRepairText.ts";
-import { createCommandButton, createKillButton, createRealTimeButton } from "./storyButtons.ts";
+import { createCommandButton, createKillButton, createRealTimeButton, PLAY_BUTTON } from "./storyButtons.ts";
 import { pickFittingHeadline, spellNumber, spellQuantity } from "./storyPhrases.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
 import { withLateLosses } from "./writeOutcomeText.ts";
@@ -92,6 +95,7 @@ function createKillMachineButton(context: ShardedStoryContext, more: "" | " too"
 
 /** Explains why shards cannot accept writes although every machine is available. */
 function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): string {
+  if (stuck.every(({ health }) => findLeaderObstacle(health) !== undefined)) return "Having a leader is not enough.";
   return stuck.every(({ health }) => health.leaders.length === 0)
     ? KINDS[kindOfCluster(cluster)].noLeaderReason
     : hasController(cluster)
@@ -139,9 +143,12 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
   const withController = suggestControllerRecovery(context);
   if (withController !== undefined) return { ...told, ...withController };
   if (electing) {
+    const [wait] = stuck.flatMap(({ shard, health }) => explainLeaderObstacle(shard, health) ?? []);
+    if (wait !== undefined)
+      return { ...told, question: "When do writes resume?", note: wait, ...(!facts.playing && { step: PLAY_BUTTON }) };
     const question = "Who takes over?";
     if (facts.playing) return { ...told, question, note: "The replicas are holding an election." };
-    return { ...told, question, step: { label: "Continue", action: { kind: "play" } } };
+    return { ...told, question, step: PLAY_BUTTON };
   }
   const step = pickBestRecoveryButton(context);
   const isBeyondRepair = sharded.missing.some(({ obstacle }) => obstacle === "majority");
@@ -262,10 +269,7 @@ function offerShorterWait({
   if (next === undefined || listShardCountdowns(sharded).length > 0) return {};
   if (hasController(cluster) && next.givenUpAt > virtualNow)
     return {
-      more: createSkipButton(
-        { kind: "silence", replicaId: next.copy, since: virtualNow, endsAt: next.givenUpAt },
-        virtualNow,
-      ),
+      more: createSkipButton({ endsAt: next.givenUpAt }, virtualNow),
     };
   return playbackRate < 1 ? { more: REAL_TIME_BUTTON } : {};
 }
@@ -310,13 +314,18 @@ function narrateSingleShard(facts: ShardedStoryState): Story | undefined {
   const places = copies.flatMap(({ machine, membership }, slot) =>
     machine && membership !== "removed" ? `r${slot + 1} on ${machineName(machine)}` : [],
   );
+  const context = createShardedStoryContext(facts, sharded, config.cluster);
+  const stuck = context.stuck.find(({ shard }) => shard === sharded.shown);
+  const obstacle = stuck && explainLeaderObstacle(stuck.shard, stuck.health);
+  const { fault, group } = summarizeController(sharded) ?? {};
+  const note = obstacle ?? (group && fault === "noMajority" ? explainLostMajority(group) : undefined);
   const story: Story = {
+    ...(note !== undefined && { note }),
     sentence: KINDS[kindOfCluster(config.cluster)].shard(name, leader),
     reason: places.length > 6 ? `It has ${places.length} replicas.` : `Its replicas are ${formatList(places)}.`,
     question: "What are the other shards doing?",
     step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
-  const context = createShardedStoryContext(facts, sharded, config.cluster);
   const { sentence, reason, explains } = putFailingClientsFirst(
     story,
     assessShardedExperience(context, config, sharded.shown),

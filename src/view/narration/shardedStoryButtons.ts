@@ -1,19 +1,21 @@
 /** Buttons shared by the stories about a sharded cluster, including the most effective recovery action. */
 
-import { isClient, MAX_REPLICAS, replicaIds } from "../../base/ids.ts";
+import { isClient, MAX_REPLICAS } from "../../base/ids.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../model/protocol/shards.ts";
-import { summarizeController } from "../store/shardedController.ts";
+import { summarizeController, supposeShardedController } from "../store/shardedController.ts";
 import { getShardBlockedLinks } from "../store/shardedSelectors.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
+import { listControllerRepairs } from "./controllerButtons.ts";
 import {
   acceptsClientWrites,
   assessShardHealth,
+  findLeaderObstacle,
   isUnreachableByClients,
   mapReplicasOnMachines,
   type ShardedStoryContext,
 } from "./shardAvailability.ts";
-import { createCommandButton, createHealButton, createRecoverControllerButton } from "./storyButtons.ts";
+import { createCommandButton, createHealButton } from "./storyButtons.ts";
 import type { StoryButton } from "./storyTypes.ts";
 
 /** A recovery action and the cluster state that it would produce. */
@@ -24,29 +26,31 @@ interface Remedy {
 
 const HEAL_BUTTON: StoryButton = { ...createHealButton(), key: "h" };
 
-function withHealedNetwork(sharded: ShardedClusterFrame): ShardedClusterFrame {
-  const shards = sharded.shards.map((shard) =>
-    shard.controller?.status === "up"
-      ? { ...shard, controller: { ...shard.controller, connected: replicaIds(shard.copies.length) } }
-      : shard,
-  );
-  return { ...sharded, shards, cuts: [] };
-}
-
 function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly Remedy[] {
-  const healed = sharded.cuts.length === 0 ? [] : [{ step: HEAL_BUTTON, after: withHealedNetwork(sharded) }];
+  const healed =
+    sharded.cuts.length === 0
+      ? []
+      : [{ step: HEAL_BUTTON, after: { ...supposeShardedController(sharded, { groups: [] }), cuts: [] } }];
   const started = dead.map(({ id }) => ({
     step: createCommandButton(`Restart ${machineName(id)}`, { kind: "restart", replicaId: id }),
-    after: mapReplicasOnMachines(sharded, [id], (copy) => ({ ...copy, alive: true })),
+    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], (copy) => ({
+      ...copy,
+      alive: true,
+    })),
   }));
   const resumed = paused.map(({ id }) => ({
     step: createCommandButton(`Resume ${machineName(id)}`, { kind: "resume", replicaId: id }),
-    after: mapReplicasOnMachines(sharded, [id], ({ status, ...copy }) => ({
+    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], ({ status, ...copy }) => ({
       ...copy,
       status: { ...status, conditions: { ...status.conditions, paused: false } },
     })),
   }));
-  return [...healed, ...started, ...resumed];
+  const controller = summarizeController(sharded);
+  const repaired = (controller ? listControllerRepairs(controller) : []).map(({ step, ...change }) => ({
+    step,
+    after: supposeShardedController(sharded, change),
+  }));
+  return [...healed, ...started, ...resumed, ...repaired];
 }
 
 /** The most running replicas that any one of them can reach, including itself. */
@@ -70,15 +74,20 @@ function scoreRecovery(health: ClusterHealth): number {
 export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
   const { stuck, sharded, cluster, facts } = context;
   if (stuck.some(({ health }) => isUnreachableByClients(health))) return HEAL_BUTTON;
-  const status = summarizeController(sharded)?.status ?? "up";
-  if (status !== "up") return createRecoverControllerButton(status);
+  const controller = summarizeController(sharded);
+  if (controller !== undefined && controller.status !== "up") return listControllerRepairs(controller)[0]?.step;
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
     shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(after, shard, cluster, facts.clients)), 0);
   // Healing helps only if the partition separates replicas of an unavailable shard.
   const separatesReplicas = (shard: number) =>
     getShardBlockedLinks(sharded, shard).some(({ from, to }) => ![from, to].some(isClient));
-  const canHelp = ({ step }: Remedy) => step !== HEAL_BUTTON || stuck.length === 0 || shards.some(separatesReplicas);
+  const canHelp = ({ step }: Remedy) =>
+    step !== HEAL_BUTTON ||
+    stuck.length === 0 ||
+    controller?.fault === "noMajority" ||
+    stuck.some(({ health }) => findLeaderObstacle(health) === "sticky") ||
+    shards.some(separatesReplicas);
   return listRemedies(context)
     .filter(canHelp)
     .toSorted((a, b) => gain(b) - gain(a))[0]?.step;

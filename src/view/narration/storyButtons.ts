@@ -61,12 +61,6 @@ export function createRecoverButton({ replicaId, alive }: ReplicaSummary): Story
   return alive ? createResumeButton(replicaId) : createRestartButton(replicaId);
 }
 
-export function createRecoverControllerButton(status: "down" | "paused"): StoryButton {
-  return status === "down"
-    ? createCommandButton("Restart the controller", { kind: "restartController" })
-    : createCommandButton("Resume the controller", { kind: "resumeController" });
-}
-
 export function createAcceptWritesButton(replicaId: ReplicaId): StoryButton {
   return createCommandButton(`Let ${nameOf(replicaId)} accept writes`, { kind: "acceptWrites", replicaId });
 }

@@ -1,11 +1,12 @@
 /** The data types of a story, which is the narration shown beside the stage, and of its buttons. */
+
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
-import type { Countdown } from "../../model/protocol/controller.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
+import type { Wait } from "../store/countdowns.ts";
 import type { ViewState } from "../store/viewStore.ts";
 
 /** What a story button does. `view/controllers/storyActions.ts` performs it. */
@@ -42,7 +43,7 @@ export type StoryAction =
   /** Shows one shard on the stage, or the overview if `shard` is undefined. */
   | { readonly kind: "showShard"; readonly shard: number | undefined }
   /** Advances the run to just after the countdown ends. */
-  | { readonly kind: "skip"; readonly countdown: Countdown }
+  | { readonly kind: "skip"; readonly countdown: Wait }
   | { readonly kind: "endScript" }
   | { readonly kind: "restart" }
   /** Lets the run continue. `rate` is a new playback speed, where 1 is real speed. */

@@ -1,17 +1,13 @@
 /** Suggests how to restore writes, by trying each recovery action on a copy of the cluster's state. */
 
-import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
+import { CONTROLLER, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import { type SupposedChange, supposeController } from "../../model/protocol/controllerMembers.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { assessClusterHealth, type ClusterHealth, type ClusterHealthInputs } from "./clusterHealth.ts";
-import {
-  createAcceptWritesButton,
-  createHealButton,
-  createRecoverControllerButton,
-  createRestartButton,
-  createResumeButton,
-} from "./storyButtons.ts";
+import { listControllerRepairs } from "./controllerButtons.ts";
+import { createAcceptWritesButton, createHealButton, createRestartButton, createResumeButton } from "./storyButtons.ts";
 import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
 
 interface Remedy {
@@ -20,18 +16,23 @@ interface Remedy {
   readonly after: ClusterHealthInputs;
 }
 
-/** Updates which replicas the controller reaches, after a change to the network or to its status. */
-function reconnect(facts: ClusterHealthInputs, isUp = facts.controller?.status === "up"): ClusterHealthInputs {
+/** Updates which replicas the controller reaches after a repair. */
+function reconnect(facts: ClusterHealthInputs, change: SupposedChange): ClusterHealthInputs {
   const { controller, replicas, cuts } = facts;
-  if (controller === undefined || !isUp) return facts;
-  const connected = listReplicaIds(replicas).filter((id) => isConnected(cuts, id, CONTROLLER));
-  return { ...facts, controller: { ...controller, status: "up", connected } };
+  if (controller === undefined) return facts;
+  const ids = listReplicaIds(replicas);
+  const after = supposeController(controller, replicaIds(Math.max(...ids)), change);
+  if (after.group !== undefined || after.status !== "up") return { ...facts, controller: after };
+  return { ...facts, controller: { ...after, connected: ids.filter((id) => isConnected(cuts, id, CONTROLLER)) } };
 }
 
 function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] {
   const remedy = (step: StoryButton, replica: ReplicaSummary, change: Partial<ReplicaSummary>): Remedy => ({
     step,
-    after: { ...facts, replicas: facts.replicas.map((one) => (one === replica ? { ...one, ...change } : one)) },
+    after: reconnect(
+      { ...facts, replicas: facts.replicas.map((one) => (one === replica ? { ...one, ...change } : one)) },
+      { started: replica.replicaId },
+    ),
   });
   const ending = (fault: "paused" | "refusesWrites", stepFor: (id: ReplicaId) => StoryButton) =>
     alive
@@ -41,10 +42,12 @@ function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] 
     remedy(createRestartButton(one.replicaId), one, { alive: true, role: one.role === "peer" ? "peer" : "follower" }),
   );
   const healed =
-    facts.cuts.length === 0 ? [] : [{ step: createHealButton(), after: reconnect({ ...facts, cuts: [] }) }];
-  const status = facts.controller?.status ?? "up";
+    facts.cuts.length === 0
+      ? []
+      : [{ step: createHealButton(), after: reconnect({ ...facts, cuts: [] }, { groups: [] }) }];
+  const repairs = facts.controller === undefined ? [] : listControllerRepairs(facts.controller);
   return [
-    ...(status === "up" ? [] : [{ step: createRecoverControllerButton(status), after: reconnect(facts, true) }]),
+    ...repairs.map(({ step, ...change }) => ({ step, after: reconnect(facts, change) })),
     ...healed,
     ...started,
     ...ending("paused", createResumeButton),

@@ -23,7 +23,11 @@ interface WriteAvailability {
 }
 
 const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
-  led: { now: findWritableLeaders, next: findNextLeaders, sources: (health) => newestOf(findWritableLeaders(health)) },
+  led: {
+    now: (health) => findWritableLeaders(health).filter(({ takeover }) => takeover === undefined),
+    next: findNextLeaders,
+    sources: (health) => newestOf(findWritableLeaders(health)),
+  },
   // Any running replica may hold hints for another, and a sharded frame does not say which does.
   leaderless: { now: findWritableCoordinators, next: () => [], sources: ({ alive }) => alive },
 };
@@ -53,10 +57,15 @@ export function asNextLeader({ facts }: ClusterHealth, copy: ReplicaSummary): Re
 
 function findNextLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
   const { controller } = health.facts;
+  const connected = controller?.connectedAfterElection ?? controller?.connected;
   const kept = health.leaders.find(
-    (one) => one.term === controller?.assignment.term && canVote(one) && controller.connected.includes(one.replicaId),
+    (one) =>
+      canVote(one) &&
+      (controller === undefined
+        ? one.takeover !== undefined && canAcknowledgeWrites(health, one)
+        : one.term === controller.assignment.term && connected?.includes(one.replicaId)),
   );
-  // A controller never replaces a leader that it hears from.
+  // A controller never replaces a leader that it hears from, and an elected leader finishes its takeover.
   if (kept) return health.rules.canAcknowledge(kept.replicaId, findStoringReplicas(health, kept)) ? [kept] : [];
   return health.alive.filter(canVote).filter((one) => {
     const voting = findReachableReplicas(health, one).filter(canVote);

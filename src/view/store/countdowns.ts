@@ -8,17 +8,20 @@ import type { RunState } from "./runState.ts";
 /** A failover takes a ping, the appointment, a request to shrink the in-sync set and its answer. This doubles that. */
 const MESSAGES_UNTIL_EFFECT = 8;
 
-/** The countdown that ends first, in any shard. */
+/** A wait that the user can skip: a countdown, an election among the controller's members or a takeover. */
+export type Wait = Pick<Countdown, "endsAt">;
+
+/** The controller's countdown or election that ends first, in any shard. */
 export function findNextCountdown({
   controller,
   sharded,
-}: Partial<Pick<RunState, "controller" | "sharded">>): Countdown | undefined {
+}: Partial<Pick<RunState, "controller" | "sharded">>): Wait | undefined {
   return (sharded?.shards ?? [{ controller }])
-    .flatMap((one) => one.controller?.countdowns ?? [])
+    .flatMap(({ controller: one }) => [...(one?.countdowns ?? []), one?.group?.election ?? []].flat())
     .sort((a, b) => a.endsAt - b.endsAt)[0];
 }
 
-export function findSkipTarget({ cluster, network }: RunConfig, { endsAt }: Countdown): Micros {
+export function findSkipTarget({ cluster, network }: RunConfig, { endsAt }: Wait): Micros {
   const messages = Math.round(MESSAGES_UNTIL_EFFECT * meanLatency(network.quality.latency));
   return after(endsAt, micros(cluster.heartbeatInterval + messages));
 }

@@ -34,7 +34,7 @@ import type { Members, Membership } from "../../model/protocol/membership.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
-import type { FaultConditions, Role } from "../../model/protocol/step.ts";
+import type { FaultConditions, Role, Takeover } from "../../model/protocol/step.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
 import { NO_OUTAGES, type OutageHistory } from "./outageHistory.ts";
 
@@ -66,6 +66,9 @@ export interface ReplicaSummary {
   readonly quarantined: boolean;
   /** The replica to which this leader is transferring its leadership. */
   readonly handsOverTo?: ReplicaId | undefined;
+  readonly takeover?: Takeover | undefined;
+  /** True while this leader refuses writes because too few followers answer it. */
+  readonly lacksFollowers?: boolean | undefined;
   /** With a controller, the replicas that this leader's writes wait for now. */
   readonly awaited?: readonly ReplicaId[] | undefined;
   /** The last entry in the log. Set only with a controller, where an operator may have to choose a leader. */

@@ -1,14 +1,18 @@
 /** Combines the controller's records of all shards, and translates them from replicas to machines. */
+
 import { CONTROLLER, slotOf } from "../../base/ids.ts";
-import type { ControllerStatus, Countdown } from "../../model/protocol/controller.ts";
+import type { ControllerGroupView, ControllerStatus, Countdown } from "../../model/protocol/controller.ts";
+import { conditionOf, type SupposedChange, supposeController } from "../../model/protocol/controllerMembers.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import { isConnected } from "./clusterSelectors.ts";
+import type { ControllerFault } from "./controllerStatusText.ts";
 
 export interface ControllerSummary {
   readonly status: ControllerStatus;
+  readonly group: ControllerGroupView | undefined;
   /** Why no machine gets an answer; undefined if some machine does. */
-  readonly fault: "down" | "paused" | "isolated" | undefined;
+  readonly fault: ControllerFault | undefined;
   /** The machines whose links to or from the controller are cut. */
   readonly disconnected: readonly MachineId[];
   /** The machines with a replica that the controller believes to be down. */
@@ -21,18 +25,32 @@ export function summarizeController({
   machines,
   cuts,
 }: Pick<ShardedClusterFrame, "shards" | "machines" | "cuts">): ControllerSummary | undefined {
-  const status = shards[0]?.controller?.status;
-  if (status === undefined) return undefined;
+  const first = shards[0]?.controller;
+  if (first === undefined) return undefined;
+  const condition = conditionOf(first);
   const ids = machines.map(({ id }) => id);
   const disconnected = ids.filter((id) => !isConnected(cuts, id, CONTROLLER));
   const down = shards.flatMap(({ controller, copies }) => controller?.down.map((id) => copies[slotOf(id)]?.machine));
   const isolation = disconnected.length === ids.length ? "isolated" : undefined;
   return {
-    status,
-    fault: status === "up" ? isolation : status,
+    status: first.status,
+    group: first.group,
+    fault: condition === "up" ? isolation : condition,
     disconnected,
     declaredDown: ids.filter((id) => down.includes(id)),
   };
+}
+
+/** The cluster with the controller as it would be after `change`. The replicas stay as they are. */
+export function supposeShardedController<Shards extends Pick<ShardedClusterFrame, "shards">>(
+  sharded: Shards,
+  change: SupposedChange,
+): Shards {
+  const shards = sharded.shards.map((shard) => {
+    const machines = shard.copies.map(({ machine }) => machine);
+    return shard.controller ? { ...shard, controller: supposeController(shard.controller, machines, change) } : shard;
+  });
+  return { ...sharded, shards };
 }
 
 export interface ShardCountdown extends Countdown {

@@ -73,6 +73,8 @@ export function getShardReplicas({ shards }: ShardedClusterFrame, shard: number)
       conditions: status.conditions,
       quarantined: status.quarantined,
       handsOverTo: status.handsOverTo,
+      takeover: status.takeover,
+      lacksFollowers: status.lacksFollowers,
       disk: { lies: false, damaged: false },
     }),
   );

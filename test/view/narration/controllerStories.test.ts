@@ -1,7 +1,8 @@
 // Breaks clusters with a controller, and judges each story by the model's state and by what the run does next.
+
 import { beforeAll, describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
-import { type Address, CONTROLLER, clientId, replicaId } from "../../../src/base/ids.ts";
+import { type Address, CONTROLLER, clientId, controllerMemberId, replicaId } from "../../../src/base/ids.ts";
 import { between, micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { type Command, createKillCommand as kill } from "../../../src/model/protocol/commands.ts";
@@ -12,6 +13,7 @@ import {
   defaultRun,
 } from "../../../src/model/protocol/config.ts";
 import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
+import { findReelectionTime } from "../../../src/model/protocol/controllerMembers.ts";
 import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
 import { describeMembershipImpact } from "../../../src/view/narration/membershipImpact.ts";
 import type { Story, StoryButton } from "../../../src/view/narration/selectStory.ts";
@@ -64,6 +66,16 @@ const FAULTS: readonly Command[] = [
   { kind: "addReplica" },
   { kind: "restartAll", lasts: millis(800), caughtUp: true, leaderLast: true, handOver: false },
 ];
+const OWN = { zone: undefined };
+const OWN_MEMBER_FAULTS = [1, 2].flatMap((member): Command[] => [
+  { kind: "crashController", member },
+  { kind: "pauseController", member },
+  separate(controllerMemberId(member)),
+]);
+const MEMBER_FAULTS = [
+  ...FAULTS.filter(({ kind }) => kind !== "slow" && kind !== "removeReplica"),
+  ...OWN_MEMBER_FAULTS,
+];
 const CLUSTERS = [2, 5].flatMap((replicaCount) =>
   (["synchronous", "quorum", "asynchronous"] as const).map((mode) => ({ replicaCount, mode })),
 );
@@ -104,7 +116,7 @@ function start(options: Options, cluster: Partial<ClusterConfig> = {}, seed = 1)
   };
   /** Samples the story densely at first, and until every timeout but a very long `maxLag` has ended. */
   const watch = (): readonly string[] => {
-    const end = run.at + 1.5 * controller.failoverAfter + seconds(6);
+    const end = run.at + 1.5 * controller.failoverAfter + findReelectionTime(controller) + seconds(6);
     const samples: { story: Story; at: typeof run.at }[] = [];
     const problems: string[] = [];
     for (
@@ -165,6 +177,61 @@ describe("stories with a controller", () => {
       }
     },
   );
+
+  it.each(Array.from({ length: caseCount(150, 12) }, (_, index) => index + 1))(
+    "are true with members, promotion and sticky clients, with seed %i",
+    (seed) => {
+      const pick = createPicker(seed, 31);
+      const options = {
+        ...pick<Options>(
+          {},
+          LEASE,
+          LIKE_PATRONI,
+          { ...LIKE_PATRONI, failsafe: true },
+          { ...LIKE_PATRONI, inSyncChanges: "nextLoop" },
+        ),
+        ...pick<Options>({ members: "shared" }, { members: "shared", minMembers: 3 }, { members: [OWN, OWN, OWN] }),
+        ...pick<Options>({}, { promotionTime: seconds(1) }),
+        ...pick<Options>({}, { client: "sticky", silenceFrom: "missedPing" }, { minFollowers: 1 }),
+      };
+      const cluster = { ...pick(...CLUSTERS), replicaCount: pick(2, 3) };
+      const { run, give, press, watch, story } = start(options, cluster, seed);
+      for (let round = 0; round < 4; round += 1) {
+        const { step } = story();
+        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
+        else give(pick(...MEMBER_FAULTS), ZERO);
+        expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
+      }
+    },
+  );
+
+  it("explain a lost majority, and offer the machine that restores it", () => {
+    const { give, press } = start({ ...LIKE_PATRONI, members: "shared" }, { mode: "asynchronous" });
+    const stories = [give(kill(r2))];
+    for (let step = 0; step < 2; step += 1) stories.push(press(stories.at(-1)?.step, millis(200)));
+    expect(stories.map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "The controller has lost its majority. Writes continue. | 1 of 2 controller members is not a majority. r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
+        "Writes have stopped: r1's lease has run out. | Only the controller can appoint a leader. 1 of 2 controller members is not a majority. | How can writes resume? | Restart r2",
+        "r2 is back and has caught up. | Only r1 is in the in-sync set. | What if r1 is isolated? | Isolate r1 | r1's clients will be isolated with it.",
+      ]
+    `);
+  });
+
+  it("follow an election, the restarted timeout, the promotion and a sticky client", () => {
+    const options: Options = { ...LIKE_OPENSEARCH, members: "shared", promotionTime: seconds(2), client: "sticky" };
+    const { give, press } = start(options, { replicaCount: 3 });
+    const stories = [give({ kind: "crash", replicaId: r1 })];
+    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.step));
+    expect(stories.map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "Writes have stopped: the leader r1 is down. | The controller can appoint nobody until its members have elected one of them to lead it. | What happens after the election? | Skip ahead 32 s",
+        "Writes have stopped: the leader r1 is down. | The controller's election restarted r1's timeout of 33 s. | Can another replica take over? | Skip ahead 33 s",
+        "The new leader r3 does not accept writes yet. | The controller has appointed r3, but its promotion takes 2 s. | What happens when the time is up? | Skip ahead 2 s",
+        "r3 is the leader, but the clients stay with r1. | These clients are sticky: they look for a new leader only when r1 refuses them. Silence is not enough. | What makes them move? | Restart r1",
+      ]
+    `);
+  });
 
   it("skip the wait for a paused follower", () => {
     const { give, press } = start(LIKE_OPENSEARCH);

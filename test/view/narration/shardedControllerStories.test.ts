@@ -1,9 +1,11 @@
 // Checks what the page says about shards with a controller against what the shards then do.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { CONTROLLER, clientIds, replicaId as m, replicaIds } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
-import type { Command } from "../../../src/model/protocol/commands.ts";
+import { type Command, createKillCommand } from "../../../src/model/protocol/commands.ts";
+import type { ControllerConfig } from "../../../src/model/protocol/controller.ts";
 import { shardName } from "../../../src/model/protocol/shards.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { listStoppedShards, predictOutage } from "../../../src/view/narration/shardAvailability.ts";
@@ -15,7 +17,9 @@ import type { HypotheticalChange } from "../../../src/view/store/uiState.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { findWritableShards } from "../../../src/view/ui/dialogs/partitionOutlook.ts";
 import { caseCount } from "../../support/cases.ts";
+import { formatStory } from "../../support/controllerClaims.ts";
 import { findStyleProblems } from "../../support/narrationChecker.ts";
+import { createPicker } from "../../support/seededPicker.ts";
 import { controllerHealingConfig, runSelfHealingFuzz } from "../../support/selfHealingFuzzer.ts";
 import {
   captureShardedFrame,
@@ -132,4 +136,78 @@ describe("shards with a controller", () => {
       runSelfHealingFuzz(seed, 14, check, seed % 3 === 2, controllerHealingConfig(seed));
     expect([...problems]).toEqual([]);
   });
+});
+
+describe("shards whose machines run the controller", () => {
+  const SHARED: Partial<ControllerConfig> = { members: "shared" };
+  const VARIANTS: readonly Partial<ControllerConfig>[] = [
+    {},
+    { lease: millis(400) },
+    { lease: millis(400), failsafe: true },
+    { minFollowers: 1 },
+  ];
+  const CASES = [2, 3, 4].flatMap((machines) =>
+    VARIANTS.map((options) => ({ machines, options: { ...SHARED, ...options } })),
+  );
+
+  it.each(CASES)("stop as previewed, with %j", ({ machines, options }) => {
+    const run = start(options, { machines });
+    for (const id of replicaIds(machines - 1)) {
+      const { sharded, config, clients } = look(run);
+      const forecast = predictOutage(sharded, config.cluster, clients, { what: "dies", machine: id });
+      runAfter(run, 8, crash(id));
+      expect(listStoppedShards(present(forecast, "a forecast").fates), `m${id}`).toEqual(listSilentShards(run));
+    }
+  });
+
+  it.each(CASES)("accept writes where the partition dialog says, with %j", ({ machines, options }) => {
+    for (const side of [[m(1)], [m(2)], [m(1), m(2)]]) {
+      const run = start(options, { machines });
+      const { sharded, config } = look(run);
+      runAfter(run, 8, { kind: "partition", groups: [[...side, ...clientIds(config.workload.clients)]] });
+      const writing = [0, 1, 2].filter((shard) => !listSilentShards(run).includes(shard));
+      expect(findWritableShards(config.cluster, sharded.shards, side), `${side}`).toEqual(writing.map(shardName));
+    }
+  });
+
+  it.each(Array.from({ length: caseCount(60, 4) }, (_, index) => index + 1))(
+    "get true stories, with seed %i",
+    (seed) => {
+      const pick = createPicker(seed, 32);
+      const machines = pick(2, 3);
+      const client = pick<Partial<ControllerConfig>>({}, { client: "sticky" });
+      const run = start({ ...SHARED, ...pick(...VARIANTS), ...client, promotionTime: millis(600) }, { machines });
+      for (let round = 0; round < 4; round += 1) {
+        const replicaId = pick(...replicaIds(machines));
+        const fault = pick<Command>(
+          createKillCommand(replicaId),
+          ...(["crash", "pause", "isolate", "wipe"] as const).map((kind) => ({ kind, replicaId })),
+        );
+        const { action } = look(run).story.step ?? {};
+        const command = round % 2 === 1 && action?.kind === "give" ? action.commands[0] : fault;
+        if (command.kind !== "nextMessage" && run.sharded.problemOf(command) === undefined) run.command(command);
+        for (let sample = 0; sample < 30; sample += 1) {
+          runAfter(run, 0.15);
+          const { story, sharded } = look(run);
+          const text = formatStory(story);
+          const { leader, election } = present(run.sharded.state.controllerView, "the members");
+          expect(findStyleProblems(story)).toEqual([]);
+          if (/majority/.test(text)) expect(leader ?? election, text).toBeUndefined();
+          if (/election|members elect/.test(text)) expect(election, text).toBeDefined();
+          const isTakingOver = sharded.shards.some(({ copies }) =>
+            copies.some(({ alive, status }) => alive && status.takeover),
+          );
+          if (/promotion/.test(text)) expect(isTakingOver, text).toBe(true);
+          if (/is isolated\. All|controller is isolated/.test(text)) expect(sharded.cuts, text).not.toEqual([]);
+        }
+        const { story } = look(run);
+        runAfter(run, 3);
+        if (look(run).story.sentence !== story.sentence) continue;
+        if (/All shards are available/.test(story.sentence))
+          expect(listSilentShards(run), formatStory(story)).toEqual([]);
+        if (story.sentence === "No shard can accept writes." && story.question === "How can writes resume?")
+          expect(listSilentShards(run), formatStory(story)).toEqual([0, 1, 2]);
+      }
+    },
+  );
 });

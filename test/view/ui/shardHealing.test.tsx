@@ -42,7 +42,7 @@ describe("a self-healing sharded cluster", () => {
     const { table, user, session } = await shown({ zones: buildZones([1, 2], [3, 4], [5, 6]) });
     await user.click(table.getByRole("button", { name: /^m2/ }));
     await user.click(await screen.findByRole("menuitem", { name: "Kill" }));
-    await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: 2 }]));
+    await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: 2, silent: false }]));
   });
 
   it.each([
@@ -64,7 +64,7 @@ describe("a self-healing sharded cluster", () => {
     await user.click(table.getByRole("button", { name: "Zone b" }));
     expect(table.getAllByText("writes stop")).toHaveLength(3);
     await user.click(table.getByRole("button", { name: "Zone b" }));
-    await user.click(await screen.findByRole("menuitem", { name: "Kill its machines" }));
+    await user.click(await screen.findByRole("menuitem", { name: "Power off its machines" }));
     await waitFor(() => expect(session.commands).toEqual([3, 4].map((id) => ({ kind: "crash", replicaId: id }))));
   });
 });

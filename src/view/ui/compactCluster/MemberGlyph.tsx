@@ -1,10 +1,12 @@
 /** The stage's glyph at the size of two lines of text, or the controller's box. */
+
 import type { ReactNode } from "react";
 import { FAULT_ICONS } from "../draw/machineFaults.ts";
+import { MemberMark } from "../stage/MemberMark.tsx";
 import type { ClusterMember } from "./clusterMembers.ts";
 
 export function MemberGlyph({ member }: { readonly member: ClusterMember }): ReactNode {
-  const { kind, name, shape, hue, faults } = member;
+  const { kind, name, shape, hue, faults, controllerRole } = member;
   if (kind === "controller") return <span className="compact-controller bold">{name}</span>;
   const fault = faults[0]?.kind;
   return (
@@ -32,6 +34,7 @@ export function MemberGlyph({ member }: { readonly member: ClusterMember }): Rea
           </text>
         </>
       )}
+      {controllerRole && <MemberMark member={controllerRole} x={9} y={7} width={18} height={18} />}
       {fault === undefined ? null : (
         <g className="compact-fault" transform="translate(17 -15) scale(.8)">
           <circle r="11" />

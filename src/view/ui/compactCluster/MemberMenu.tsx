@@ -17,7 +17,7 @@ function buildMenu({ id, kind }: ClusterMember, state: ViewState, frame: Frame |
   const { sharded, replicas } = state;
   if (!isReplica(id)) {
     const linked = isShardOverview(state) ? [] : replicas.map(({ replicaId }) => replicaId);
-    return frame?.controller === undefined ? [] : buildControllerMenu(frame.controller.status, state, linked);
+    return frame?.controller === undefined ? [] : buildControllerMenu(frame.controller, state, linked);
   }
   if (kind === "replica" || sharded === undefined) return buildReplicaMenu(id, state, frame);
   const machine = summarizeMachines(sharded).find((one) => one.id === id);

@@ -1,8 +1,16 @@
 /** What the compact cluster shows of each replica, machine and controller. Nothing here changes with every write. */
-import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
-import type { ControllerStatus } from "../../../model/protocol/controller.ts";
+
+import { type Address, CONTROLLER, nameOf, slotOf } from "../../../base/ids.ts";
+import type { ControllerFrame, ControllerGroupView } from "../../../model/protocol/controller.ts";
+import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
+import {
+  CONDITION_LABELS,
+  findMemberRole,
+  MEMBER_ROLE_LABELS,
+  type MemberRole,
+} from "../../store/controllerStatusText.ts";
 import { filterVoters, isVotingMember } from "../../store/membershipView.ts";
 import { type MachineSummary, summarizeMachines } from "../../store/shardedSelectors.ts";
 import { findUnsettledHue } from "../draw/leaderlessViewModel.ts";
@@ -25,6 +33,8 @@ export interface ClusterMember {
   readonly hue?: number | undefined;
   readonly role: string;
   readonly term?: number | undefined;
+  /** Set if a member of the controller runs on this machine. */
+  readonly controllerRole?: MemberRole | undefined;
   /** The most important first. */
   readonly faults: readonly MemberFault[];
 }
@@ -59,6 +69,7 @@ function findLeaderlessHue(
 
 function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
   const { replicaId: id, alive, status, membership } = replica;
+  const { sharded } = frame;
   const term = status.role === "peer" ? undefined : status.currentTerm;
   const hue = term === undefined ? findLeaderlessHue(replica, frame) : stageHues(frame)(term);
   const isOutOfSync =
@@ -75,8 +86,18 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
     shape: shapeOfRole(replica),
     hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
     role: describeRole(replica, frame),
+    controllerRole: findMemberRole(
+      frame.controller?.group,
+      sharded ? sharded.shards[sharded.shown]?.copies[slotOf(id)]?.machine : id,
+    ),
     term: alive ? term : undefined,
-    faults: alive ? [...faults, ...(isOutOfSync ? [{ words: "not in sync" }] : [])] : [],
+    faults: alive
+      ? [
+          ...faults,
+          ...(status.takeover ? [{ words: "taking over" }] : []),
+          ...(isOutOfSync ? [{ words: "not in sync" }] : []),
+        ]
+      : [],
   };
 }
 
@@ -87,7 +108,7 @@ function describeMachineRole({ isUp, isLeaving, shards, leads }: MachineSummary)
   return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
 }
 
-function summarizeMachine(machine: MachineSummary): ClusterMember {
+function summarizeMachine(machine: MachineSummary, group: ControllerGroupView | undefined): ClusterMember {
   const { id, isUp, isPaused, slowFactor, leads } = machine;
   const slow: readonly MemberFault[] = slowFactor > 1 ? [{ kind: "slow", words: `slow ×${slowFactor}` }] : [];
   const shape = leads.length > 0 ? "leader" : "follower";
@@ -97,39 +118,49 @@ function summarizeMachine(machine: MachineSummary): ClusterMember {
     name: machineName(id),
     shape: isUp ? shape : "dead",
     role: describeMachineRole(machine),
+    controllerRole: findMemberRole(group, id),
     faults: isUp ? [...(isPaused ? [PAUSED] : []), ...slow] : [],
   };
 }
 
-function listController(status: ControllerStatus | undefined): readonly ClusterMember[] {
-  if (status === undefined) return [];
+function listController(controller: ControllerFrame | undefined): readonly ClusterMember[] {
+  if (controller === undefined) return [];
+  const status = conditionOf(controller);
+  const isVacant = status === "electing" || status === "noMajority";
   return [
     {
       id: CONTROLLER,
       kind: "controller",
       name: "controller",
-      shape: status === "down" ? "dead" : "follower",
-      role: { up: "up", paused: "", down: "down" }[status],
-      faults: status === "paused" ? [PAUSED] : [],
+      shape: status === "down" || status === "noMajority" ? "dead" : "follower",
+      role: status === "up" || status === "down" ? status : "",
+      faults: status === "paused" ? [PAUSED] : isVacant ? [{ words: CONDITION_LABELS[status] }] : [],
     },
   ];
 }
 
 export function listReplicaMembers(frame: Frame): readonly ClusterMember[] {
   const present = frame.replicas.filter(({ membership }) => membership !== "left");
-  return [...present.map((replica) => summarizeReplica(replica, frame)), ...listController(frame.controller?.status)];
+  return [...present.map((replica) => summarizeReplica(replica, frame)), ...listController(frame.controller)];
 }
 
 export function listMachineMembers(sharded: ShardedClusterFrame): readonly ClusterMember[] {
+  const controller = sharded.shards[0]?.controller;
   return [
-    ...summarizeMachines(sharded).map(summarizeMachine),
-    ...listController(sharded.shards[0]?.controller?.status),
+    ...summarizeMachines(sharded).map((machine) => summarizeMachine(machine, controller?.group)),
+    ...listController(controller),
   ];
 }
 
 /** For example "r1, leader, term 2, paused". */
-export function describeMember({ name, role, term, faults }: ClusterMember): string {
-  return [name, role, term === undefined ? "" : `term ${term}`, ...faults.map(({ words }) => words)]
+export function describeMember({ name, role, term, faults, controllerRole }: ClusterMember): string {
+  return [
+    name,
+    role,
+    term === undefined ? "" : `term ${term}`,
+    ...faults.map(({ words }) => words),
+    controllerRole ? MEMBER_ROLE_LABELS[controllerRole] : "",
+  ]
     .filter((part) => part !== "")
     .join(", ");
 }

@@ -13,9 +13,11 @@ import { type Conclusion, concludeComparison } from "../../../data/comparisonSum
 import { dataLossRisk } from "../../../data/dataLossRisk.ts";
 import { findTradeOffs } from "../../../data/tradeOffs.ts";
 import type { ComparedRun, ComparisonRequest, PerColumn } from "../../../model/protocol/comparison.ts";
+import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { countUnsuccessful } from "../../../model/protocol/requests.ts";
 import { formatReplicaCount, formatWriteCount, isOrAre } from "../../narration/storyPhrases.ts";
+import { describeControllerFault } from "../../store/controllerStatusText.ts";
 import { formatCount, formatList, formatNames } from "../../store/format.ts";
 import { filterVoters } from "../../store/membershipView.ts";
 import { includesFault } from "./ownFaults.ts";
@@ -41,8 +43,8 @@ function describeFaults({ groups, ...frame }: Frame): readonly string[] {
     return [formatNames(down), capitalize(formatReplicaCount(down.length))].map(
       (who) => `${who} ${isOrAre(down)} down.`,
     );
-  const { status = "up" } = frame.controller ?? {};
-  if (status !== "up") return [`The controller is ${status}.`];
+  const condition = frame.controller === undefined ? "up" : conditionOf(frame.controller);
+  if (condition !== "up") return [`The controller ${describeControllerFault(condition)}.`];
   const named = new Set(groups.flat());
   const rest = replicas.map(({ replicaId }) => replicaId).filter((id) => !named.has(id));
   const [side = [], other = [], ...more] = [...groups, rest]

@@ -1,6 +1,8 @@
 import { useState } from "react";
-import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica, nameOf } from "../../../base/ids.ts";
+import { listOwnMembers } from "../../../model/protocol/controllerMembers.ts";
 import { formatStageNames } from "../../narration/storyPhrases.ts";
+import { findMemberRole } from "../../store/controllerStatusText.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { Button } from "../controls/Button.tsx";
@@ -14,6 +16,7 @@ import {
   getAvailableSides,
   groupsToSides,
   isSameSides,
+  listControllerParts,
   listParticipantAddresses,
   moveClientsWithReplicas,
   type Participants,
@@ -44,7 +47,7 @@ interface RowProps {
 }
 
 function Row({ address, detail, side, sides, onChoose }: RowProps) {
-  const name = address === CONTROLLER ? nameOf(address) : formatStageNames([address]);
+  const name = formatStageNames([address]);
   return (
     <tr>
       <th scope="row">
@@ -69,6 +72,8 @@ function Row({ address, detail, side, sides, onChoose }: RowProps) {
 
 function describeMember(address: Address, { replicas, clients, controller }: Participants): string {
   if (address === CONTROLLER) return controller?.status ?? "";
+  const own = listOwnMembers(controller?.group).find((member) => member.address === address);
+  if (own !== undefined) return own.status;
   const client = clients.find(({ clientId }) => clientId === address);
   if (client !== undefined) return `near ${nameOf(client.home)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
@@ -86,7 +91,7 @@ interface SideTableProps {
 }
 
 function SideTable({ members, sides, onChange }: SideTableProps) {
-  const offered = getAvailableSides(sides, members.replicas.length + (members.controller ? 1 : 0));
+  const offered = getAvailableSides(sides, members.replicas.length + listControllerParts(members.controller).length);
   return (
     <table className="facts wide">
       <caption className="only-read">The side of each replica and client</caption>
@@ -105,7 +110,12 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
           <Row
             key={address}
             address={address}
-            detail={describeMember(address, members)}
+            detail={[
+              describeMember(address, members),
+              ...(isReplica(address) && findMemberRole(members.controller?.group, address)
+                ? ["controller member"]
+                : []),
+            ].join(", ")}
             side={sides.get(address) ?? "A"}
             sides={offered}
             onChoose={(side) => onChange(new Map([...sides, [address, side]]))}
@@ -134,7 +144,7 @@ export function PartitionDialog() {
   const groups = sidesToGroups(sides);
   return (
     <PartitionDialogFrame
-      description={`Put ${controller ? "the controller and " : ""}each replica and client on a side. No messages pass between sides until you heal the network.`}
+      description={`Put ${controller && !controller.group ? "the controller and " : ""}each replica and client on a side.${controller?.group ? " The controller works only where a majority of its members is." : ""} No messages pass between sides until you heal the network.`}
       wide
       groups={groups}
       outlook={

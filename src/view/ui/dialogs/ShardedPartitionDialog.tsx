@@ -1,15 +1,16 @@
 /** The dialog that partitions a sharded cluster's machines, and previews which side can still write to each shard. */
 
 import { useState } from "react";
-import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, isClient, nameOf } from "../../../base/ids.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../model/protocol/shards.ts";
 import { isOrAre } from "../../narration/storyPhrases.ts";
 import { formatList } from "../../store/format.ts";
-import { summarizeController } from "../../store/shardedController.ts";
+import { summarizeController, supposeShardedController } from "../../store/shardedController.ts";
 import { findPartitionSides, withAttachedClients } from "../../store/shardedSelectors.ts";
 import { useView } from "../hooks/appContext.ts";
 import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
 import { findWritableShards } from "./partitionOutlook.ts";
+import { listControllerParts } from "./partitionSides.ts";
 
 const QUORUM_WORDING = {
   none: "no write quorum for any shard",
@@ -30,22 +31,31 @@ export function ShardedPartitionDialog() {
     sharded === undefined ? [] : findPartitionSides(sharded).slice(1).flat(),
   );
   const controller = sharded && summarizeController(sharded);
-  const [isControllerOff, setControllerOff] = useState(controller?.fault === "isolated");
+  const parts = listControllerParts(controller);
+  const [partsOff, setPartsOff] = useState(controller?.fault === "isolated" ? parts : []);
   if (sharded === undefined || cluster === undefined) return null;
   const ids = sharded.machines.map(({ id }) => id);
   const rest = ids.filter((id) => !off.includes(id));
-  const controllerSide = controller && (isControllerOff ? off : rest);
-  const sides = [off, rest].filter((side) => side.length > 0 || side === controllerSide);
+  const withParts = (side: readonly MachineId[]): readonly Address[] => [
+    ...side,
+    ...parts.filter((part) => partsOff.includes(part) === (side === off)),
+  ];
+  const sides = [off, rest].filter((side) => withParts(side).length > 0);
+  const after = summarizeController(supposeShardedController(sharded, { groups: sides.map(withParts) }));
+  const seat = after?.group === undefined ? CONTROLLER : after.group.leader;
+  const controllerSide = sides.find((side) => withParts(side).some((one) => one === seat));
   const controllerOn = (side: readonly MachineId[]): readonly Address[] =>
     side === controllerSide ? [CONTROLLER] : [];
-  const findWritable = (side: readonly MachineId[]) =>
-    findWritableShards(cluster, sharded.shards, [...side, ...controllerOn(side)]);
+  const findWritable = (side: readonly MachineId[]) => findWritableShards(cluster, sharded.shards, withParts(side));
   const wording = controller === undefined ? QUORUM_WORDING : CONTROLLER_WORDING;
   const shops = clients.map(({ clientId }) => clientId);
   const joined = formatList(sideToJoin(sides, ids).map(machineName));
   const isUp = (id: MachineId) => sharded.machines.some((one) => one.id === id && one.isUp);
   const describeSide = (machines: readonly MachineId[]) => {
-    if (machines.length === 0) return "The controller reaches no machine, so no shard can fail over.";
+    if (machines.length === 0)
+      return machines === controllerSide
+        ? "The controller reaches no machine, so no shard can fail over."
+        : "The isolated members of the controller have no majority.";
     const [running, down] = [machines.filter(isUp), machines.filter((id) => !isUp(id))];
     const shards = findWritable(machines);
     const what = shards.length === 0 ? wording.none : `${wording.some} ${formatList(shards)}`;
@@ -76,6 +86,7 @@ export function ShardedPartitionDialog() {
       ? [`With a leader on each side, ${formatList(doubled)} can lose acknowledged writes.`]
       : []),
     ...(controller && controller.status !== "up" ? [`The controller is ${controller.status}.`] : []),
+    ...(after?.fault === "noMajority" ? ["Neither side has a majority of the controller’s members."] : []),
     ...(controller ? ["This is the outcome once all timeouts have run out."] : []),
     ...(marked.length > 0 ? [`The overview will show ${formatList(marked.map(machineName))} as isolated.`] : []),
     `New machines will join the same side as ${joined}.`,
@@ -84,7 +95,10 @@ export function ShardedPartitionDialog() {
     <PartitionDialogFrame
       description="Choose the machines to separate from the rest. Their local clients go with them."
       wide={false}
-      groups={sides.map((side) => [...withAttachedClients(side, shops, sharded), ...controllerOn(side)])}
+      groups={sides.map((side) => [
+        ...withAttachedClients(side, shops, sharded),
+        ...withParts(side).slice(side.length),
+      ])}
       outlook={outlook}
     >
       <fieldset className="line gap-4 wrap">
@@ -99,16 +113,18 @@ export function ShardedPartitionDialog() {
             {machineName(id)}
           </label>
         ))}
-        {controller && (
-          <label className="row target">
+        {parts.map((part) => (
+          <label key={part} className="row target">
             <input
               type="checkbox"
-              checked={isControllerOff}
-              onChange={({ target }) => setControllerOff(target.checked)}
+              checked={partsOff.includes(part)}
+              onChange={({ target }) =>
+                setPartsOff(target.checked ? [...partsOff, part] : partsOff.filter((one) => one !== part))
+              }
             />
-            controller
+            {nameOf(part)}
           </label>
-        )}
+        ))}
       </fieldset>
     </PartitionDialogFrame>
   );

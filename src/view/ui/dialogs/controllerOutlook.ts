@@ -1,11 +1,15 @@
 /** Predicts what each side of a partition can still do in a cluster with a controller. */
+
 import { plural } from "../../../base/formatText.ts";
-import { type Address, CONTROLLER, isClient, isReplica, nameOf } from "../../../base/ids.ts";
+import { type Address, isClient, nameOf, replicaIds } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller.ts";
+import { conditionOf, supposeController } from "../../../model/protocol/controllerMembers.ts";
+import { minFollowersOf } from "../../../model/protocol/effectiveConfig.ts";
 import { countGuaranteedCopies, quorumRulesAmong } from "../../../model/protocol/quorumRules.ts";
 import { formatStageNames } from "../../narration/storyPhrases.ts";
 import { findLeaders } from "../../store/clusterSelectors.ts";
+import { describeControllerFault } from "../../store/controllerStatusText.ts";
 import { formatNames } from "../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
@@ -19,11 +23,18 @@ interface SideFacts {
   readonly controller: ControllerFrame;
 }
 
+function describeMinFollowers(config: ClusterConfig): string {
+  return `writes stop, because a leader needs ${plural(minFollowersOf(config), "follower")}`;
+}
+
 function describeConnectedSide({ config, members, onSide, controller }: SideFacts): string {
   const { running, storing } = classifyVoters(onSide);
   const { leader, inSync } = controller.assignment;
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller });
-  const tooFew = `writes stop, because the in-sync set needs ${plural(countGuaranteedCopies(config), "replica")}`;
+  const tooFew =
+    running.length <= minFollowersOf(config)
+      ? describeMinFollowers(config)
+      : `writes stop, because the in-sync set needs ${plural(countGuaranteedCopies(config), "replica")}`;
   if (running.includes(leader) && inSync.includes(leader)) {
     if (!rules.canAcknowledge(leader, running, storing)) return tooFew;
     const missing = inSync.filter((id) => !storing.includes(id));
@@ -33,6 +44,10 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
   }
   // A replica that rejects replicated writes still stores its own as the leader.
   const successors = running.filter((id) => rules.canFailOver(id, running, [id, ...storing]));
+  const isLeaderSilent =
+    !running.includes(leader) && members.some(({ replicaId, alive }) => replicaId === leader && alive);
+  if (successors.length > 0 && isLeaderSilent && config.controller?.client === "sticky")
+    return `the controller appoints a new leader, but the clients stay with ${nameOf(leader)}, so writes stop`;
   if (successors.some((id) => inSync.includes(id))) return "writes resume once the controller appoints a new leader";
   if (successors.length > 0) return "writes resume after an unclean election, which can lose acknowledged writes";
   return running.some((id) => controller.eligible.includes(id))
@@ -43,12 +58,16 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
 function describeDisconnectedSide({ config, members, onSide, controller }: SideFacts): string {
   const { running, storing } = classifyVoters(onSide);
   const leader = findLeaders(onSide).find(({ replicaId }) => running.includes(replicaId));
+  const condition = conditionOf(controller);
   const without =
-    controller.status === "up" ? "without the controller" : `while the controller is ${controller.status}`;
+    condition === "up"
+      ? "without the controller"
+      : `while the controller ${condition === "noMajority" ? "has no majority" : describeControllerFault(condition)}`;
   if (leader === undefined) return `writes stop, because no leader can be appointed ${without}`;
   const { replicaId, awaited } = leader;
   const name = nameOf(replicaId);
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller, awaited });
+  if (running.length <= minFollowersOf(config)) return describeMinFollowers(config);
   if (!rules.canAcknowledge(replicaId, running, storing))
     return `writes stop, because ${name} cannot change the in-sync set ${without}`;
   if (!rules.canKeepLeading(storing, replicaId)) return `writes stop when ${name}’s lease expires`;
@@ -71,7 +90,7 @@ export function describeControlledSide(
   const onSide = members.filter(({ replicaId }) => group.includes(replicaId));
   if (classifyVoters(onSide).running.length === 0) return `${who}: no replica on this side can lead.`;
   if (!group.some(isClient)) return `${who}: no client is on this side, so no writes arrive.`;
-  const reached = controller.status === "up" ? groups.find((side) => side.includes(CONTROLLER)) : undefined;
-  const facts = { config, members, onSide, controller: { ...controller, connected: reached?.filter(isReplica) ?? [] } };
-  return `${who}: ${reached === group ? describeConnectedSide(facts) : describeDisconnectedSide(facts)}.`;
+  const after = supposeController(controller, replicaIds(Math.max(...listReplicaIds(replicas))), { groups });
+  const facts = { config, members, onSide, controller: after };
+  return `${who}: ${after.connected.some((id) => group.includes(id)) ? describeConnectedSide(facts) : describeDisconnectedSide(facts)}.`;
 }

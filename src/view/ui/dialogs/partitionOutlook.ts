@@ -1,8 +1,9 @@
 /** Predicts what each side of a partition can still do, for the partition dialogs. */
 
 import { plural } from "../../../base/formatText.ts";
-import { type Address, CONTROLLER, isClient, nameOf, type ReplicaId, replicaId } from "../../../base/ids.ts";
+import { type Address, isClient, nameOf, type ReplicaId, replicaId } from "../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config.ts";
+import { supposeController } from "../../../model/protocol/controllerMembers.ts";
 import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import {
@@ -115,10 +116,18 @@ export function findWritableShards(
     );
     const onSide = voters.filter(({ machine }) => machine !== undefined && side.includes(machine));
     const { running, storing, leader } = classifyVoters(onSide);
-    const connected = controller?.status === "up" && side.includes(CONTROLLER) ? running : [];
-    const rules = quorumRulesAmong(config, listReplicaIds(voters), {
-      controller: controller && { ...controller, connected },
-    });
+    const after =
+      controller &&
+      supposeController(
+        controller,
+        copies.map(({ machine }) => machine),
+        { groups: [side] },
+      );
+    const connected = running.filter((id) => after?.connected.includes(id));
+    const rules = quorumRulesAmong(config, listReplicaIds(voters), { controller: after && { ...after, connected } });
+    const appointed = voters.find(({ replicaId: id }) => id === controller?.assignment.leader);
+    // Sticky clients do not follow a failover while their leader is only silent.
+    if (config.controller?.client === "sticky" && appointed?.alive && !onSide.includes(appointed)) return [];
     // A replaced leader steps down when it hears from the controller.
     const isDeposed = connected.length > 0 && leader !== controller?.assignment.leader;
     return canSustainWrites(rules, running, isDeposed ? undefined : leader, storing) ? [shardName(shard)] : [];

@@ -1,9 +1,12 @@
 /** The text of the controller's box and of its countdowns. */
+
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
-import { type Micros, micros, toMillis } from "../../../base/units.ts";
+import { type Micros, micros, seconds, toMillis } from "../../../base/units.ts";
 import type { ControllerFrame, Countdown } from "../../../model/protocol/controller.ts";
+import { conditionOf, countUnitedMembers } from "../../../model/protocol/controllerMembers.ts";
 import { clampBetween } from "../../layout/geometry.ts";
 import type { ControllerBox } from "../../layout/stageInput.ts";
+import { CONDITION_LABELS, describeMembers } from "../../store/controllerStatusText.ts";
 import { formatNames } from "../../store/format.ts";
 
 /** Lists up to three replicas by name. In a longer list, three or more consecutive ones become a range: "r1–r4, r7". */
@@ -25,17 +28,40 @@ export interface ControllerAlias {
   readonly name: string;
 }
 
+/** Why a controller with members does not work, in a few words; undefined if it does, or was stopped as a whole. */
+export function describeVacancy(
+  controller: Pick<ControllerFrame, "status" | "group">,
+  now: Micros,
+): string | undefined {
+  const { group } = controller;
+  if (group?.election) return `election: ${(Math.max(0, group.election.endsAt - now) / seconds(1)).toFixed(1)} s left`;
+  if (group === undefined || conditionOf(controller) !== "noMajority") return undefined;
+  return `no majority: ${countUnitedMembers(group)} of ${group.members.length}`;
+}
+
 /** A line that does not apply or fit is empty. */
 export function buildControllerLines(
-  { status, assignment, down }: ControllerFrame,
+  controller: ControllerFrame,
   alias: ControllerAlias | undefined,
   { rows, isLarge }: Pick<ControllerBox, "rows" | "isLarge">,
+  now: Micros,
 ): Readonly<Record<(typeof CONTROLLER_LINES)[number], string>> {
-  if (rows === 1) return { name: status === "up" ? "controller" : status, alias: "", leader: "", inSync: "", down: "" };
+  const { status, assignment, down } = controller;
+  const condition = conditionOf(controller);
+  if (rows === 1)
+    return {
+      name: condition === "up" ? "controller" : CONDITION_LABELS[condition],
+      alias: "",
+      leader: "",
+      inSync: "",
+      down: "",
+    };
   const hasSpareRow = down.length === 0 || rows === CONTROLLER_LINES.length;
+  const name = status === "up" ? "controller" : `controller ${status}`;
+  const vacancy = describeVacancy(controller, now);
   return {
-    name: status === "up" ? "controller" : `controller ${status}`,
-    alias: alias && hasSpareRow ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : "",
+    name: hasSpareRow ? name : (vacancy ?? name),
+    alias: hasSpareRow ? (vacancy ?? (alias ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : "")) : "",
     leader: `leader ${nameOf(assignment.leader)}, term ${assignment.term}`,
     inSync: `in sync: ${formatReplicaRanges(assignment.inSync)}`,
     down: down.length === 0 ? "" : `${isLarge ? "declared " : ""}down: ${formatReplicaRanges(down)}`,
@@ -43,10 +69,12 @@ export function buildControllerLines(
 }
 
 /** The controller's accessible name. */
-export function describeController({ status, assignment, down }: ControllerFrame, alias?: ControllerAlias): string {
+export function describeController(controller: ControllerFrame, alias?: ControllerAlias, isSharded = false): string {
+  const { assignment, down, group } = controller;
   return [
     alias === undefined ? "controller" : `controller (${alias.database}: ${alias.name})`,
-    status === "up" ? "running" : status,
+    CONDITION_LABELS[conditionOf(controller)],
+    ...(group === undefined ? [] : [describeMembers(group, isSharded)]),
     `appointed ${nameOf(assignment.leader)} in term ${assignment.term}`,
     `in sync: ${formatNames(assignment.inSync) || "none"}`,
     ...(down.length === 0 ? [] : [`declared down: ${formatNames(down)}`]),

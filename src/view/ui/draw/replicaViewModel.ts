@@ -222,6 +222,7 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
     const { snapshotSent: sent, snapshotTotal: total } = snapshot;
     return { kind: "snapshot", text: `snapshot, ${formatCount(sent)} of ${formatCount(total)}`, share: sent / total };
   }
+  if (status.takeover) return { kind: "plain", text: "taking over, no writes yet" };
   if (status.commitIndex < 0) return { kind: "plain", text: "waiting for a snapshot" };
   return {
     kind: "plain",
@@ -238,6 +239,7 @@ function accessibleName(
   const parts = [`replica ${name}`, roleWords, `term ${term}`];
   if (controller)
     parts.push(`${controller.assignment.inSync.includes(replica.replicaId) ? "in" : "outside"} the in-sync set`);
+  if (replica.alive && replica.status.takeover) parts.push("taking over");
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);
   parts.push(...faults.map(({ spoken }) => spoken));

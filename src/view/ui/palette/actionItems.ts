@@ -103,7 +103,7 @@ function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly Pa
 /** These belong to no family, so that a replica's "Kill" does not hide the controller's. */
 function buildControllerItems(state: ViewState): readonly PaletteItem[] {
   if (state.controller === undefined) return [];
-  const menu = buildControllerMenu(state.controller.status, state, []);
+  const menu = buildControllerMenu(state.controller, state, []);
   return flattenMenu(menu, "the controller").map((item) => ({ ...item, family: undefined }));
 }
 

@@ -1,13 +1,16 @@
 /** Estimates a region layout's write latency, and which region outages it survives. */
+
 import { type ReplicaId, replicaId, replicaIds } from "../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { Region, RunConfig } from "../../../model/protocol/config.ts";
+import { listSinglePointsOfFailure } from "../../../model/protocol/controllerMembers.ts";
 import {
   allowsUncleanElection,
   electionTimeoutOf,
   firstAssignmentOf,
   replicasToAcknowledge,
+  silenceLimitOf,
 } from "../../../model/protocol/effectiveConfig.ts";
 import { canSustainWrites, quorumRulesOf } from "../../../model/protocol/quorumRules.ts";
 import { replicationDelays } from "../../../model/protocol/roundTrips.ts";
@@ -46,13 +49,15 @@ export function estimateWriteLatency(config: RunConfig): Micros {
 }
 
 /** True when writes continue after `region` has failed. */
-export function survivesRegionOutage(config: RunConfig, { replicas }: Region): boolean {
+export function survivesRegionOutage(config: RunConfig, { name, replicas }: Region): boolean {
   const { cluster } = config;
   const remaining = replicaIds(cluster.replicaCount).filter((id) => !replicas.includes(id));
   const leader = hasLeader(cluster) ? leaderOf(config) : undefined;
+  if (cluster.controller?.client === "sticky" && replicas.includes(leaderOf(config))) return false;
   const assignment = firstAssignmentOf(cluster);
   const eligible = allowsUncleanElection(cluster) ? remaining : assignment.inSync;
-  const controller = hasController(cluster) ? { assignment, connected: remaining, eligible } : undefined;
+  const connected = listSinglePointsOfFailure(config).zones.includes(name) ? [] : remaining;
+  const controller = hasController(cluster) ? { assignment, connected, eligible } : undefined;
   return canSustainWrites(quorumRulesOf(cluster, assignment.members, { controller }), remaining, leader);
 }
 
@@ -76,9 +81,18 @@ export function describeRegionOutages(config: RunConfig): string {
     );
   }
   if (controller !== undefined) {
+    const { zones } = listSinglePointsOfFailure(config);
+    const place =
+      controller.members === undefined
+        ? "is outside the regions"
+        : zones.length === 0
+          ? "keeps its majority without any one region"
+          : `loses its majority without ${formatList(zones, "or")}`;
     sentences.push(
-      `The controller is outside the regions, and gives up on a silent replica after ${describeDuration(controller.failoverAfter)}.`,
+      `The controller ${place}, and gives up on a silent replica after ${describeDuration(silenceLimitOf(controller))}.`,
     );
+    if (controller.client === "sticky")
+      sentences.push("Sticky clients stay with a silent leader, even after a failover.");
   }
   return sentences.join(" ");
 }

@@ -1,11 +1,16 @@
 /** The controller's row in the shard grid: its state and menu, the running timeouts and whom it has declared down. */
+
+import { isReplica } from "../../../base/ids.ts";
+import type { ControllerGroupView } from "../../../model/protocol/controller.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
 import { withMachineNames } from "../../narration/shardedEventText.ts";
+import { nameMember, roleOfMember } from "../../store/controllerStatusText.ts";
 import { type ControllerSummary, listShardCountdowns } from "../../store/shardedController.ts";
-import { describeCountdown } from "../draw/controllerText.ts";
+import { describeCountdown, describeVacancy } from "../draw/controllerText.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { buildControllerMenu } from "../stage/controllerMenu.ts";
+import { MemberMark } from "../stage/MemberMark.tsx";
 import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
 
 /** The row has space for this many kinds of timeout. */
@@ -34,7 +39,20 @@ interface ControllerRowProps {
   readonly controller: ControllerSummary;
 }
 
-export function ControllerRow({ sharded, controller: { status, fault, declaredDown } }: ControllerRowProps) {
+/** The members on data machines have their marks in the column headers, so the row names only the leading one. */
+function Members({ group }: { readonly group: ControllerGroupView }) {
+  const listed = group.members.filter(({ address }) => !isReplica(address) || address === group.leader);
+  return listed.map((member) => (
+    <span key={member.address} className="unbroken">
+      <MemberMark member={roleOfMember(group, member)} /> {nameMember(member.address, true)}{" "}
+      {member.address === group.leader ? "leads it" : member.status === "up" ? "" : member.status}
+    </span>
+  ));
+}
+
+export function ControllerRow({ sharded, controller }: ControllerRowProps) {
+  const { fault, declaredDown, group } = controller;
+  const vacancy = useView(({ virtualNow }) => describeVacancy(controller, virtualNow));
   const { store } = useServices();
   return (
     <div className="shards-controller row">
@@ -42,12 +60,14 @@ export function ControllerRow({ sharded, controller: { status, fault, declaredDo
         className="unbroken"
         data-fault={fault}
         name="the controller"
-        entriesIn={() => buildControllerMenu(status, store.getState(), [])}
+        entriesIn={() => buildControllerMenu(controller, store.getState(), [])}
         onChoose={undefined}
       >
-        <b>controller</b> <span className={fault === undefined ? "quiet" : "flagged"}>{fault ?? "running"}</span>
+        <b>controller</b>{" "}
+        <span className={fault === undefined ? "quiet" : "flagged"}>{vacancy ?? fault ?? "running"}</span>
       </HeaderMenuButton>
       <div className="row wrap">
+        {group && <Members group={group} />}
         <Countdowns sharded={sharded} />
         {declaredDown.length === 0 ? null : <span>declared down: {declaredDown.map(machineName).join(", ")}</span>}
       </div>

@@ -1,9 +1,11 @@
 /** The footer of the shard grid: "What if" buttons and a legend of the symbols on screen. */
+
 import type { Ref } from "react";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards.ts";
 import { canAddMachine } from "../../narration/rebalancePlan.ts";
 import { selectClusterKindText } from "../../store/clusterKindText.ts";
+import { MEMBER_ROLE_LABELS, roleOfMember } from "../../store/controllerStatusText.ts";
 import { hasOpenQuestion, isLessonOpen, selectLessonProgress } from "../../store/lessonProgress.ts";
 import { getRunningMachinesInZone } from "../../store/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../store/uiState.ts";
@@ -13,6 +15,7 @@ import { isEmbedded } from "../browser/embedUrl.ts";
 import { Button } from "../controls/Button.tsx";
 import { shapeOfRole } from "../draw/replicaViewModel.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { MemberMark } from "../stage/MemberMark.tsx";
 import { messagesPerSquare } from "./LoadIndicators.tsx";
 import { createWhatIfAction } from "./machineMenus.ts";
 import { useMessageLegend } from "./useMessageLegend.ts";
@@ -75,6 +78,8 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
   const { hasVotes, hasPieces, mostCounted } = useMessageLegend();
   const hasCandidate = sharded.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
   const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
+  const group = sharded.shards[0]?.controller?.group;
+  const roles = new Set(group?.members.map((member) => roleOfMember(group, member)));
   const signs = [
     [copySign.sign, copySign.words, true],
     ["inSync", "in sync", sharded.shards[0]?.controller !== undefined],
@@ -103,6 +108,11 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
             </li>
           ) : null,
         )}
+        {[...roles].sort().map((role) => (
+          <li key={role}>
+            <MemberMark member={role} /> {MEMBER_ROLE_LABELS[role]}
+          </li>
+        ))}
         {supposed === "dies" || supposed === "leaves" ? <li>select another machine</li> : null}
         {supposed === "dark" ? <li>select another zone</li> : null}
       </ul>

@@ -1,11 +1,14 @@
 /** A column header in the shard grid: a machine's name, state and action menu. */
+
 import { Hourglass, Pause, Snail, TriangleAlert, Unplug, X } from "lucide-react";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import { canRemoveMachine } from "../../narration/rebalancePlan.ts";
 import { secondsUntilRepair } from "../../narration/shardRepairText.ts";
+import { findMemberRole, MEMBER_ROLE_LABELS } from "../../store/controllerStatusText.ts";
 import type { MachineSummary } from "../../store/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../store/uiState.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { MemberMark } from "../stage/MemberMark.tsx";
 import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
 import { MachineQueue } from "./LoadIndicators.tsx";
 import { buildMachineMenu, rollingRestartWarning } from "./machineMenus.ts";
@@ -84,6 +87,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
   );
   // Beside the controller's countdown, a bare number would be mistaken for the time until failover.
   const showsLeft = useView(({ sharded }) => !isHidden && sharded?.shards[0]?.controller === undefined);
+  const member = useView(({ sharded }) => findMemberRole(sharded?.shards[0]?.controller?.group, machine.id));
   const name = machineName(machine.id);
   const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;
   const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
@@ -102,7 +106,10 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
       }
       onChoose={isChoice ? () => store.setState({ supposed: { ...fate, machine: machine.id } }) : undefined}
     >
-      <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>{name}</strong>{" "}
+      <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>
+        {name}
+        {member && <MemberMark member={member} />}
+      </strong>{" "}
       {trouble === undefined || isSupposed ? (
         <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-space" : "block"}`}>
           {state}
@@ -110,6 +117,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
       ) : (
         <FaultTag trouble={trouble} left={showsLeft ? left : undefined} />
       )}
+      {member && <span className="only-read">, {MEMBER_ROLE_LABELS[member]}</span>}
       {square === undefined ? null : <MachineQueue machine={machine} size={square} />}
     </HeaderMenuButton>
   );

@@ -1,9 +1,12 @@
 /** Builds the action menus for machines and zones. A fault on a machine affects every replica that it hosts. */
-import type { Command } from "../../../model/protocol/commands.ts";
+
+import { type Command, createKillCommand } from "../../../model/protocol/commands.ts";
+import { listOwnMembers } from "../../../model/protocol/controllerMembers.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import type { MachineId } from "../../../model/protocol/shards.ts";
 import { createRollingRestart } from "../../controllers/membershipMenu.ts";
 import { performStoryAction } from "../../controllers/storyActions.ts";
+import { describeControllerFault } from "../../store/controllerStatusText.ts";
 import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
 import { summarizeController } from "../../store/shardedController.ts";
@@ -16,7 +19,7 @@ import {
 } from "../../store/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../store/uiState.ts";
 import type { AppServices } from "../hooks/appContext.ts";
-import { createCommandAction, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";
+import { commandMenuEntry, createCommandAction, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";
 import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/replicaMenu.ts";
 
 /**
@@ -47,7 +50,7 @@ export function rollingRestartWarning(
   if (sharded.restarts !== undefined) return undefined;
   const controller = summarizeController(sharded);
   if (controller?.fault !== undefined)
-    return `The controller is ${controller.fault}. The restart may have to wait for it.`;
+    return `The controller ${describeControllerFault(controller.fault)}. The restart may have to wait for it.`;
   if (batches.some((batch) => wouldLoseQuorum(sharded, batch)))
     return "Some shards will stop accepting writes during a restart.";
   const cutOff = findPartitionSides(sharded).slice(1).flat();
@@ -88,7 +91,7 @@ export function buildMachineMenu(
   };
   return [
     [
-      isUp ? giving("kill", "Kill", "crash") : giving("restart", "Restart", "restart"),
+      isUp ? commandMenuEntry("kill", "Kill", createKillCommand(id)) : giving("restart", "Restart", "restart"),
       giving("isolate", "Isolate", "isolate"),
       ...(isHealable
         ? [{ id: "heal", name: "Heal the network", key: "H", perform: createCommandAction([{ kind: "heal" }]) }]
@@ -98,7 +101,11 @@ export function buildMachineMenu(
       {
         id: "process",
         name: "Process",
-        choices: [...(isUp ? [pausing] : []), { id: "slow", name: "Slow down", choices: slowEntries(id) }],
+        choices: [
+          ...(isUp ? [pausing] : []),
+          { id: "slow", name: "Slow down", choices: slowEntries(id) },
+          ...(isUp ? [giving("power", "Power off", "crash")] : []),
+        ],
       },
       { id: "disk", name: "Disk", choices: disk },
       { id: "clock", name: "Clock", choices: clockEntries(id) },
@@ -129,14 +136,21 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
         ];
   const all = getMachinesInZone(sharded, zone).map(({ id }) => id);
   const up = getRunningMachinesInZone(sharded, zone);
-  const kills = up.map((replicaId) => ({ kind: "crash", replicaId }) as const);
-  const restarts = all.filter((id) => !up.includes(id)).map((replicaId) => ({ kind: "restart", replicaId }) as const);
+  const members = listOwnMembers(summarizeController(sharded)?.group).filter((member) => member.zone === zone);
+  const kills: Command[] = up.map((replicaId) => ({ kind: "crash", replicaId }));
+  const restarts: Command[] = all.filter((id) => !up.includes(id)).map((replicaId) => ({ kind: "restart", replicaId }));
+  for (const { ownStatus, number: member } of members) {
+    if (ownStatus === "down") restarts.push({ kind: "restartController", member });
+    else kills.push({ kind: "crashController", member });
+  }
   const zones = (sharded.config.zones ?? []).map(({ name }) => getMachinesInZone(sharded, name).map(({ id }) => id));
   const groups = [
     [
-      ...entry("kill", "Kill its machines", kills),
+      ...entry("kill", "Power off its machines", kills),
       ...entry("restart", "Restart its machines", restarts),
-      ...entry("isolate", "Isolate", [{ kind: "partition", groups: [all] }]),
+      ...entry("isolate", "Isolate", [
+        { kind: "partition", groups: [[...all, ...members.map(({ address }) => address)]] },
+      ]),
       ...entry("heal", "Heal the network", sharded.cuts.length === 0 ? [] : [{ kind: "heal" }]),
     ],
     [

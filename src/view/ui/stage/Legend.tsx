@@ -1,4 +1,5 @@
 /** The legend of the stage. It explains only shapes that are visible now or were visible a moment ago. */
+
 import { List } from "lucide-react";
 import {
   createContext,
@@ -13,11 +14,13 @@ import {
 import { keepIfEqual } from "../../../base/equality.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
+import { MEMBER_ROLE_LABELS, type MemberRole } from "../../store/controllerStatusText.ts";
 import { lazyPopup, PopupButton, type PopupProps } from "../controls/PopupButton.tsx";
 import { ENVELOPE_SIZE, envelopePaths } from "../draw/hintIcon.ts";
 import { itemCellPaths } from "../draw/itemShapes.ts";
 import { burstPath, MESSAGE_GLYPHS } from "../draw/messageShapes.ts";
 import { useServices } from "../hooks/appContext.ts";
+import { MemberMark } from "./MemberMark.tsx";
 import "./legend.css";
 import { isLeaderlessMark, LEADERLESS_MARK_LABELS, type LeaderlessMark, MARK_CELLS } from "./leaderlessLegend.ts";
 import {
@@ -73,6 +76,10 @@ function logCell(state: "committed" | "appended" | "covered" | "elsewhere", stri
   );
 }
 
+function explainMember(role: MemberRole) {
+  return { name: MEMBER_ROLE_LABELS[role], sign: <MemberMark member={role} x={-10} y={-10} width={20} height={20} /> };
+}
+
 const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
 const BOX = "M-4.5-4.5h9v9h-9Z";
 
@@ -92,6 +99,10 @@ const MARKS: Readonly<
   candidate: { name: "candidate", sign: <path data-paint="solid" d="M0-10L10 0L0 10L-10 0Z" /> },
   learner: { name: "learner (no vote)", sign: DASHED_RING },
   joining: { name: "learner", sign: DASHED_RING },
+  leading: explainMember("leading"),
+  successor: explainMember("successor"),
+  voting: explainMember("voting"),
+  away: explainMember("away"),
   inSync: {
     name: "in-sync set",
     sign: <rect className="stage-in-sync" x={-10} y={-7} width={20} height={14} rx={6} />,

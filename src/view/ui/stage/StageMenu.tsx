@@ -30,7 +30,7 @@ function menuFor(selection: Selection, state: ViewState, frame: Frame | undefine
       return buildMessageMenu(selection);
     case "controller": {
       const replicas = state.replicas.map(({ replicaId }) => replicaId);
-      return frame?.controller ? buildControllerMenu(frame.controller.status, state, replicas) : [];
+      return frame?.controller ? buildControllerMenu(frame.controller, state, replicas) : [];
     }
     case "client":
       return buildClientMenu(selection.clientId, state);
@@ -70,6 +70,7 @@ export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
     useShallow(({ replicas, cuts, config, group, clients, playing }) => ({
       states: replicas.map(menuStateOf).join(),
       controller: frames.latest?.controller?.status,
+      members: frames.latest?.controller?.group?.members.map(({ status }) => status).join(),
       cuts,
       config,
       group,

@@ -1,21 +1,38 @@
 /** The controller's menu: kill, restart, pause, resume, isolate or disconnect it. */
+
 import { CONTROLLER, type ReplicaId } from "../../../base/ids.ts";
-import type { ControllerStatus } from "../../../model/protocol/controller.ts";
+import type { ControllerCommand, ControllerFrame, ControllerStatus } from "../../../model/protocol/controller.ts";
+import { listOwnMembers } from "../../../model/protocol/controllerMembers.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { commandMenuEntry, healMenuEntries, linkEntry, type MenuGroup, submenuEntries } from "./menuEntry.ts";
 
-const KILL = commandMenuEntry("kill", "Kill", { kind: "crashController" });
+type ControllerState = Pick<ControllerFrame, "status" | "group">;
 
-const PROCESS_ENTRIES: Readonly<Record<ControllerStatus, MenuGroup>> = {
-  up: [KILL, commandMenuEntry("pause", "Pause", { kind: "pauseController" })],
-  paused: [commandMenuEntry("resume", "Resume", { kind: "resumeController" }), KILL],
-  down: [commandMenuEntry("restart", "Restart", { kind: "restartController" })],
-};
+/** The entries for the whole controller, or for the member with this number. */
+function processEntries(status: ControllerStatus, member?: number): MenuGroup {
+  const entry = (id: string, name: string, kind: ControllerCommand["kind"]) =>
+    commandMenuEntry(`${id}${member ?? ""}`, name, member === undefined ? { kind } : { kind, member });
+  const kill = entry("kill", "Kill", "crashController");
+  if (status === "down") return [entry("restart", "Restart", "restartController")];
+  return status === "up"
+    ? [kill, entry("pause", "Pause", "pauseController")]
+    : [entry("resume", "Resume", "resumeController"), kill];
+}
+
+/** A member on a data machine fails with that machine, so it has no entries here. */
+function memberEntries({ status, group }: ControllerState): MenuGroup {
+  const own = listOwnMembers(group).flatMap(({ number, ownStatus }) =>
+    submenuEntries(`member${number}`, `Member #${number}`, processEntries(ownStatus, number)),
+  );
+  const canRebuild = status === "up" && group?.members.some((member) => member.status === "wiped");
+  const rebuild = commandMenuEntry("rebuild", "Rebuild", { kind: "restartController" });
+  return canRebuild ? [...own, { ...rebuild, note: "Gives wiped members their votes back." }] : own;
+}
 
 /** `replicas` are those whose link to the controller can be disconnected. */
 export function buildControllerMenu(
-  status: ControllerStatus,
+  controller: ControllerState,
   state: ViewState,
   replicas: readonly ReplicaId[],
 ): readonly MenuGroup[] {
@@ -25,10 +42,11 @@ export function buildControllerMenu(
   const groups = [[CONTROLLER], ...others.filter((group) => group.length > 0)];
   return [
     [
-      ...PROCESS_ENTRIES[status],
+      ...processEntries(controller.status),
       commandMenuEntry("isolate", "Isolate", { kind: "partition", groups }),
       ...healMenuEntries(state).flat(),
     ],
+    memberEntries(controller),
     submenuEntries(
       "network",
       "Network",

@@ -1,9 +1,11 @@
 /** Finds the shapes and marks in a frame, so that the legend explains only those. */
+
 import type { Micros } from "../../../base/units.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
 import { isInFlight } from "../../layout/messagePositions.ts";
 import { describeOmittedEntries } from "../../narration/logGapText.ts";
+import { type MemberRole, roleOfMember } from "../../store/controllerStatusText.ts";
 import { withCurrentMembers } from "../../store/membershipView.ts";
 import { messageHue } from "../draw/coordinatorHues.ts";
 import { shapeOfRole } from "../draw/replicaViewModel.ts";
@@ -13,6 +15,7 @@ import { type LeaderlessMark, listLeaderlessMarks, pendingWriteHue } from "./lea
 /** Marks on logs, queues and links, and on replicas in a leaderless cluster. */
 export type LegendMark =
   | LeaderlessMark
+  | MemberRole
   | "leader"
   | "candidate"
   | "learner"
@@ -124,7 +127,11 @@ function rolesOf({ replicas, controller }: Frame): readonly LegendMark[] {
   // Where nobody votes, the lack of a vote does not describe a learner.
   const learner = controller ? "joining" : "learner";
   const roles = replicas.map((one) => (one.alive && one.membership === "learner" ? learner : shapeOfRole(one)));
-  return (["leader", "candidate", learner] as const).filter((role) => roles.includes(role));
+  const group = controller?.group;
+  const shown = [...roles, ...(group?.members.map((member) => roleOfMember(group, member)) ?? [])];
+  return (["leader", "candidate", learner, "leading", "successor", "voting", "away"] as const).filter((role) =>
+    shown.includes(role),
+  );
 }
 
 /** The marks for problems, then the marks for the log itself. */

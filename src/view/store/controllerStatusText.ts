@@ -1,0 +1,72 @@
+/** The words for the controller's condition and its members, which the stories, figures and dialogs share. */
+import { type Address, isReplica, nameOf } from "../../base/ids.ts";
+import type { ControllerGroupView, MemberView } from "../../model/protocol/controller.ts";
+import { type ControllerCondition, countUnitedMembers } from "../../model/protocol/controllerMembers.ts";
+import { machineName } from "../../model/protocol/shards.ts";
+
+export const CONDITION_LABELS: Readonly<Record<ControllerCondition, string>> = {
+  up: "running",
+  down: "down",
+  paused: "paused",
+  electing: "election",
+  noMajority: "no majority",
+};
+
+export type ControllerFault = Exclude<ControllerCondition, "up"> | "isolated";
+
+/** Continues a sentence whose subject is the controller. */
+export function describeControllerFault(fault: ControllerFault): string {
+  if (fault === "noMajority") return "has lost its majority";
+  return fault === "electing" ? "is holding an election" : `is ${fault}`;
+}
+
+export function explainLostMajority(group: ControllerGroupView): string {
+  const united = countUnitedMembers(group);
+  if (united === 0) return "No member of the controller can vote.";
+  // Members that reach no data machine may be separated from each other without the view showing it.
+  if (united >= group.needed) return "No member of the controller reaches a majority.";
+  return `${united} of ${group.members.length} controller members is not a majority.`;
+}
+
+/** A member on a data machine has that machine's name, and any other member its number. */
+export function nameMember(address: Address, isSharded: boolean): string {
+  if (!isReplica(address)) return nameOf(address).replace("controller", "#");
+  return isSharded ? machineName(address) : nameOf(address);
+}
+
+/** The "successor" will lead once the election ends. A member that is "away" has stopped or is cut off from it. */
+export type MemberRole = "leading" | "successor" | "voting" | "away";
+
+export function roleOfMember(
+  { members, leader, election }: ControllerGroupView,
+  { address, status }: MemberView,
+): MemberRole {
+  const seat = members.find((one) => one.address === (leader ?? election?.successor));
+  if (status !== "up" || (isReplica(address) && seat?.reaches.includes(address) === false)) return "away";
+  return address === leader ? "leading" : address === election?.successor ? "successor" : "voting";
+}
+
+/** Undefined if no member runs on this machine. */
+export function findMemberRole(
+  group: ControllerGroupView | undefined,
+  machine: Address | undefined,
+): MemberRole | undefined {
+  const member = group?.members.find(({ address }) => address === machine);
+  return group && member && roleOfMember(group, member);
+}
+
+export const MEMBER_ROLE_LABELS: Readonly<Record<MemberRole, string>> = {
+  leading: "leads the controller",
+  successor: "will lead the controller",
+  voting: "controller member",
+  away: "unavailable member",
+};
+
+/** For example "members r1 (leading), r2 (down), #3". */
+export function describeMembers({ members, leader }: ControllerGroupView, isSharded: boolean): string {
+  const names = members.map(({ address, status }) => {
+    const state = address === leader ? "leading" : status;
+    return `${nameMember(address, isSharded)}${state === "up" ? "" : ` (${state})`}`;
+  });
+  return `members ${names.join(", ")}`;
+}

@@ -1,0 +1,42 @@
+// A controller whose members share the data machines, on the stage and in the shard grid.
+import type { Page } from "@playwright/test";
+import { seconds } from "../../src/base/units.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { compileWithController } from "../support/controllerScenarios.ts";
+import { chooseReplicaAction, createPausedLink, dismiss, headline, replica, seekAndWait } from "./appDriver.ts";
+import { expectAccessible } from "./axe.ts";
+import { expect, test } from "./fixtures.ts";
+
+const controller = { members: "shared", pingInterval: "1s", failoverAfter: "10s", lease: "6s", electionTime: "3s" };
+
+async function openCluster(page: Page, parts: object): Promise<void> {
+  const { config, commands } = compileWithController({ controller, until: "60s", ...parts });
+  await page.goto(`./#${createPausedLink({ modelVersion: MODEL_VERSION, config, commands }, seconds(5))}`);
+  await dismiss(page, "Opened a shared run");
+}
+
+test("two machines lose the controller's majority with the follower", async ({ page }) => {
+  await openCluster(page, { cluster: { replicas: 2 } });
+  await expect(page.getByRole("img", { name: "r1’s machine: leads the controller" })).toBeVisible();
+  await chooseReplicaAction(page, replica(page, "r2"), "Kill");
+  await seekAndWait(page, 13);
+  await expect(headline(page)).toHaveText(/lease has run out/);
+  await expect(page.getByRole("main")).toContainText("1 of 2 controller members is not a majority.");
+  await expect(page.getByRole("button", { name: /^controller, no majority, members r1, r2 \(down\)/ })).toBeVisible();
+  await expectAccessible(page, "a controller without a majority");
+});
+
+test("the shard grid shows the election after the leading member's machine loses power", async ({ page }) => {
+  await openCluster(page, { cluster: { replicas: 2 }, shards: { count: 3, machines: 3 } });
+  await chooseReplicaAction(
+    page,
+    page.getByRole("button", { name: /^m1.*leads the controller/ }),
+    "Process",
+    "Power off",
+  );
+  await seekAndWait(page, 7);
+  await expect(page.getByRole("button", { name: /^controller election: 11\.0 s left/ })).toBeVisible();
+  await expectAccessible(page, "an election among the controller's members");
+  await seekAndWait(page, 19);
+  await expect(page.getByRole("button", { name: /^m2.*leads the controller/ })).toBeVisible();
+});
