@@ -41,7 +41,7 @@ describe("describeEvent", () => {
         "r1 compacted its log up to entry 10000 into a snapshot",
         "r1 sends r3 a snapshot: 240 items up to entry 412",
         "r1 installed the snapshot: 240 items up to entry 412, 2 applied entries undone",
-        "r1 rejected a write: it is transferring leadership",
+        "r1 rejected a write: the leadership is still changing hands",
         "r1 rejected a write: r3 is the leader",
         "r1 rejected a write: it does not know who the leader is",
         "r1 rejected a write: its log is full",
