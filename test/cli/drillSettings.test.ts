@@ -7,6 +7,7 @@ import { afterAll, expect, it } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
+import { replacePreset } from "../../src/cli/drill/presetOverride.ts";
 import { presetNamed } from "../../src/data/databases/presets.ts";
 import { configOfSetup } from "../../src/data/drill/clusterSetup.ts";
 import { drillLinkFragment, readDrillLink } from "../../src/data/drill/drillLink.ts";
@@ -186,4 +187,12 @@ it("judges a cluster that has a preset's options without its name", () => {
   expect(describeSetup({ cluster: presetNamed("qdrant").cluster, shards: {} }, [])).toEqual([
     "Changed from the preset: partialAnswers=true.",
   ]);
+});
+
+it("keeps the place of a scenario's controller under another preset", () => {
+  const { setup } = replacePreset(
+    { cluster: { controller: { members: "shared", lease: "1s" } } },
+    presetNamed("patroni"),
+  );
+  expect(setup.cluster?.controller).toEqual({ members: "shared" });
 });

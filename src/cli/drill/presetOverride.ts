@@ -21,6 +21,8 @@ const DEPLOYMENT_OPTIONS: ReadonlySet<string> = new Set<keyof NonNullable<Cluste
   "searchIndex",
 ]);
 
+const PLACEMENT_OPTIONS = ["region", "members", "firstMember"];
+
 function pickOptions(section: object | undefined, isKept: (option: string) => boolean): object {
   return Object.fromEntries(Object.entries(section ?? {}).filter(([option]) => isKept(option)));
 }
@@ -38,7 +40,9 @@ export function replacePreset(
   const { cluster, shards } = isSameDatabase ? setup : expandSettings(scenarioOfSetup(setup)).file;
   const keepsSetting = (name: string): boolean =>
     isSameDatabase && !Object.hasOwn(preset.selectedBy ?? {}, findRow(preset.database.settings, name)?.name ?? "");
-  const region = preset.cluster.controller && cluster?.controller?.region;
+  const placement = pickOptions(preset.cluster.controller && cluster?.controller, (option) =>
+    PLACEMENT_OPTIONS.includes(option),
+  );
   const keepsClusterOption = (option: string): boolean => DEPLOYMENT_OPTIONS.has(option);
   const keepsShardOption = (option: string): boolean => !Object.hasOwn(preset.shards ?? {}, option);
   const { settings = {}, ...options } = setup.cluster ?? {};
@@ -58,7 +62,7 @@ export function replacePreset(
         ...(cluster?.regions && { replicas: configOfSetup(setup).cluster.replicaCount }),
         ...pickOptions(cluster, keepsClusterOption),
         ...(cluster?.settings && { settings: { ...pickOptions(settings, keepsSetting) } }),
-        ...(region !== undefined && { controller: { region } }),
+        ...(Object.keys(placement).length > 0 && { controller: placement }),
       },
       ...(shards && { shards: pickOptions(shards, keepsShardOption) }),
     },

@@ -64,7 +64,7 @@ function describeFailovers(report: Report): readonly string[] {
 
 function describeController({ controller, shards }: Report): readonly string[] {
   if (controller === undefined) return [];
-  const { status, uncleanElections, oneInSyncSeconds, assignment } = controller;
+  const { status, members, uncleanElections, oneInSyncSeconds, assignment } = controller;
   const sentences = [
     uncleanElections === 0 ? "No unclean election." : `${countOfNoun(uncleanElections, "unclean election")}.`,
   ];
@@ -77,6 +77,10 @@ function describeController({ controller, shards }: Report): readonly string[] {
       `The final in-sync set is ${assignment.inSync.length === 0 ? "empty" : listAtMost(assignment.inSync)}.`,
     );
   if (status !== "up") sentences.push(`The controller is ${status} at the end.`);
+  if (members !== undefined)
+    sentences.push(
+      `Of its ${countOfNoun(members.total, "member")}, ${members.running} can vote, and ${members.leader ?? "none"} leads.`,
+    );
   return [sentences.join(" ")];
 }
 

@@ -57,7 +57,7 @@ export const OPENSEARCH: Database = {
         },
         refreshInterval: "1s",
       },
-      clients: { following: "Clients try another node when one does not answer, and that node finds the new primary." },
+      clients: { following: "Clients try another node when one does not answer." },
       shards: { healAfter: "60s" },
       derivation: [
         "The timings are the defaults of follower_check: three checks of 10 s each, 1 s apart. A closed connection bypasses them.",

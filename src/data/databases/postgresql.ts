@@ -21,7 +21,7 @@ const PATRONI = {
     },
   },
   clients: {
-    following: "Clients try every server when writes stall, like a multi-host libpq connection with a timeout.",
+    following: "Clients try every server when writes stall, like multi-host libpq.",
   },
   derivation: [
     "The timings are the defaults of ttl, loop_wait and retry_timeout.",

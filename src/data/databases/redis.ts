@@ -66,7 +66,7 @@ export const REDIS: Database = {
       },
       clients: {
         sticky:
-          "Clients behave like ioredis 6 with its defaults: they stay with a silent leader until it returns. For a client that follows the failover, set client to following.",
+          "Clients behave like ioredis 6 with its defaults: they stay with a silent leader until it returns. The setting “client” can make them follow the failover.",
         following: "Clients follow the failover, like ioredis with failoverDetector and quick reconnection.",
       },
       derivation: [

@@ -1,5 +1,7 @@
 /** Converts between a cluster's description, scenario files and run configurations. */
+import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { machineName } from "../../model/protocol/shards.ts";
 import { buildRunConfig } from "../scenarios/buildConfig.ts";
 import { checkScenario, type ScenarioResult } from "../scenarios/scenario.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile } from "../scenarios/schema.ts";
@@ -28,4 +30,9 @@ export function checkSetup(setup: object): ScenarioResult<ClusterSetup> {
 /** The setup must be valid. */
 export function configOfSetup(setup: ClusterSetup, seed?: number): RunConfig {
   return buildRunConfig(scenarioOfSetup(setup), seed);
+}
+
+/** The name of a replica or, with shards, of a machine. */
+export function nameMember({ shards }: RunConfig, id: ReplicaId): string {
+  return shards === undefined ? nameOf(id) : machineName(id);
 }

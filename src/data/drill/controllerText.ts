@@ -8,7 +8,7 @@ import {
   listPlaces,
   listSinglePointsOfFailure,
 } from "../../model/protocol/controllerMembers.ts";
-import { nameMember } from "./faultTargets.ts";
+import { nameMember } from "./clusterSetup.ts";
 
 function describeSite(config: RunConfig, { address, zone }: ControllerMember): string {
   if (isReplica(address)) return `on ${nameMember(config, address)}`;
@@ -20,13 +20,16 @@ function describeSeparate(config: RunConfig, region: string | undefined): string
   const zones = listPlaces(config).length;
   const outage =
     zones === 0 ? "" : `, and to survive a zone outage${zones < 3 ? ", which takes a third location" : ""}`;
-  return `is assumed to run on separate machines${outage}. If it shares the data machines, set cluster.controller.members to shared`;
+  return `is assumed to run on separate machines${outage}`;
 }
 
 function describeMembers(config: RunConfig, members: readonly ControllerMember[]): string {
   const count = plural(members.length, "member");
-  if (config.cluster.controller?.members !== "shared")
-    return `has ${count}: ${formatList(members.map((member) => describeSite(config, member)))}`;
+  if (config.cluster.controller?.members !== "shared") {
+    const sites = members.map((member) => describeSite(config, member)).sort();
+    const counted = [...new Set(sites)].map((site) => `${sites.filter((one) => one === site).length} ${site}`);
+    return `has ${count}: ${formatList(counted)}`;
+  }
   const extra = members.filter(({ address }) => !isReplica(address)).length;
   if (extra > 0)
     return `has ${count}: one beside each replica, and ${extra} on ${extra === 1 ? "a node" : "nodes"} assumed to have no replica`;
@@ -44,12 +47,16 @@ export function describeControllerPlacement(config: RunConfig, name: string | un
 }
 
 export function warnAboutMajority(config: RunConfig): readonly string[] {
-  const { machines, zones } = listSinglePointsOfFailure(config);
-  const isShared = config.cluster.controller?.members === "shared";
+  const { members, region, lease } = config.cluster.controller ?? {};
+  const { machines, zones } =
+    members === undefined
+      ? { machines: [], zones: region === undefined ? [] : [region] }
+      : listSinglePointsOfFailure(config);
+  const isShared = members === "shared";
   const named =
     isShared && machines.length === 1 ? ["the one machine that votes"] : machines.map((id) => nameMember(config, id));
   const loses = (what: readonly string[]): string =>
-    `Losing ${formatList(what, "or")} leaves the controller without a majority, so nothing can fail over.`;
+    `Losing ${formatList(what, "or")} leaves the controller without a majority, so nothing can fail over${lease === undefined ? "" : " and the leader can lose its lease"}.`;
   return [
     ...(machines.length === 0 ? [] : [`${loses(named)} Run three members on three machines.`]),
     ...(zones.length === 0

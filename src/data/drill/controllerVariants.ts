@@ -3,10 +3,10 @@ import { present } from "../../base/assert.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { listControllerMembers, listMemberMachines } from "../../model/protocol/controllerMembers.ts";
 import { withOption } from "../scenarios/optionPaths.ts";
-import { configOfSetup } from "./clusterSetup.ts";
+import { configOfSetup, nameMember } from "./clusterSetup.ts";
 import type { ClusterSetup, FailureTask } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
-import { findFollowerTarget, findLeaderTarget, listInitialRoles, nameMember } from "./faultTargets.ts";
+import { findFollowerTarget, findLeaderTarget, listInitialRoles } from "./faultTargets.ts";
 
 /** The failures of one machine. If a follower fails first, the machine in question is the leader's. */
 const MACHINE_FAULTS: readonly FailureId[] = [

@@ -99,7 +99,7 @@ function describeLengths(id: FailureId, result: CellResult, config: RunConfig, h
         ? [`Each restart takes ${restart} s`]
         : [];
     case "leader-restart":
-      return hasCounts || outage > 0 ? [`Down for ${toSeconds(chooseQuickRestartTime(config))} s`] : [];
+      return hasCounts || outage > 0 ? [`It is back after ${toSeconds(chooseQuickRestartTime(config))} s`] : [];
     case "follower-then-leader": {
       const both = toSeconds(chooseBothDownTime(config));
       if (hasCounts)

@@ -1,7 +1,7 @@
 /** Chooses the victims of the drill's faults in a running cluster. A member is a replica, or a machine with shards. */
 
 import { present } from "../../base/assert.ts";
-import { clientIds, homeReplicaOf, nameOf, type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
+import { clientIds, homeReplicaOf, nameOf, replicaIds, slotOf } from "../../base/ids.ts";
 import { committedMembers } from "../../model/cluster/membership.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
@@ -13,11 +13,8 @@ import { computePlacement } from "../../model/protocol/placement.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
+import { nameMember } from "./clusterSetup.ts";
 import type { MemberRole } from "./drillTypes.ts";
-
-export function nameMember({ shards }: RunConfig, id: ReplicaId): string {
-  return shards === undefined ? nameOf(id) : machineName(id);
-}
 
 function listMembers(config: RunConfig): readonly string[] {
   return replicaIds(memberCount(config)).map((id) => nameMember(config, id));

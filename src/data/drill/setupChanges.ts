@@ -94,7 +94,7 @@ export function findChanges(setup: ClusterSetup): SettingValues {
 export function formatChanges(values: SettingValues): string {
   const short = Object.entries(values).map(([name, value]) => [
     currentSpelling(
-      name.replace(/^(cluster|shards|network|workload)\.(controller\.(?!region)|leaderless\.|rules\.)?/, ""),
+      name.replace(/^(cluster|shards|network|workload)\.(controller\.(?!region|members)|leaderless\.|rules\.)?/, ""),
     ),
     `${value}`.length > MAX_VALUE_LENGTH ? "custom" : value,
   ]);

@@ -80,7 +80,12 @@ const clusterMetrics = {
     },
   },
   members: { voters: "count", learners: "count", left: "count", openOrders: "count" },
-  controller: { uncleanElections: "count", oneInSyncSeconds: "s", assignment: { term: "count", inSync: "count" } },
+  controller: {
+    members: { total: "count", running: "count" },
+    uncleanElections: "count",
+    oneInSyncSeconds: "s",
+    assignment: { term: "count", inSync: "count" },
+  },
   load: { requests: "count", attempts: "count", dropped: "count", goodput: "count" },
   backups: { taken: "count", restores: "count", discardedWrites: "count", recoveredWrites: "count" },
   messages: { sent: "count", delivered: "count", dropped: "count" },

@@ -20,6 +20,14 @@ export function isReallyInSync({ assignment, contacts }: ControllerState, member
   return assignment.inSync.includes(member.id) && hasData(member) && isDiskKnown;
 }
 
+/** The rules are often told only who stores writes, so a member beside a replica that rejects them counts as given. */
+function readMajority(members: readonly Member[], majority: ControllerFacts["majority"]): ControllerFacts["majority"] {
+  if (majority === undefined) return undefined;
+  const rejecting = members.filter(({ alive, conditions }) => alive && !conditions.paused && conditions.refusesWrites);
+  const among = majority.among.filter((id) => !rejecting.some((member) => member.id === id));
+  return { among, needed: Math.max(0, majority.needed - (majority.among.length - among.length)) };
+}
+
 /** The input for the quorum rules; undefined in a cluster without a controller. */
 export function readControllerFacts(cluster: ClusterView): ControllerFacts | undefined {
   const { controller, network, config } = cluster;
@@ -35,7 +43,10 @@ export function readControllerFacts(cluster: ClusterView): ControllerFacts | und
     assignment: controller.assignment,
     connected: members.filter(isConnected).map(({ id }) => id),
     eligible: members.filter(isEligible).map(({ id }) => id),
-    ...(placement && { majority: placement.majority, connectedAfterElection: placement.connectedAfterElection }),
+    ...(placement && {
+      majority: readMajority(members, placement.majority),
+      connectedAfterElection: placement.connectedAfterElection,
+    }),
   };
 }
 

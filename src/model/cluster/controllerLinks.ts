@@ -71,10 +71,10 @@ export function reachesController(
   return borrowLinks(machines, member, machine).every(({ isCut }) => !isCut);
 }
 
-/** A new leading member restarts every silence timer, and finds the connections of killed replicas closed. */
-function startTerm(state: ClusterState): void {
+/** The leading member finds the connections of killed replicas closed. A new one also restarts every silence timer. */
+function resumeWork(state: ClusterState, isElected: boolean): void {
   const { now, members, config } = state;
-  present(state.controller, "a controller").timersSince = now;
+  if (isElected) present(state.controller, "a controller").timersSince = now;
   if (config.cluster.controller?.detectsDisconnect !== true) return;
   for (const { id, alive, refuses } of members)
     if (!alive && refuses) sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);
@@ -110,7 +110,7 @@ export function followGroup(
     dropPartitionedMessages(state);
     state.monitor?.relinked(state);
   }
-  if (event?.kind === "controllerResumed" && event.isElected) startTerm(state);
+  if (event?.kind === "controllerResumed") resumeWork(state, event.isElected);
 }
 
 /** Reviews the members of an unsharded cluster's controller. The replicas in `orders` count as started or stopped. */

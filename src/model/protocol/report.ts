@@ -249,8 +249,10 @@ export interface Report {
 
 /** What the controller decided during the run. */
 export interface ControllerReport {
-  /** The controller's own state at the end. */
+  /** The controller's own state at the end. It is also "down" while none of its members leads. */
   readonly status: "up" | "down" | "paused";
+  /** Present unless the controller is separate. `running` counts the members that can vote. */
+  readonly members?: { readonly total: number; readonly running: number; readonly leader: string | null };
   /** Appointments of a leader from outside the in-sync set, including forced ones. With shards, their total. */
   readonly uncleanElections: number;
   /** Virtual seconds in which the in-sync set had at most one replica. A sharded cluster reports its worst shard. */

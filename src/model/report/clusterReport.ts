@@ -1,7 +1,7 @@
 /** The report on a cluster, one JSON object. docs/reference/report.md has its schema. */
 
 import { hashText } from "../../base/hash.ts";
-import { nameOf } from "../../base/ids.ts";
+import { type Address, isReplica, nameOf } from "../../base/ids.ts";
 import { toMillis, toSeconds, ZERO } from "../../base/units.ts";
 import { committedMembers, groupRequestsByAction, membershipOf } from "../cluster/membership.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -20,6 +20,7 @@ import { buildClientsReport, countWriteOutcomes } from "../observers/requestFigu
 import { votersOf } from "../protocol/membership.ts";
 import { findOverloadOption } from "../protocol/overload.ts";
 import type { ReplicaReport, Report, VerdictReport } from "../protocol/report.ts";
+import { machineName } from "../protocol/shards.ts";
 import { REGIONAL_GUARANTEES, type Verdict, type VerdictName } from "../protocol/verdict.ts";
 import type { OwnWriteCounter } from "./ownWritesFound.ts";
 import type { SplitBrainTimer } from "./splitBrainTime.ts";
@@ -83,12 +84,21 @@ function membersReport(state: ClusterState): Pick<Report, "members"> {
   return { members: { voters, learners, left: left.map(nameOf), openOrders: groupRequestsByAction(orders).length } };
 }
 
-function controllerReport({ controller }: ClusterState, meter: AssignmentMeter): Pick<Report, "controller"> {
+function controllerReport({ controller, config }: ClusterState, meter: AssignmentMeter): Pick<Report, "controller"> {
   if (controller === undefined) return {};
   const { term, leader, inSync } = controller.assignment;
+  const { group } = controller.placement ?? {};
+  const nameMember = (one: Address): string =>
+    config.cluster.shard !== undefined && isReplica(one) ? machineName(one) : nameOf(one);
+  const members = group && {
+    total: group.members.length,
+    running: group.members.filter(({ status }) => status === "up").length,
+    leader: group.leader === undefined ? null : nameMember(group.leader),
+  };
   return {
     controller: {
-      status: controller.status,
+      status: controller.status === "up" && members?.leader === null ? "down" : controller.status,
+      ...(members && { members }),
       uncleanElections: meter.countUncleanElections(),
       oneInSyncSeconds: toSeconds(meter.timeWithOneInSync()),
       assignment: { term, leader: nameOf(leader), inSync: inSync.map(nameOf) },

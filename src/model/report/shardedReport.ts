@@ -137,6 +137,7 @@ function mergeControllers(reports: readonly Report[]): Pick<Report, "controller"
   return {
     controller: {
       status: first.status,
+      ...(first.members && { members: first.members }),
       uncleanElections: all.reduce((total, { uncleanElections }) => total + uncleanElections, 0),
       oneInSyncSeconds: Math.max(...all.map(({ oneInSyncSeconds }) => oneInSyncSeconds)),
     },

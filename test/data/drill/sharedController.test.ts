@@ -1,7 +1,9 @@
 // The drill of a cluster whose controller runs on its data machines, and the failures that depend on its clients.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
+import { millis, seconds } from "../../../src/base/units.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
 import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
@@ -56,7 +58,7 @@ describe("a machine's fault", () => {
         expect(tasks.length).toBeGreaterThan(0);
         if (!isSharded || Reflect.get(cluster.controller, "members") === "shared") expect(tasks).toHaveLength(2);
         for (const task of tasks) {
-          const { scenario } = runFailureTrial({ ...task, faultLength: 1_000_000 });
+          const { scenario } = runFailureTrial({ ...task, faultLength: seconds(1) });
           const [fault = {}] = scenario.actions ?? [];
           const victim = Number((Reflect.get(fault, "machine") ?? Reflect.get(fault, "replica")).slice(1));
           expect(listControllerMembers(configOfSetup(task.setup))[0]?.address === victim).toBe(task.leadsController);
@@ -74,7 +76,9 @@ describe("a machine's fault", () => {
     );
     expect(textOf(three, "controller-down")).not.toContain("leads the controller");
     const report = buildDrillReport({ table: three, searches: [] });
-    expect(listExceededLimits(report, { maxOutage: 2_000_000, exempt: [] }).join()).toContain("leader-pause");
+    expect(listExceededLimits(report, { maxLost: undefined, maxOutage: seconds(2), exempt: [] }).join()).toContain(
+      "leader-pause",
+    );
     const pause = report.clusters[0]?.failures.find(({ id }) => id === "leader-pause");
     expect(pause?.byController?.leading.writeOutageSeconds.max).toBe(pause?.writeOutageSeconds.max);
     expect(pause?.byController?.other.writeOutageSeconds.min).toBe(pause?.writeOutageSeconds.min);
@@ -155,7 +159,8 @@ describe("a quick restart", () => {
       table: await drillSetup({ cluster: { preset: "etcd", replicas: 1 } }),
       searches: [],
     });
-    const exceeded = (exempt: FailureId[]) => listExceededLimits(report, { maxOutage: 1_000, exempt }).join();
+    const exceeded = (exempt: FailureId[]) =>
+      listExceededLimits(report, { maxLost: undefined, maxOutage: millis(1), exempt }).join();
     expect(exceeded([])).toContain("leader-restart");
     expect(exceeded(["leader-crash"])).not.toContain("leader-restart");
   });

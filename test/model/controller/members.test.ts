@@ -59,6 +59,19 @@ describe("the majority", () => {
     expect([2, 3].map(sustains)).toEqual([false, true]);
   });
 
+  it("includes the member beside a replica that rejects writes", () => {
+    const { controller, state } = runWithController([act(1, "refuseWrites", "r2")], {
+      controller: { ...SHARED, lease: "400ms" },
+    });
+    const rules = quorumRulesOf(state.config.cluster, undefined, { controller });
+    expect(canSustainWrites(rules, replicaIds(2), replicaId(1), [replicaId(1)])).toBe(true);
+  });
+
+  it("is reported by the command line when it is gone", () => {
+    const { report } = runWithController([act(1, "crash", "r2")], { controller: SHARED });
+    expect(report.controller).toMatchObject({ status: "down", members: { total: 2, running: 1, leader: null } });
+  });
+
   it("is protected by a rolling restart, unless no restart could keep it", () => {
     const restart = act(2, "restartAll", undefined, { lasts: "100ms" });
     const stops = (run: ReturnType<typeof runWithController>) =>
@@ -95,6 +108,16 @@ describe("an election", () => {
   it("does not happen if a frozen member wakes up in time", () => {
     const run = runWithController([act(1, "pause", "r1", { for: "200ms" })], THREE);
     expect(run.eventsOf("controllerResumed")).toMatchObject([{ member: 1, isElected: false, second: 1.2 }]);
+  });
+
+  it("is not needed to notice a replica that was killed while the majority was gone", () => {
+    const controller = { ...SHARED, firstMember: "r3", failoverAfter: "3s", detectsDisconnect: true };
+    const run = runWithController([act(1, "crash", "r2", { for: "500ms" }), act(1.2, "crash", "r1")], {
+      ...THREE,
+      controller,
+    });
+    expect(run.eventsOf("controllerResumed")).toMatchObject([{ member: 3, isElected: false }]);
+    expect(run.eventsOf("leaderAppointed")[0]?.second).toBeLessThan(1.7);
   });
 
   it("moves the controller to the majority's side of a partition", () => {

@@ -1,5 +1,4 @@
 /** Reads from the form where the controller runs. The field exists only in a cluster with a controller. */
-import { warnAboutMajority } from "../../../data/drill/controllerText.ts";
 import { listZoneNames } from "../../../data/drill/drillPlan.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { findPlacement, listPlacements, moveController, replaceController } from "../../store/controllerPlacements.ts";
@@ -15,13 +14,4 @@ export function readPlacement(reader: FieldReader, before: RunConfig, config: Ru
   const usual = choices.find(({ value }) => value === former?.value) ?? findPlacement(controller, zones);
   const { options } = reader.choose("placement", usual, choices);
   return replaceController(config, moveController(controller, options));
-}
-
-/** A controller in one zone has its majority there, as a single member would. */
-export function warnAboutPlacement(config: RunConfig): readonly string[] {
-  const { controller } = config.cluster;
-  if (controller?.region === undefined) return warnAboutMajority(config);
-  return warnAboutMajority(
-    replaceController(config, moveController(controller, { members: [{ zone: controller.region }] })),
-  );
 }

@@ -3,6 +3,7 @@
 import { deepEqual } from "../../../base/equality.ts";
 import { MAX_REPLICAS } from "../../../base/ids.ts";
 import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../data/drill/clusterSetup.ts";
+import { warnAboutMajority } from "../../../data/drill/controllerText.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
 import { describeMemoryUse } from "../../../data/memoryEstimate.ts";
 import { expandSettings } from "../../../data/scenarios/databaseSettings.ts";
@@ -18,7 +19,7 @@ import { supports } from "../../../model/protocol/features.ts";
 import { withoutOverloadOptions } from "../../../model/protocol/overload.ts";
 import { DEFAULT_SHARDS, PAGE_HEAL_DELAY } from "../../../model/protocol/shards.ts";
 import { checkHeartbeatInterval } from "../../../model/protocol/timeouts.ts";
-import { readPlacement, warnAboutPlacement } from "./changePlacement.ts";
+import { readPlacement } from "./changePlacement.ts";
 import { type GroupDraft, readSettingFields, writeSettings } from "./changeSettings.ts";
 import { changeSize, type Purpose, readSize, sizeOf } from "./changeSize.ts";
 import { buildSystemDefaults, changeSystem } from "./changeSystem.ts";
@@ -187,7 +188,7 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const result = configOfSetup(checked.value);
   const warnings = [
     ...warnAboutDatabase(scenarioOfSetup(checked.value), result),
-    ...warnAboutPlacement(result),
+    ...warnAboutMajority(result),
     ...listWarnings(result, purpose),
   ];
   return { texts, choices, problems, setup: checked.value, dropped, warnings: warnings.concat(warning ?? []) };
