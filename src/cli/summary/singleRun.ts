@@ -77,9 +77,10 @@ function describeController({ controller, shards }: Report): readonly string[] {
       `The final in-sync set is ${assignment.inSync.length === 0 ? "empty" : listAtMost(assignment.inSync)}.`,
     );
   if (status !== "up") sentences.push(`The controller is ${status} at the end.`);
-  if (members !== undefined)
+  if (members === undefined) sentences.push("The controller runs on separate machines.");
+  else
     sentences.push(
-      `Of its ${countOfNoun(members.total, "member")}, ${members.running} can vote, and ${members.leader ?? "none"} leads.`,
+      `Of the controller's ${countOfNoun(members.total, "member")}, ${members.running} can vote, and ${members.leader ?? "none"} leads.`,
     );
   return [sentences.join(" ")];
 }

@@ -77,7 +77,7 @@ export const REDIS: Database = {
         "demoteAfter is fitted to measurements. Sentinel’s source code waits at least 8 s before it demotes a returning master.",
       ],
       differences: [
-        "One controller stands for all Sentinels, so they cannot disagree.",
+        "One controller stands for all Sentinels, so they cannot disagree. A simulated Sentinel that has lost its disk needs a majority to rejoin, which a real one does not.",
         "After a partition or a power failure, a real client that stayed with its leader can need many more seconds, because TCP retransmits at growing intervals.",
         "A simulated leader with a new, empty disk is replaced at once. A real one that returns before a failover erases its followers, as the simulated one does with appendonly no.",
         "With appendonly no, a simulated replica restarts from its last snapshot, as if RDB snapshots were on.",

@@ -1,4 +1,5 @@
 /** Says where a drill's controller runs, and warns of layouts in which one fault takes its majority. */
+
 import { formatList, plural } from "../../base/formatText.ts";
 import { isReplica } from "../../base/ids.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
@@ -8,6 +9,7 @@ import {
   listPlaces,
   listSinglePointsOfFailure,
 } from "../../model/protocol/controllerMembers.ts";
+import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
 import { nameMember } from "./clusterSetup.ts";
 
 function describeSite(config: RunConfig, { address, zone }: ControllerMember): string {
@@ -15,12 +17,16 @@ function describeSite(config: RunConfig, { address, zone }: ControllerMember): s
   return zone === undefined ? "on a separate machine" : `in zone “${zone}”`;
 }
 
+/** What is assumed of machines that are in no zone; undefined without zones. */
+function describeZoneOutage(config: RunConfig): string | undefined {
+  const zones = listPlaces(config).length;
+  return zones === 0 ? undefined : `to survive a zone outage${zones < 3 ? ", which takes a third location" : ""}`;
+}
+
 function describeSeparate(config: RunConfig, region: string | undefined): string {
   if (region !== undefined) return `runs on separate machines in zone “${region}”`;
-  const zones = listPlaces(config).length;
-  const outage =
-    zones === 0 ? "" : `, and to survive a zone outage${zones < 3 ? ", which takes a third location" : ""}`;
-  return `is assumed to run on separate machines${outage}`;
+  const outage = describeZoneOutage(config);
+  return `is assumed to run on separate machines${outage === undefined ? "" : `, and ${outage}`}`;
 }
 
 function describeMembers(config: RunConfig, members: readonly ControllerMember[]): string {
@@ -43,7 +49,10 @@ export function describeControllerPlacement(config: RunConfig, name: string | un
   if (controller === undefined) return [];
   const members = listControllerMembers(config);
   const place = members.length === 0 ? describeSeparate(config, controller.region) : describeMembers(config, members);
-  return [`The controller${name === undefined ? "" : ` (${name})`} ${place}.`];
+  const isOutside = members.some(({ address, zone }) => !isReplica(address) && zone === undefined);
+  const outage = isOutside ? describeZoneOutage(config) : undefined;
+  const outside = outage === undefined ? "" : ` A member on its own machine is assumed ${outage}.`;
+  return [`The controller${name === undefined ? "" : ` (${name})`} ${place}.${outside}`];
 }
 
 export function warnAboutMajority(config: RunConfig): readonly string[] {
@@ -55,10 +64,16 @@ export function warnAboutMajority(config: RunConfig): readonly string[] {
   const isShared = members === "shared";
   const named =
     isShared && machines.length === 1 ? ["the one machine that votes"] : machines.map((id) => nameMember(config, id));
+  const all = listControllerMembers(config);
+  const isFragile = all.length > 0 && countVotesToElect(all.length) === all.length;
+  const victims = [
+    ...named,
+    ...(isFragile && all.some(({ address }) => !isReplica(address)) ? ["a member’s own machine"] : []),
+  ];
   const loses = (what: readonly string[]): string =>
     `Losing ${formatList(what, "or")} leaves the controller without a majority, so nothing can fail over${lease === undefined ? "" : " and the leader can lose its lease"}.`;
   return [
-    ...(machines.length === 0 ? [] : [`${loses(named)} Run three members on three machines.`]),
+    ...(victims.length === 0 ? [] : [`${loses(victims)} Run three members on three machines.`]),
     ...(zones.length === 0
       ? []
       : [`${loses(zones.map((zone) => `zone “${zone}”`))} Spread the members over three zones.`]),

@@ -90,6 +90,11 @@ function checkMembers(file: ScenarioFile, { members = "separate", firstMember, r
   if (members === "shared") return undefined;
   if (firstMember !== undefined && !members.includes(firstMember))
     return problemAt([...PATH, "firstMember"], 'must be listed in "members"', firstMember);
+  if (members.includes("separate") && listPlaceNames(file).includes("separate"))
+    return problemAt(
+      [...PATH, "members"],
+      `uses "separate" for a machine in none of the ${place}, but one of them has that name. Rename it.`,
+    );
   const zones = listPlaceNames(file).filter((name) => !MACHINE_NAME.test(name));
   const expected = `${machines}${zones.length === 0 ? "" : `, one of the ${place} ${zones.join(", ")},`} or "separate"`;
   return findFirstProblem(members, (name, at) => {

@@ -30,7 +30,16 @@ export function warnAboutUnlistedController(actions: readonly ActionFile[], conf
   const countMembersAt = createMemberCounter(actions, config);
   return actions.flatMap((action, position) => {
     if (action.do !== "partition") return [];
-    const listed = resolveListedGroups(action.groups, config).flat();
+    const groups = resolveListedGroups(action.groups, config);
+    const listed = groups.flat();
+    // The page writes `alone`, and may name the controller only to record where the unlisted members were.
+    const isPinned =
+      action.alone !== true && groups.some((group) => group.includes(CONTROLLER) && group.some(isReplica));
+    if (isPinned && members.length > 0 && members.every(isReplica)) {
+      const message =
+        'cannot choose the side of the controller, whose members stay with their machines. Remove "controller" from the group.';
+      return [formatScenarioProblem(problemAt(["actions", position, "groups"], message))];
+    }
     if (listed.includes(CONTROLLER) || listed.filter(isReplica).length < countMembersAt(action)) return [];
     if (members.length > 0 && members.every((member) => listed.includes(member))) return [];
     const message = `lists every ${config.shards === undefined ? "replica" : "machine"} but not the controller, so no side can reach ${members.length === 0 ? "the controller" : "its members on other machines"}. Add "controller" to a group, or give it a group of its own.`;

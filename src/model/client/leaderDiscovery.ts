@@ -5,7 +5,8 @@
  */
 
 import type { ReplicaId, Term } from "../../base/ids.ts";
-import { after, between, micros, NEVER, ZERO } from "../../base/units.ts";
+import { after, between, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
+import { DEFAULT_WORKLOAD } from "../protocol/config.ts";
 import { knownVoters } from "./replicaBackoff.ts";
 import type { ClientOperation, ClientRequest, ClientState } from "./state.ts";
 import { type ClientStepContext, getWriteRouting, sendTo } from "./stepContext.ts";
@@ -20,9 +21,14 @@ const PROBE_BACKOFF_FACTOR = 2;
  */
 const REDIRECT_LIMIT = 4;
 
+/** A sticky client needs probes to reconnect, even if the workload has turned them off for overdue requests. */
+function findProbeDelay(context: ClientStepContext): Micros | undefined {
+  return context.config.workload.findLeaderAfter ?? (isSticky(context) ? DEFAULT_WORKLOAD.findLeaderAfter : undefined);
+}
+
 /** True if the client probes all replicas for the leader. Legacy runs try one replica after another instead. */
 export function usesLeaderProbes(context: ClientStepContext): boolean {
-  return context.config.workload.findLeaderAfter !== undefined && getWriteRouting(context).followsLeader;
+  return findProbeDelay(context) !== undefined && getWriteRouting(context).followsLeader;
 }
 
 /** True for a write, or a read that only the leader answers, if the client finds the leader by asking. */
@@ -72,13 +78,13 @@ function waitForLeader({ state, at }: ClientStepContext, operation: ClientOperat
  * reply. Otherwise they still go to `tried`.
  */
 function search(context: ClientStepContext, tried: ReplicaId, refused: boolean): void {
-  const { state, at, config } = context;
+  const { state, at } = context;
   const before = state.search;
   if (before !== undefined && before.tried === tried && at < before.repeatAt) {
     before.refused ||= refused;
     return;
   }
-  const wait = config.workload.findLeaderAfter ?? ZERO;
+  const wait = findProbeDelay(context) ?? ZERO;
   const repeatAt = after(at, micros(PROBE_INTERVAL_FACTOR * wait));
   state.search = { tried, repeatAt, quietUntil: ZERO, refused: refused || before?.refused === true };
   for (const to of knownVoters(state.known)) {

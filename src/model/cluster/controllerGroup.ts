@@ -3,11 +3,12 @@
  * one state machine, and this module computes where it is and whether it works. All shards share one group.
  */
 
-import { type Address, CONTROLLER, controllerMemberId, isReplica, type ReplicaId } from "../../base/ids.ts";
+import { deepEqual } from "../../base/equality.ts";
+import { type Address, CONTROLLER, controllerMemberId, isReplica, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import { after, earlier, later, type Micros, NEVER } from "../../base/units.ts";
 import { type Disconnections, groupOf, linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
-import type { RunConfig } from "../protocol/config.ts";
+import { memberCount, type RunConfig } from "../protocol/config.ts";
 import type {
   ControllerConfig,
   ControllerEvent,
@@ -31,6 +32,8 @@ interface Vacancy {
 
 export interface ControllerGroup {
   members: readonly ControllerMember[];
+  /** The data machines from which `members` was derived. */
+  machines: readonly ReplicaId[];
   /** The member that leads or, during a vacancy, that led last. */
   leader: Address;
   vacancy: Vacancy | undefined;
@@ -61,7 +64,17 @@ export interface GroupReview {
 export function createControllerGroup(config: RunConfig): ControllerGroup | undefined {
   const members = listControllerMembers(config);
   const [first] = members;
-  return first && { members, leader: first.address, vacancy: undefined, faults: new Map(), wiped: [], nextAt: NEVER };
+  return (
+    first && {
+      members,
+      machines: replicaIds(memberCount(config)),
+      leader: first.address,
+      vacancy: undefined,
+      faults: new Map(),
+      wiped: [],
+      nextAt: NEVER,
+    }
+  );
 }
 
 /** The machines whose links stand for those of `address`. A member in a zone has the links of that zone's machines. */
@@ -151,6 +164,10 @@ export function recordMemberFault(
       if (target === CONTROLLER) group.wiped = [];
       group.faults.delete(target);
       break;
+    case "restoreBackup":
+      // A cluster that is restored as a whole gets a new controller too.
+      if (command.only === undefined) group.wiped = [];
+      break;
     case "resumeController":
       group.faults.delete(target);
       break;
@@ -158,21 +175,34 @@ export function recordMemberFault(
   }
 }
 
-/** A member leaves with its machine. The others elect a successor at once if it led. */
-function dismissMembers(group: ControllerGroup, config: ControllerConfig, machines: Machines): void {
-  if (group.members.every(({ address }) => !isReplica(address) || machines.ids.includes(address))) return;
-  group.members = listControllerMembers(machines.config, machines.ids);
-  if (!group.members.some(({ address }) => address === group.leader)) endProcess(group, config, machines.now, true);
+/**
+ * Members join and leave with their machines, which takes a working controller. A listed member moves to a machine of
+ * its own instead, where it stays down if it was down. `before` is the view from the last review.
+ */
+function followMachines(
+  group: ControllerGroup,
+  config: ControllerConfig,
+  machines: Machines,
+  before: ControllerGroupView | undefined,
+): void {
+  if (group.vacancy !== undefined || deepEqual(group.machines, machines.ids)) return;
+  const members = listControllerMembers(machines.config, machines.ids, config.oddMembers ? group.leader : undefined);
+  const hasShrunk = group.machines.some((id) => !machines.ids.includes(id));
+  // A newcomer that is down or cut off must not cost the leading member its majority.
+  if (!hasShrunk && !listCandidates({ ...group, members }, machines).includes(group.leader)) return;
+  for (const [at, site] of (typeof config.members === "object" ? config.members : []).entries()) {
+    const old = before?.members.find(({ address }) => "machine" in site && address === site.machine);
+    if (old?.ownStatus === "down" && !members.some(({ address }) => address === old.address))
+      group.faults.set(controllerMemberId(at + 1), "down");
+  }
+  Object.assign(group, { members, machines: machines.ids });
+  if (!members.some(({ address }) => address === group.leader)) endProcess(group, config, machines.now, true);
 }
 
-/** Members join, and return from a wipe, only while the controller works. */
-function admitMembers(group: ControllerGroup, machines: Machines): void {
+function readmitWiped(group: ControllerGroup, machines: Machines): void {
   const isBack = (address: Address): boolean =>
     readStatus(group, machines, address) === "wiped" && areConnected(machines, group.leader, address);
   group.wiped = group.wiped.filter((address) => !isBack(address));
-  const joined = { ...group, members: listControllerMembers(machines.config, machines.ids) };
-  // A newcomer that is down or cut off must not cost the leading member its majority.
-  if (listCandidates(joined, machines).includes(group.leader)) group.members = joined.members;
 }
 
 function advanceVacancy(
@@ -200,11 +230,11 @@ export function reviewGroup(
   machines: Machines,
   before: ControllerGroupView | undefined,
 ): GroupReview {
-  dismissMembers(group, config, machines);
+  followMachines(group, config, machines, before);
   const candidates = listCandidates(group, machines);
   const works = group.vacancy === undefined && candidates.includes(group.leader);
   const resumed = works ? undefined : advanceVacancy(group, config, machines.now, candidates);
-  if (group.vacancy === undefined) admitMembers(group, machines);
+  if (group.vacancy === undefined) readmitWiped(group, machines);
   const { vacancy, leader, members } = group;
   const [successor] = candidates;
   group.nextAt = earlier(vacancy?.endsAt ?? NEVER, machines.changesAt);

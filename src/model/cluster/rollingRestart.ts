@@ -5,8 +5,8 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { CommandProblem } from "../protocol/commands.ts";
 import { wouldLoseMajority } from "../protocol/controllerMembers.ts";
-import { minimumInSync } from "../protocol/effectiveConfig.ts";
-import { restartRulesAmong } from "../protocol/quorumRules.ts";
+import { minFollowersOf } from "../protocol/effectiveConfig.ts";
+import { countRequiredReplicas, restartRulesAmong } from "../protocol/quorumRules.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
 import { lacksController, readControllerFacts } from "./controllerFacts.ts";
 import { canStoreWrites } from "./disk.ts";
@@ -14,6 +14,11 @@ import { committedMembers } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
 import { listVoterReach } from "./quorumHealth.ts";
 import { problem } from "./valueChecks.ts";
+
+/** A sharded cluster asks this question itself, about its machines. */
+function wouldStopController({ config, controller }: ClusterView, stopped: readonly ReplicaId[]): boolean {
+  return config.cluster.shard === undefined && wouldLoseMajority(controller?.placement?.group, stopped);
+}
 
 /**
  * True if stopping these voters would cost the quorum because other voters are unavailable. A cluster that loses its
@@ -28,12 +33,11 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
   const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
   const others = voters.length - stopped.length;
   if (stopped.length === 0 || others <= 0) return false;
-  // A sharded cluster asks this question itself, about its machines.
-  if (config.shard === undefined && wouldLoseMajority(cluster.controller?.placement?.group, stopped)) return true;
+  if (wouldStopController(cluster, stopped)) return true;
   if (controller !== undefined) {
     const { leader } = controller.assignment;
     // A restarted replica needs the controller to rejoin, and an in-sync replica must be there to take over.
-    const hasTooFew = others < minimumInSync(config, voters.length);
+    const hasTooFew = others < countRequiredReplicas(config, voters.length);
     return !remaining.some(
       ({ id, reachable }) =>
         (id === leader || stopped.includes(leader)) &&
@@ -48,7 +52,11 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
 /** True if stopping these replicas would stop the whole in-sync set, which a leadership transfer can prevent. */
 export function mustTransferFirst(cluster: ClusterView, stopped: readonly ReplicaId[]): boolean {
   const controller = readControllerFacts(cluster);
-  if (controller === undefined) return false;
+  if (controller === undefined || wouldStopController(cluster, stopped)) return false;
+  const others = committedMembers(cluster).voters.length - stopped.length;
+  // No transfer helps if the successor would hear too few followers.
+  if (listVoterReach(cluster, stopped).length < Math.min(others, minFollowersOf(cluster.config.cluster) + 1))
+    return false;
   const { leader, inSync } = controller.assignment;
   const canTakeOver = listVoterReach(cluster).some(
     ({ id, reachable }) => !stopped.includes(id) && reachable.includes(leader) && controller.connected.includes(id),

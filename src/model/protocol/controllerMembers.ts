@@ -39,17 +39,18 @@ function startWith(members: readonly ControllerMember[], first: Address | undefi
 export function listControllerMembers(
   config: Layout,
   machines: readonly ReplicaId[] = replicaIds(memberCount(config)),
+  first: Address | undefined = config.cluster.controller?.firstMember,
 ): readonly ControllerMember[] {
-  const { members, firstMember, oddMembers, minMembers = 0 } = config.cluster.controller ?? {};
+  const { members, oddMembers, minMembers = 0 } = config.cluster.controller ?? {};
   if (members === undefined) return [];
   const toMember = (site: MemberSite, at: number): ControllerMember => {
     if ("zone" in site) return { address: controllerMemberId(at + 1), zone: site.zone };
     return { address: machines.includes(site.machine) ? site.machine : controllerMemberId(at + 1) };
   };
-  if (members !== "shared") return startWith(members.map(toMember), firstMember);
+  if (members !== "shared") return startWith(members.map(toMember), first);
   const count = Math.max(machines.length, config.shards === undefined ? minMembers : 0);
   const shared = Array.from({ length: count }, (_, at) => ({ address: machines[at] ?? controllerMemberId(at + 1) }));
-  return startWith(shared, firstMember).slice(0, oddMembers === true && count % 2 === 0 ? -1 : count);
+  return startWith(shared, first).slice(0, oddMembers === true && count % 2 === 0 ? -1 : count);
 }
 
 /** The data machines that run a member. */
@@ -87,7 +88,8 @@ export function listSinglePointsOfFailure(config: Layout): {
 export function wouldLoseMajority(group: ControllerGroupView | undefined, stopped: readonly Address[]): boolean {
   if (group === undefined) return false;
   const others = group.members.filter(({ address }) => !stopped.includes(address));
-  const running = others.filter(({ status }) => status === "up");
+  const side = group.members.find(({ address }) => address === group.leader)?.reaches ?? [];
+  const running = others.filter(({ status, reaches }) => status === "up" && reaches.some((id) => side.includes(id)));
   return running.length < Math.min(group.needed, others.length);
 }
 

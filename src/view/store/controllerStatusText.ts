@@ -29,7 +29,7 @@ export function explainLostMajority(group: ControllerGroupView): string {
 }
 
 /** A member on a data machine has that machine's name, and any other member its number. */
-export function nameMember(address: Address, isSharded: boolean): string {
+export function labelMember(address: Address, isSharded: boolean): string {
   if (!isReplica(address)) return nameOf(address).replace("controller", "#");
   return isSharded ? machineName(address) : nameOf(address);
 }
@@ -66,7 +66,7 @@ export const MEMBER_ROLE_LABELS: Readonly<Record<MemberRole, string>> = {
 export function describeMembers({ members, leader }: ControllerGroupView, isSharded: boolean): string {
   const names = members.map(({ address, status }) => {
     const state = address === leader ? "leading" : status;
-    return `${nameMember(address, isSharded)}${state === "up" ? "" : ` (${state})`}`;
+    return `${labelMember(address, isSharded)}${state === "up" ? "" : ` (${state})`}`;
   });
   return `members ${names.join(", ")}`;
 }

@@ -109,6 +109,8 @@ describe("the notes", () => {
     ],
     [{ preset: "patroni", regions, controller: { members: ["a", "a", "b"] } }, /Losing zone “a” leaves/],
     [{ preset: "qdrant" }, /stands for any replica\. .* has 3 members: one beside each replica, and 1 on a node/],
+    [{ preset: "qdrant", regions }, /own machine is assumed to survive a zone outage, which takes a third location/],
+    [{ controller: { members: ["separate"] } }, /Losing a member’s own machine leaves/],
     [{ preset: "redis-sentinel" }, /like ioredis 6 with its defaults/],
     [{ preset: "redis-sentinel", settings: { client: "following" } }, /Clients follow the failover/],
   ])("of %j say where the controller runs, and which client is assumed", (cluster, expected) => {

@@ -11,6 +11,7 @@ export interface Setup {
   readonly controller?: object;
   readonly network?: object;
   readonly shards?: object;
+  readonly workload?: object;
   readonly until?: string;
 }
 

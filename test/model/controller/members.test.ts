@@ -79,6 +79,15 @@ describe("the majority", () => {
         .eventsOf("commandDone")
         .filter((fact) => "by" in fact && fact.by === "order" && fact.command.kind === "crash");
     expect(stops(runWithController([powerOff(0.5, "r3"), restart], THREE))).toEqual([]);
+    const witness = { controller: { ...SHARED, members: ["r1", "r2", "separate"] } };
+    expect(
+      stops(runWithController([act(0.5, "partition", undefined, { groups: [["controller3"]] }), restart], witness)),
+    ).toEqual([]);
+    const blocked = runWithController([powerOff(0.5, "r3"), restart], {
+      ...THREE,
+      cluster: { replicas: 3, mode: "async" },
+    });
+    expect(blocked.eventsOf("leaderAppointed")).toEqual([]);
     expect(stops(runWithController([restart], { controller: SHARED, until: "10s" }))).toHaveLength(2);
   });
 });
@@ -137,10 +146,45 @@ describe("a wiped member", () => {
     expect(controller.group?.members.map(({ status }) => status)).toEqual(["up", "up", "up"]);
   });
 
+  it("is replaced when the whole cluster is restored", () => {
+    const actions = [act(0.5, "backup"), act(1, "wipe", "r1"), act(1, "wipe", "r2"), act(2, "restoreBackup")];
+    expect(runWithController(actions, { controller: SHARED }).acknowledgedBetween(5, 6)).toBeGreaterThan(0);
+  });
+
   it("stops a controller of two until an operator rebuilds it", () => {
     const run = runWithController([act(1, "wipe", "r1"), act(4, "restartController")], { controller: SHARED });
     expect(run.acknowledgedBetween(1.1, 4)).toBe(0);
     expect(run.acknowledgedBetween(5, 6)).toBeGreaterThan(0);
+  });
+});
+
+describe("a removed machine", () => {
+  const remove = (second: number, replica: string) => act(second, "removeReplica", replica);
+
+  it("takes its member out of the count", () => {
+    const { controller } = runWithController([remove(1, "r1")], THREE);
+    expect(controller.group).toMatchObject({ members: [{ address: 2 }, { address: 3 }], leader: 2 });
+  });
+
+  it("does not bring a listed member back to life", () => {
+    const setup = { ...THREE, controller: { ...SHARED, members: ["r1", "r2", "r3"] } };
+    const { controller } = runWithController([powerOff(0.5, "r3"), remove(1.5, "r3"), powerOff(4, "r1")], setup);
+    expect(controller.group?.members.map(({ status }) => status)).toEqual(["down", "up", "down"]);
+  });
+
+  it("does not leave the only vote with a dead machine", () => {
+    const setup = { ...THREE, controller: { ...SHARED, oddMembers: true } };
+    expect(runWithController([powerOff(0.5, "r1"), remove(3, "r3")], setup).controller.group?.leader).toBe(2);
+  });
+
+  it("does not restore a lost majority", () => {
+    const crashes = ["m3", "m4", "m5"].map((machine) => ({ at: "1s", do: "crash", machine }));
+    const removals = ["m3", "m4", "m5"].map((machine) => ({ at: "2s", do: "removeMachine", machine }));
+    const { controller } = runWithController([...crashes, ...removals], {
+      shards: { count: 1, machines: 5 },
+      controller: SHARED,
+    });
+    expect(controller.group).toMatchObject({ needed: 3, leader: undefined });
   });
 });
 
@@ -153,6 +197,11 @@ describe("the released actions", () => {
     const run = runWithController([act(1, verb, undefined, { ...options, for: "3s" }), powerOff(1.5, "r1")], THREE);
     const [appointment] = run.eventsOf("leaderAppointed");
     expect(appointment?.second).toBeGreaterThan(4);
+  });
+
+  it("a partition cannot move members away from their machines, and says so", () => {
+    const actions = [act(1, "partition", undefined, { groups: [["r1", "controller"]] })];
+    expect(compileWithController(actions, THREE).warnings.join()).toContain("members stay with their machines");
   });
 
   it("a region makes a preset's shared controller separate", () => {

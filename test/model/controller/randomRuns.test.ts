@@ -63,8 +63,12 @@ function expectRecovery(file: object): void {
   for (const [shard, { state }] of run.clusters.entries()) {
     const group = state.controller?.placement?.group;
     if (group !== undefined && group.leader === undefined) {
-      const voting = group.members.filter(({ status }) => status !== "wiped");
-      expect(voting.length, "only the loss of a majority's disks stops a controller for good").toBeLessThan(
+      const voting = group.members.filter(({ status }) => status === "up");
+      const hasRemoved = Reflect.get(file, "actions").some((action: { do: string }) =>
+        /^(remove|replace|setMembers)/.test(action.do),
+      );
+      expect(group.members.filter(({ status }) => status !== "up" && status !== "wiped" && !hasRemoved)).toEqual([]);
+      expect(voting.length, "only the loss of a majority's disks or machines stops a controller for good").toBeLessThan(
         group.needed,
       );
       continue;

@@ -57,6 +57,16 @@ describe("a sticky client", () => {
     expect(writing("sticky").acknowledgedBetween(5, 6)).toBeGreaterThan(0);
   });
 
+  it("stays even if the workload has no leader probes", () => {
+    const workload = { dataset: "colours", writesPerSecond: 20, findLeaderAfter: "0s" };
+    const run = runWithController([act(1, "pause", "r1")], {
+      cluster: ASYNC,
+      controller: { client: "sticky" },
+      workload,
+    });
+    expect(run.acknowledgedBetween(1.1, 6)).toBe(0);
+  });
+
   it("finds a killed leader's successor at its next attempt to reconnect", () => {
     const controller = { client: "sticky", failoverAfter: "2500ms" };
     const run = runWithController([act(1, "crash", "r1")], { cluster: ASYNC, controller });
@@ -103,6 +113,14 @@ it("limits an isolated leader's losses with minFollowers, and needs no controlle
   expect(lost(0)).toBeGreaterThan(15);
   expect(lost(1)).toBeLessThanOrEqual(3);
   expect(runWithController([act(1, "crashController")], setup(1)).acknowledgedBetween(2, 6)).toBe(80);
+});
+
+it("finishes a rolling restart that minFollowers interrupts anyway, and does not transfer in one that it blocks", () => {
+  const [restart, controller] = [act(1, "restartAll", undefined, { lasts: "100ms" }), { minFollowers: 1 }];
+  const two = runWithController([restart], { cluster: { mode: "async" }, controller });
+  expect(two.eventsOf("orderEnded")).toMatchObject([{ how: "done" }]);
+  const blocked = runWithController([act(0.5, "crash", "r3"), restart], { cluster: ASYNC, controller });
+  expect(blocked.eventsOf("leaderAppointed")).toEqual([]);
 });
 
 describe("a new leader with a silent predecessor", () => {

@@ -5,7 +5,7 @@ import type { Frame } from "../../../model/protocol/frame.ts";
 import { centreOf } from "../../layout/geometry.ts";
 import type { ControllerBox } from "../../layout/stageInput.ts";
 import type { ReplicaLayout, StageLayout } from "../../layout/stageLayout.ts";
-import { findMemberRole, MEMBER_ROLE_LABELS, nameMember, roleOfMember } from "../../store/controllerStatusText.ts";
+import { findMemberRole, labelMember, MEMBER_ROLE_LABELS, roleOfMember } from "../../store/controllerStatusText.ts";
 import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
 import { createMemberMark } from "./memberMark.ts";
@@ -39,7 +39,7 @@ export function createMemberRow(parent: Element) {
       const entry = entries.of(member.address);
       if (entry === undefined || group === undefined) continue;
       entry.drawMark(roleOfMember(group, member));
-      writeText(entry.name, members.length * NAMED_MEMBER_WIDTH < width ? nameMember(member.address, isSharded) : "");
+      writeText(entry.name, members.length * NAMED_MEMBER_WIDTH < width ? labelMember(member.address, isSharded) : "");
     }
   };
 }

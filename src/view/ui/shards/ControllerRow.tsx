@@ -5,7 +5,7 @@ import type { ControllerGroupView } from "../../../model/protocol/controller.ts"
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
 import { withMachineNames } from "../../narration/shardedEventText.ts";
-import { nameMember, roleOfMember } from "../../store/controllerStatusText.ts";
+import { labelMember, roleOfMember } from "../../store/controllerStatusText.ts";
 import { type ControllerSummary, listShardCountdowns } from "../../store/shardedController.ts";
 import { describeCountdown, describeVacancy } from "../draw/controllerText.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
@@ -44,7 +44,7 @@ function Members({ group }: { readonly group: ControllerGroupView }) {
   const listed = group.members.filter(({ address }) => !isReplica(address) || address === group.leader);
   return listed.map((member) => (
     <span key={member.address} className="unbroken">
-      <MemberMark member={roleOfMember(group, member)} /> {nameMember(member.address, true)}{" "}
+      <MemberMark member={roleOfMember(group, member)} /> {labelMember(member.address, true)}{" "}
       {member.address === group.leader ? "leads it" : member.status === "up" ? "" : member.status}
     </span>
   ));
