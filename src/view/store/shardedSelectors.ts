@@ -1,5 +1,14 @@
 /** Selectors for a sharded cluster: its machines, zones and partitions. */
-import { type Address, type ClientId, CONTROLLER, clientSlotOf, isReplica, replicaId, slotOf } from "../../base/ids.ts";
+import {
+  type Address,
+  type ClientId,
+  CONTROLLER,
+  clientSlotOf,
+  isClient,
+  isReplica,
+  replicaId,
+  slotOf,
+} from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
 import type { DisconnectedLink, ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
 import { type MachineId, shardName, zoneOf } from "../../model/protocol/shards.ts";
@@ -96,7 +105,7 @@ export function getShardBlockedLinks(
   });
 }
 
-/** Returns the connected components of the machine network: those that reach the controller first, then by size. */
+/** Returns the connected components of the machine network: those that reach the controller first, then by size, then those that fewer clients have lost. */
 export function findPartitionSides({
   machines,
   cuts,
@@ -108,9 +117,17 @@ export function findPartitionSides({
     sides.push([...near.flat(), id]);
   }
   const rank = (side: readonly MachineId[]): number => Number(side.some((id) => isConnected(cuts, id, CONTROLLER)));
+  const countLostClients = ([first]: readonly MachineId[]): number =>
+    cuts.filter(({ from, to }) => isClient(from) && to === first).length;
   return sides
     .map((side) => side.sort((a, b) => a - b))
-    .sort((a, b) => rank(b) - rank(a) || b.length - a.length || (a[0] ?? 0) - (b[0] ?? 0));
+    .sort(
+      (a, b) =>
+        rank(b) - rank(a) ||
+        b.length - a.length ||
+        countLostClients(a) - countLostClients(b) ||
+        (a[0] ?? 0) - (b[0] ?? 0),
+    );
 }
 
 /**

@@ -110,3 +110,13 @@ describe("machines that join and leave", () => {
     }
   });
 });
+
+it("calls the machine without clients the isolated one, if the sides are otherwise equal", () => {
+  const machines = [{ id: 1 }, { id: 2 }];
+  const cuts = [
+    { from: 1, to: 2 },
+    { from: 2, to: 1 },
+    { from: 101, to: 1 },
+  ];
+  expect(findPartitionSides({ machines, cuts } as never)).toEqual([[2], [1]]);
+});
