@@ -38,6 +38,7 @@ test("a restore costs what it said, and survives undo, redo and a reload", async
   await expect(page.getByRole("button", { name: "Choose another restore point" })).toBeFocused();
   await page.keyboard.press("Control+z");
   await expect(story).toContainText("gone from every replica");
+  await expect(page.getByText("Undone: the run is as it was before.").first()).toBeVisible();
   await page.keyboard.press("Control+Shift+z");
   await expect(story).toContainText(result);
   await goTo(page, "42");
