@@ -85,7 +85,7 @@ describe("time", () => {
 });
 
 describe("a false promise", () => {
-  it("is a better recovery than that of any real run", () => {
+  it("is a better recovery than any real run had", () => {
     expect(findPromises({}, { recovery: "afterRepair" })).toEqual(["recovery"]);
     expect(findPromises({ recovery: "afterRepair" }, { recovery: "never" })).toEqual(["recovery"]);
     expect(findPromises({ recovery: "never" }, { recovery: "afterRepair" })).toEqual([]);

@@ -40,7 +40,7 @@ function describeMembers(config: RunConfig, members: readonly ControllerMember[]
   if (extra > 0)
     return `has ${count}: one beside each replica, and ${extra} on ${extra === 1 ? "a node" : "nodes"} assumed to have no replica`;
   const isReduced = members.length < (config.shards?.machines ?? config.cluster.replicaCount);
-  return `runs on the data machines, with ${count}${isReduced ? ", because one of an even number does not vote" : ""}`;
+  return `runs on the data machines, with ${count}${isReduced ? ", because the number of voters must be odd" : ""}`;
 }
 
 /** `name` is the database's name for its controller. */

@@ -39,8 +39,8 @@ export function needsLeaderDiscovery(context: ClientStepContext, ask: ClientRequ
 }
 
 /**
- * The leader. While no leader is known, a request goes to the replica that last refused: that
- * replica responds, whereas a write to a silent replica would end with an unknown outcome.
+ * A request goes to the leader or, while no leader is known, to the replica that last refused. That replica responds,
+ * whereas a write to a silent replica would end with an unknown outcome.
  */
 function chooseTarget({ search, believedLeader }: ClientState): ReplicaId {
   return search?.refused === true ? search.tried : believedLeader;

@@ -77,7 +77,7 @@ export function createControllerGroup(config: RunConfig): ControllerGroup | unde
   );
 }
 
-/** The machines whose links stand for those of `address`. A member in a zone has the links of that zone's machines. */
+/** The machines whose links `address` uses: its zone's machines if it is a member in a zone, and otherwise itself. */
 export function listNeighbours({ config }: Machines, address: Address): readonly Address[] {
   const { zone } = listControllerMembers(config).find((member) => member.address === address) ?? {};
   const { machines = [] } = listPlaces(config).find(({ name }) => name === zone) ?? {};
@@ -85,8 +85,8 @@ export function listNeighbours({ config }: Machines, address: Address): readonly
 }
 
 /**
- * True if messages get from one machine to another. A partition that names the controller places the members that it
- * does not name and that run on no data machine.
+ * True if messages get from one machine to another. A member on its own machine is on the same side of a partition as
+ * "controller", unless the partition names that member.
  */
 export function reachesMember(machines: Machines, from: Address, to: Address): boolean {
   const { divisions, linkCuts } = machines.network;
