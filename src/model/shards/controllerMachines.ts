@@ -43,8 +43,9 @@ export function withControllerLinks(state: ShardedState): Network {
 }
 
 export function isCutOffFromController(state: ShardedState, id: ReplicaId): boolean {
-  if (!hasController(state.config.cluster)) return false;
-  const network = withControllerLinks(state);
+  const { config, network, controllerView: view } = state;
+  if (!hasController(config.cluster)) return false;
+  if (view !== undefined) return !reachesController(readMachines(state), view.leader, id);
   return isDisconnected(network, id, CONTROLLER) || isDisconnected(network, CONTROLLER, id);
 }
 
