@@ -2,7 +2,8 @@
 
 import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
-import { listOwnMembers, type SupposedChange } from "../../model/protocol/controllerMembers.ts";
+import { listOwnMembers } from "../../model/protocol/controllerMembers.ts";
+import type { SupposedChange } from "../../model/protocol/controllerPrediction.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { describeControllerFault } from "../store/controllerStatusText.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";

@@ -1,7 +1,8 @@
 /** The words for the controller's condition and its members, which the stories, figures and dialogs share. */
 import { type Address, isReplica, nameOf } from "../../base/ids.ts";
 import type { ControllerGroupView, MemberView } from "../../model/protocol/controller.ts";
-import { type ControllerCondition, countUnitedMembers } from "../../model/protocol/controllerMembers.ts";
+import type { ControllerCondition } from "../../model/protocol/controllerMembers.ts";
+import { countUnitedMembers } from "../../model/protocol/controllerPrediction.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 
 export const CONDITION_LABELS: Readonly<Record<ControllerCondition, string>> = {

@@ -2,7 +2,8 @@
 
 import { CONTROLLER, slotOf } from "../../base/ids.ts";
 import type { ControllerGroupView, ControllerStatus, Countdown } from "../../model/protocol/controller.ts";
-import { conditionOf, type SupposedChange, supposeController } from "../../model/protocol/controllerMembers.ts";
+import { conditionOf } from "../../model/protocol/controllerMembers.ts";
+import { type SupposedChange, supposeController } from "../../model/protocol/controllerPrediction.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import { isConnected } from "./clusterSelectors.ts";

@@ -3,7 +3,7 @@
 import { plural } from "../../../base/formatText.ts";
 import { type Address, isClient, nameOf, type ReplicaId, replicaId } from "../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config.ts";
-import { supposeController } from "../../../model/protocol/controllerMembers.ts";
+import { supposeController } from "../../../model/protocol/controllerPrediction.ts";
 import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import {

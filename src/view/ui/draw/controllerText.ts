@@ -3,7 +3,8 @@
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, micros, seconds, toMillis } from "../../../base/units.ts";
 import type { ControllerFrame, Countdown } from "../../../model/protocol/controller.ts";
-import { conditionOf, countUnitedMembers } from "../../../model/protocol/controllerMembers.ts";
+import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
+import { countUnitedMembers } from "../../../model/protocol/controllerPrediction.ts";
 import { clampBetween } from "../../layout/geometry.ts";
 import type { ControllerBox } from "../../layout/stageInput.ts";
 import { CONDITION_LABELS, describeMembers } from "../../store/controllerStatusText.ts";
