@@ -1,8 +1,9 @@
 /** The words for the controller's condition and its members, which the stories, figures and dialogs share. */
-import { type Address, isReplica, nameOf } from "../../base/ids.ts";
+import { type Address, isReplica, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { ControllerGroupView, MemberView } from "../../model/protocol/controller.ts";
 import type { ControllerCondition } from "../../model/protocol/controllerMembers.ts";
 import { countUnitedMembers } from "../../model/protocol/controllerPrediction.ts";
+import type { Frame } from "../../model/protocol/frame.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 
 export const CONDITION_LABELS: Readonly<Record<ControllerCondition, string>> = {
@@ -54,6 +55,11 @@ export function findMemberRole(
 ): MemberRole | undefined {
   const member = group?.members.find(({ address }) => address === machine);
   return group && member && roleOfMember(group, member);
+}
+
+/** The role of the member that shares a machine with this replica. With shards, the replica is in the shown shard. */
+export function findMemberRoleBeside({ controller, sharded }: Frame, id: ReplicaId): MemberRole | undefined {
+  return findMemberRole(controller?.group, sharded ? sharded.shards[sharded.shown]?.copies[slotOf(id)]?.machine : id);
 }
 
 export const MEMBER_ROLE_LABELS: Readonly<Record<MemberRole, string>> = {

@@ -105,7 +105,10 @@ export function getShardBlockedLinks(
   });
 }
 
-/** Returns the connected components of the machine network: those that reach the controller first, then by size, then those that fewer clients have lost. */
+/**
+ * Returns the connected components of the machine network. A side that reaches the controller comes first, then a
+ * larger side, then a side that more clients can reach.
+ */
 export function findPartitionSides({
   machines,
   cuts,

@@ -1,6 +1,6 @@
 /** What the compact cluster shows of each replica, machine and controller. Nothing here changes with every write. */
 
-import { type Address, CONTROLLER, nameOf, slotOf } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
 import type { ControllerFrame, ControllerGroupView } from "../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../model/protocol/frame.ts";
@@ -8,6 +8,7 @@ import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import {
   CONDITION_LABELS,
   findMemberRole,
+  findMemberRoleBeside,
   MEMBER_ROLE_LABELS,
   type MemberRole,
 } from "../../store/controllerStatusText.ts";
@@ -69,7 +70,6 @@ function findLeaderlessHue(
 
 function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
   const { replicaId: id, alive, status, membership } = replica;
-  const { sharded } = frame;
   const term = status.role === "peer" ? undefined : status.currentTerm;
   const hue = term === undefined ? findLeaderlessHue(replica, frame) : stageHues(frame)(term);
   const isOutOfSync =
@@ -86,10 +86,7 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
     shape: shapeOfRole(replica),
     hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
     role: describeRole(replica, frame),
-    controllerRole: findMemberRole(
-      frame.controller?.group,
-      sharded ? sharded.shards[sharded.shown]?.copies[slotOf(id)]?.machine : id,
-    ),
+    controllerRole: findMemberRoleBeside(frame, id),
     term: alive ? term : undefined,
     faults: alive
       ? [

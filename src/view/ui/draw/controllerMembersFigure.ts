@@ -1,11 +1,16 @@
 /** Draws the controller's members: a mark on each replica whose machine runs one, and a row in the controller's box. */
-import { type Address, nameOf, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import { type Address, nameOf } from "../../../base/ids.ts";
 import type { ControllerGroupView } from "../../../model/protocol/controller.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { centreOf } from "../../layout/geometry.ts";
 import type { ControllerBox } from "../../layout/stageInput.ts";
 import type { ReplicaLayout, StageLayout } from "../../layout/stageLayout.ts";
-import { findMemberRole, labelMember, MEMBER_ROLE_LABELS, roleOfMember } from "../../store/controllerStatusText.ts";
+import {
+  findMemberRoleBeside,
+  labelMember,
+  MEMBER_ROLE_LABELS,
+  roleOfMember,
+} from "../../store/controllerStatusText.ts";
 import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
 import { createMemberMark } from "./memberMark.ts";
@@ -56,9 +61,8 @@ export function createMemberBadges(parent: Element) {
     () => createBadge(parent),
   );
   let placed: StageLayout | undefined;
-  return ({ controller, sharded }: Frame, layout: StageLayout, box: ControllerBox | undefined) => {
-    const group = controller?.group;
-    const wanted = group && box && layout;
+  return (frame: Frame, layout: StageLayout, box: ControllerBox | undefined) => {
+    const wanted = frame.controller?.group && box && layout;
     if (wanted !== placed)
       badges.placeAll(wanted?.replicas ?? [], ({ element }, { x, y, own }) => {
         const { disc, reach } = own ?? layout.sizes;
@@ -73,9 +77,8 @@ export function createMemberBadges(parent: Element) {
         });
       });
     placed = wanted;
-    const machineOf = (id: ReplicaId) => (sharded ? sharded.shards[sharded.shown]?.copies[slotOf(id)]?.machine : id);
     for (const { replicaId } of wanted?.replicas ?? []) {
-      const [badge, role] = [badges.of(replicaId), findMemberRole(group, machineOf(replicaId))];
+      const [badge, role] = [badges.of(replicaId), findMemberRoleBeside(frame, replicaId)];
       if (badge === undefined) continue;
       setVisible(badge.element, role !== undefined);
       if (role === undefined) continue;
