@@ -40,7 +40,7 @@ export const HELP_ADVICE = ". Use --help to see the options and an example.";
 const HELP: CliOptions = { help: { about: "show this help and exit" } };
 
 /** The options that were given: true for a switch, else the text. A repeated option has one line for each value. */
-type ParsedOptions<Of extends CliOptions> = {
+export type ParsedOptions<Of extends CliOptions> = {
   readonly [Name in keyof Of]?: "value" extends keyof Of[Name] ? string : boolean;
 };
 

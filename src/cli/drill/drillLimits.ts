@@ -4,12 +4,21 @@ import { toSeconds } from "../../base/units.ts";
 import type { DrillLimits } from "./drillOptions.ts";
 import type { DrillFailure, DrillReport } from "./reportTypes.ts";
 
+type CheckedFailure = Pick<DrillFailure, "id" | "recovery" | "hasOutage" | "finished" | "warning"> &
+  Readonly<Record<"lostWrites" | "writeOutageSeconds", { readonly max: number }>>;
+
+/** The parts of a report that the limits apply to. */
+export interface CheckedCluster extends Partial<Pick<DrillReport["clusters"][number], "shortestLoss" | "lossSearch">> {
+  readonly name: string;
+  readonly failures: readonly CheckedFailure[];
+}
+
 function describeExcessLoss(lost: number, { maxLost }: DrillLimits): readonly string[] {
   if (maxLost === undefined || lost <= maxLost) return [];
   return [`lost ${plural(lost, "acknowledged write")}, but --max-lost is ${maxLost}`];
 }
 
-function describeExcessOutage(failure: DrillFailure, { maxOutage }: DrillLimits): readonly string[] {
+function describeExcessOutage(failure: CheckedFailure, { maxOutage }: DrillLimits): readonly string[] {
   if (maxOutage === undefined) return [];
   const { recovery, hasOutage, writeOutageSeconds } = failure;
   const limit = `but --max-outage is ${toSeconds(maxOutage)} s`;
@@ -21,7 +30,7 @@ function describeExcessOutage(failure: DrillFailure, { maxOutage }: DrillLimits)
 }
 
 function describeUnfinished(
-  { finished, warning }: DrillFailure,
+  { finished, warning }: CheckedFailure,
   { maxLost, maxOutage }: DrillLimits,
 ): readonly string[] {
   if (finished || (maxLost === undefined && maxOutage === undefined)) return [];
@@ -34,7 +43,10 @@ function isExempt(id: DrillFailure["id"], { exempt }: DrillLimits): boolean {
 }
 
 /** One line for each exceeded limit, which names the cluster and the failure. */
-export function listExceededLimits({ clusters }: DrillReport, limits: DrillLimits): readonly string[] {
+export function listExceededLimits(
+  { clusters }: { readonly clusters: readonly CheckedCluster[] },
+  limits: DrillLimits,
+): readonly string[] {
   return clusters.flatMap(({ name, failures, shortestLoss, lossSearch }) => [
     ...failures
       .filter(({ id }) => !isExempt(id, limits))

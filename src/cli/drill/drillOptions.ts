@@ -11,7 +11,7 @@ import { InputError } from "../exit.ts";
 import { expandCombinations, type SweptSetting } from "../experiments/parameterSweep.ts";
 import { splitKey } from "../experiments/settingOverrides.ts";
 import { parseDigitsFlag, parseDurationFlag } from "../flags.ts";
-import { type CliOptions, formatHelpPage, formatInvocation, readArguments } from "../help.ts";
+import { type CliOptions, formatHelpPage, formatInvocation, type ParsedOptions, readArguments } from "../help.ts";
 import { layOutLabelled } from "../textLayout.ts";
 import type { SearchChoices } from "./executeDrill.ts";
 import { MAX_CLUSTERS } from "./scenarioClusters.ts";
@@ -114,13 +114,14 @@ function parsePresets(text: string | undefined): readonly Preset[] {
   return presets;
 }
 
-function parseExempt(text: string | undefined): readonly FailureId[] {
+/** Reads a flag that lists failures. */
+export function parseFailures(flag: string, text: string | undefined): readonly FailureId[] {
   return (text?.split(/[,\n]/) ?? []).map((word) => {
     const id = FAILURE_IDS.find((known) => known === word.trim());
     if (id !== undefined) return id;
     const containing = FAILURE_IDS.find((known) => known.split("-").includes(word.trim()));
     const advice = `choose from ${FAILURE_IDS.join(", ")}${formatSuggestion(containing) || suggestWord(word, FAILURE_IDS)}`;
-    throw new InputError(`--exempt: unknown failure ${JSON.stringify(word)}; ${advice}`);
+    throw new InputError(`--${flag}: unknown failure ${JSON.stringify(word)}; ${advice}`);
   });
 }
 
@@ -146,6 +147,14 @@ function parseCombinations(text: string | undefined, presets: readonly Preset[])
 /** Throws an {@link InputError} for invalid arguments. */
 export function readDrillOptions(args: readonly string[]): DrillRequest {
   const { values, positionals } = readArguments(args, DRILL_OPTIONS, { allowPositionals: true });
+  return toDrillRequest(values, positionals);
+}
+
+/** For a command that has further options. Throws an {@link InputError} for invalid values. */
+export function toDrillRequest(
+  values: ParsedOptions<typeof DRILL_OPTIONS>,
+  positionals: readonly string[],
+): DrillRequest {
   const [scenario, surplus] = positionals;
   if (surplus !== undefined)
     throw new InputError(
@@ -164,6 +173,6 @@ export function readDrillOptions(args: readonly string[]): DrillRequest {
     format: values.json ? "json" : values.markdown ? "markdown" : "text",
     maxLost: parseDigitsFlag(values, "max-lost", 0, Number.MAX_SAFE_INTEGER),
     maxOutage: parseDurationFlag(values, "max-outage"),
-    exempt: parseExempt(values.exempt),
+    exempt: parseFailures("exempt", values.exempt),
   };
 }

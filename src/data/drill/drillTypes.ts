@@ -57,6 +57,8 @@ export interface FailureTrial {
   readonly leadsController?: boolean;
   /** The task's fault length, unless a slow restart or a slow recovery has extended it. */
   readonly faultLength: Micros;
+  /** When the scenario repairs the fault. Absent if the failure ends by itself. */
+  readonly repairAt?: Micros;
   /** False if the failure could not be played to its end, so that the figures may be too low. `warning` says why. */
   readonly isFinished: boolean;
   readonly figures: TrialFigures;

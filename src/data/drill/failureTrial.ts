@@ -1,60 +1,22 @@
 /** Runs one standard failure with one seed, and measures what the clients saw. */
 import { capitalize } from "../../base/formatText.ts";
-import { type ClientId, nameOf } from "../../base/ids.ts";
 import { later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
+import { listWriteStalls } from "../../model/observers/writeStalls.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
-import type { ClientFigures, Report } from "../../model/protocol/report.ts";
-import { countUnsuccessful } from "../../model/protocol/requests.ts";
-import {
-  type ClientReport,
-  listClientsWithOutage,
-  listWriteStalls,
-  measureClients,
-} from "../../model/report/clientMeter.ts";
+import type { Report } from "../../model/protocol/report.ts";
+import { type ClientReport, measureClients, readRequests } from "../../model/report/clientMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { chooseExtendedLength, chooseFaultTime, chooseView, MAX_AWAITED_RECOVERY } from "./drillTiming.ts";
-import type { FailureTask, FailureTrial, TrialFigures } from "./drillTypes.ts";
+import type { FailureTask, FailureTrial } from "./drillTypes.ts";
 import { FAILURE_SCRIPTS } from "./failureScripts.ts";
 import { FAILURE_TITLES, type FailureId } from "./failures.ts";
+import { haveWritesStopped, judgeRequests } from "./judgeRequests.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
-
-/** The shares of a fault's length after which a whole shard, or a single client, counts as unable to write. */
-const STOPPED_SHARD_SHARE = 0.4;
-const STOPPED_CLIENT_SHARE = 0.75;
 
 /** These failures end with the restart of a replica, so they last at least as long as a restart. */
 const ENDED_BY_RESTART: readonly FailureId[] = ["leader-crash", "zone-outage", "disk-loss"];
-
-/** A client may wait for seconds while the cluster works, such as when it tries a dead replica again. */
-function haveWritesStopped(run: Run, faultLength: Micros, isCounted: (client: ClientId) => boolean): boolean {
-  const shardLimit = STOPPED_SHARD_SHARE * faultLength;
-  return listWriteStalls(run).some(({ client, waited, sinceSuccess }) => {
-    if (!isCounted(client) || waited < shardLimit) return false;
-    const isShardSilent = [...sinceSuccess].every(([other, since]) => !isCounted(other) || since >= shardLimit);
-    return isShardSilent || waited >= STOPPED_CLIENT_SHARE * faultLength;
-  });
-}
-
-/** The drill's figures in a run's report. */
-export function readFigures(
-  { clients, writes, answers }: ClientReport,
-  isolatedClients: readonly string[],
-): TrialFigures {
-  const counted = Object.entries(clients.byClient).filter(([name]) => !isolatedClients.includes(name));
-  const sum = (count: (name: string, figures: ClientFigures) => number): number =>
-    counted.reduce((total, [name, figures]) => total + count(name, figures), 0);
-  return {
-    lostWrites: writes.lost,
-    lostInTime: writes.lost - writes.lostAfterTimeout,
-    lostAfterTimeout: writes.lostAfterTimeout,
-    writeOutageSeconds: Math.max(0, ...counted.map(([, figures]) => figures.longestWriteOutageSeconds)),
-    failedWrites: sum((_, figures) => countUnsuccessful(figures.writes)),
-    failedSearches: sum((_, figures) => countUnsuccessful(figures.searches)),
-    partialSearches: sum((name) => answers?.partialByClient[name] ?? 0),
-  };
-}
 
 function readBaseline({ latencyMs, reads }: Report): NonNullable<FailureTrial["baseline"]> {
   return { writeLatencyMs: latencyMs.client.write.p50, staleAnswers: reads.stale, answers: reads.served };
@@ -83,10 +45,11 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
   const finish = measure(run, failure === "none");
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
-  const wasHealthy = listWriteStalls(run).length === 0;
+  const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
   const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, { ...task, faultLength });
-  const isCounted = (client: ClientId): boolean => !isolatedClients.includes(nameOf(client));
-  const isStopped = (): boolean => haveWritesStopped(run, faultLength, isCounted);
+  const fault = { faultLength, isolatedClients };
+  const isStopped = (): boolean => haveWritesStopped(readRequests(run), fault);
+  const repairAt = script.now;
   const needsRepair = repair.length > 0 && isStopped();
   script.act(...repair);
   script.settle(faultLength);
@@ -105,10 +68,9 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
       ...(absence !== undefined && { absence }),
       ...(leadsController !== undefined && { leadsController }),
       faultLength,
+      ...(repair.length > 0 && { repairAt }),
       isFinished: warning === undefined,
-      figures: readFigures(report, isolatedClients),
-      hasOutage: [...listClientsWithOutage(run)].some(isCounted),
-      recovery: isStopped() ? "never" : needsRepair ? "afterRepair" : "alone",
+      ...judgeRequests(readRequests(run), report, fault, needsRepair),
       isolatedClients,
       ...(baseline && { baseline }),
       ...(warning !== undefined && { warning }),

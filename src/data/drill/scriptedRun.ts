@@ -7,8 +7,9 @@ import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING } from "../../model/observers/monitor.ts";
+import { listWriteStalls } from "../../model/observers/writeStalls.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
-import { listWriteStalls } from "../../model/report/clientMeter.ts";
+import { readRequests } from "../../model/report/clientMeter.ts";
 import { datasetByName } from "../dataset.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
 import { serializeDuration } from "../scenarios/duration.ts";
@@ -57,7 +58,7 @@ export class ScriptedRun {
   /** Lets the cluster recover from a repair, and waits up to `limit` longer for writes to resume. */
   settle(limit: Micros): void {
     this.wait(chooseSettlingTime(this.config));
-    this.waitWhile(() => listWriteStalls(this.run).length > 0, limit);
+    this.waitWhile(() => listWriteStalls(readRequests(this.run)).length > 0, limit);
   }
 
   /** Adds actions at the current time, and carries them out. They must not use `for` or `every`. */
