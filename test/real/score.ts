@@ -1,7 +1,7 @@
 // Prints the drill's predictions beside the recordings. Usage: npx tsx test/real/score.ts [NAME…]
-import { listRecordingNames, readRecording } from "./recording.ts";
-import { type CellScore, scoreRecording } from "./scoreRecording.ts";
-import { formatTable, formatTotal } from "./scoreText.ts";
+import { listRecordingNames, readRecording } from "./scoring/recording.ts";
+import { type CellScore, scoreRecording } from "./scoring/scoreRecording.ts";
+import { alignRows, formatTotal, listScoreRows } from "./scoring/scoreText.ts";
 
 const known = listRecordingNames();
 const requested = process.argv.slice(2);
@@ -17,7 +17,7 @@ for (const recording of (requested.length > 0 ? requested : known).map(readRecor
   const scores = scoreRecording(recording);
   (recording.scored ? scored : unscored).push(...scores);
   console.log(`${recording.name}${recording.scored ? "" : " (not scored)"}: ${formatTotal(scores)}`);
-  console.log(`${formatTable(scores)}\n`);
+  console.log(`${alignRows(listScoreRows(scores))}\n`);
 }
 if (unscored.length > 0) console.log(`Not scored: ${formatTotal(unscored)}`);
 if (scored.length > 0) console.log(`Score: ${formatTotal(scored)}`);

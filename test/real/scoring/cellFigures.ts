@@ -1,9 +1,9 @@
 // Reduces real runs and simulated trials to the same few figures, so that the scoring rule can compare them.
-import type { Range, Recovery } from "../../src/data/drill/drillTypes.ts";
+import type { Range, Recovery } from "../../../src/data/drill/drillTypes.ts";
 import type { RecordedRun } from "./recording.ts";
 
 /** What a real run and a simulated trial have in common. */
-export type RunFigures = Pick<RecordedRun, "recovery" | "outageSeconds" | "lostInTime" | "lostLate">;
+export type RunFigures = Pick<RecordedRun, "recovery" | "outageSeconds" | "lostInTime" | "lostLate" | "failedSearches">;
 
 export interface CellFigures {
   /** The worst of any run. */
@@ -15,6 +15,8 @@ export interface CellFigures {
   readonly lostInTime: number;
   /** The most of any run. */
   readonly lostLate: number;
+  /** The most of any run, if the clients searched. It is shown, but not scored. */
+  readonly failedSearches?: number | undefined;
 }
 
 export const BEST_RECOVERY_FIRST: readonly Recovery[] = ["alone", "afterRepair", "never"];
@@ -28,11 +30,13 @@ function findOutageRange(runs: readonly RunFigures[]): Range {
   return { min: Math.min(...outages), max: Math.max(...outages) };
 }
 
-function findWorst(runs: readonly RunFigures[]): Pick<CellFigures, "recovery" | "lostInTime" | "lostLate"> {
+function findWorst(runs: readonly RunFigures[]): Omit<CellFigures, "outageRange" | "outageSeconds"> {
+  const failedSearches = runs.flatMap((run) => run.failedSearches ?? []);
   return {
     recovery: BEST_RECOVERY_FIRST.findLast((one) => runs.some(({ recovery }) => recovery === one)) ?? "alone",
     lostInTime: Math.max(...runs.map(({ lostInTime }) => lostInTime)),
     lostLate: Math.max(...runs.map(({ lostLate = 0 }) => lostLate)),
+    ...(failedSearches.length > 0 && { failedSearches: Math.max(...failedSearches) }),
   };
 }
 

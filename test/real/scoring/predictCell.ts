@@ -1,11 +1,14 @@
 // Runs the drill's trials that stand for a recorded cell.
-import { assert, present } from "../../src/base/assert.ts";
-import { seconds } from "../../src/base/units.ts";
-import { listCellTasks } from "../../src/data/drill/drillPlan.ts";
-import type { DrillColumn, FailureTask, FailureTrial } from "../../src/data/drill/drillTypes.ts";
-import { runFailureTrial } from "../../src/data/drill/failureTrial.ts";
+import { assert, present } from "../../../src/base/assert.ts";
+import { seconds } from "../../../src/base/units.ts";
+import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
+import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
+import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { type CellFigures, type RunFigures, summarizePrediction } from "./cellFigures.ts";
-import type { RecordedCell, RecordedRun } from "./recording.ts";
+import type { CellKey, RecordedCell, RecordedRun } from "./recording.ts";
+
+/** What a prediction may know about a real run. */
+type RunLength = Pick<RecordedRun, "recovery" | "faultSeconds">;
 
 /** The runs of a cell, and the cells of one failure, mostly need the same trials. */
 const trialsByTask = new Map<string, FailureTrial>();
@@ -20,8 +23,8 @@ function runOnce(task: FailureTask): FailureTrial {
 /** The drill's own tasks, with the recorded times wherever those decide the result. */
 export function listTasks(
   column: DrillColumn,
-  { failure, absenceSeconds }: RecordedCell,
-  { recovery, faultSeconds }: RecordedRun,
+  { failure, absenceSeconds }: CellKey,
+  { recovery, faultSeconds }: RunLength,
   seed: number,
 ): readonly FailureTask[] {
   const cell = present(
@@ -44,17 +47,23 @@ export function matchesController(
   return ledController === "either" || leadsController === undefined || leadsController === (ledController === "yes");
 }
 
-function readTrial({ recovery, figures }: FailureTrial): RunFigures {
-  const { writeOutageSeconds, lostInTime, lostAfterTimeout } = figures;
-  return { recovery, outageSeconds: writeOutageSeconds, lostInTime, lostLate: lostAfterTimeout };
+export function readVerdict({ recovery, figures }: Pick<FailureTrial, "recovery" | "figures">): RunFigures {
+  const { writeOutageSeconds, lostInTime, lostAfterTimeout, failedSearches } = figures;
+  return { recovery, outageSeconds: writeOutageSeconds, lostInTime, lostLate: lostAfterTimeout, failedSearches };
 }
 
-export function predictCell(column: DrillColumn, cell: RecordedCell, seeds: number): CellFigures {
-  const trialsByRun = cell.runs.map((run) => {
+/** A cell without `runs` has not been recorded yet, and gets the drill's own fault length. */
+export function predictCell(
+  column: DrillColumn,
+  cell: CellKey & { readonly runs?: readonly RunLength[] },
+  seeds: number,
+): CellFigures {
+  const runs: readonly RunLength[] = cell.runs ?? [{ recovery: "alone" }];
+  const trialsByRun = runs.map((run) => {
     const tasks = Array.from({ length: seeds }, (_, at) => listTasks(column, cell, run, at + 1)).flat();
     const trials = tasks.map(runOnce).filter((trial) => matchesController(cell.ledController, trial));
     assert(trials.length > 0, `${column.name}: no trial of ${cell.failure} has ledController "${cell.ledController}"`);
-    return trials.map(readTrial);
+    return trials.map(readVerdict);
   });
   return summarizePrediction(trialsByRun);
 }

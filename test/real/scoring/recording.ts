@@ -1,10 +1,10 @@
 // Reads and validates the recordings of real clusters. README.md explains the fields.
 import { readdirSync, readFileSync } from "node:fs";
 import { z } from "zod";
-import { checkSetup } from "../../src/data/drill/clusterSetup.ts";
-import { FAILURE_IDS } from "../../src/data/drill/failures.ts";
+import { checkSetup } from "../../../src/data/drill/clusterSetup.ts";
+import { FAILURE_IDS } from "../../../src/data/drill/failures.ts";
 
-const FOLDER = new URL("recordings/", import.meta.url);
+export const RECORDINGS_FOLDER = new URL("../recordings/", import.meta.url);
 
 const countSchema = z.int().nonnegative();
 
@@ -14,23 +14,29 @@ const runSchema = z.strictObject({
   lostInTime: countSchema,
   /** Absent if the client could not hear a late acknowledgement. */
   lostLate: countSchema.optional(),
+  failedWrites: countSchema.optional(),
+  /** Absent if the clients did not search. */
+  failedSearches: countSchema.optional(),
   faultSeconds: z.number().positive().optional(),
   /** Whether the failed machine led the controller, in a cell that mixes both cases. */
   led: z.boolean().optional(),
   note: z.string().optional(),
 });
 
-const cellSchema = z.strictObject({
+export const cellKeySchema = z.strictObject({
   failure: z.enum(FAILURE_IDS),
   ledController: z.enum(["yes", "no", "either"]),
   /** The time between the two crashes of `follower-then-leader`. */
   absenceSeconds: z.number().positive().optional(),
+});
+
+const cellSchema = cellKeySchema.extend({
   runs: z.array(runSchema).min(1),
   /** Repeats with a longer fault, which confirm that only the repair helps. They are not scored. */
   extendedRuns: z.array(runSchema).optional(),
 });
 
-const setupSchema = z
+export const setupSchema = z
   .partialRecord(z.enum(["cluster", "shards", "network", "workload"]), z.unknown())
   .transform((setup, context) => {
     const checked = checkSetup(setup);
@@ -47,15 +53,26 @@ const recordingSchema = z.strictObject({
   busyMachine: z.boolean(),
   loadAverage: z.strictObject({ min: z.number(), max: z.number() }),
   setup: setupSchema,
+  /** The values that configured the servers and their clients. */
+  settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),
+  /** The longest wait of a client in the run without a fault, which is not scored: with an outage, it would be refused. */
+  controlWaitSeconds: z.number().nonnegative().optional(),
   cells: z.array(cellSchema).min(1),
 });
 
 export type RecordedRun = z.infer<typeof runSchema>;
+export type CellKey = z.infer<typeof cellKeySchema>;
 export type RecordedCell = z.infer<typeof cellSchema>;
 export type Recording = z.infer<typeof recordingSchema> & { readonly name: string };
 
+/** Such as "leader-crash, leads the controller". No two cells of a recording have the same name. */
+export function nameCell({ failure, ledController, absenceSeconds }: CellKey): string {
+  const machine = { yes: ", leads the controller", no: ", does not lead the controller", either: "" }[ledController];
+  return `${failure}${absenceSeconds === undefined ? "" : ` after ${absenceSeconds} s`}${machine}`;
+}
+
 export function listRecordingNames(): readonly string[] {
-  return readdirSync(FOLDER)
+  return readdirSync(RECORDINGS_FOLDER)
     .filter((file) => file.endsWith(".json"))
     .map((file) => file.slice(0, -".json".length))
     .toSorted();
@@ -68,5 +85,5 @@ export function parseRecording(name: string, json: unknown): Recording {
 }
 
 export function readRecording(name: string): Recording {
-  return parseRecording(name, JSON.parse(readFileSync(new URL(`${name}.json`, FOLDER), "utf8")));
+  return parseRecording(name, JSON.parse(readFileSync(new URL(`${name}.json`, RECORDINGS_FOLDER), "utf8")));
 }

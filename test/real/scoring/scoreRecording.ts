@@ -1,6 +1,6 @@
 // Applies the scoring rule to every cell of a recording.
-import { present } from "../../src/base/assert.ts";
-import { DEFAULT_DRILL_SEEDS, planDrill } from "../../src/data/drill/drillPlan.ts";
+import { present } from "../../../src/base/assert.ts";
+import { DEFAULT_DRILL_SEEDS, planDrill } from "../../../src/data/drill/drillPlan.ts";
 import { type CellFigures, summarizeReal } from "./cellFigures.ts";
 import { predictCell } from "./predictCell.ts";
 import type { RecordedCell, Recording } from "./recording.ts";
@@ -14,19 +14,24 @@ export interface CellScore {
   readonly falsePromises: readonly FalsePromise[];
 }
 
-export function scoreRecording({ name, setup, cells }: Recording, seeds = DEFAULT_DRILL_SEEDS): readonly CellScore[] {
+export function scoreCell(cell: RecordedCell, predicted: CellFigures): CellScore {
+  const real = summarizeReal(cell.runs);
+  return {
+    cell,
+    predicted,
+    real,
+    misses: listMisses(predicted, real),
+    falsePromises: listFalsePromises(predicted, real),
+  };
+}
+
+/** Compares a recording with today's simulator. */
+export function scoreRecording(
+  { name, setup, cells }: Pick<Recording, "name" | "setup" | "cells">,
+  seeds = DEFAULT_DRILL_SEEDS,
+): readonly CellScore[] {
   const column = present(planDrill([{ name, setup }], seeds).columns[0], "the recording's column");
-  return cells.map((cell) => {
-    const predicted = predictCell(column, cell, seeds);
-    const real = summarizeReal(cell.runs);
-    return {
-      cell,
-      predicted,
-      real,
-      misses: listMisses(predicted, real),
-      falsePromises: listFalsePromises(predicted, real),
-    };
-  });
+  return cells.map((cell) => scoreCell(cell, predictCell(column, cell, seeds)));
 }
 
 export function countAgreements(scores: readonly CellScore[]): number {

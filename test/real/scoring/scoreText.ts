@@ -1,9 +1,9 @@
 // Formats scores as lines of a table.
+import { plural } from "../../../src/base/formatText.ts";
 import type { CellFigures } from "./cellFigures.ts";
+import { nameCell } from "./recording.ts";
 import { type CellScore, countAgreements } from "./scoreRecording.ts";
 import { type FalsePromise, findOutcome, type Outcome } from "./scoringRule.ts";
-
-const COLUMN_WIDTHS = [21, 6, 42, 42];
 
 const OUTCOME_TEXT: Readonly<Record<Outcome, string>> = {
   noOutage: "no outage",
@@ -13,35 +13,46 @@ const OUTCOME_TEXT: Readonly<Record<Outcome, string>> = {
 };
 
 const PROMISE_TEXT: Readonly<Record<FalsePromise, string>> = {
-  recovery: "PROMISES RECOVERY",
-  noLoss: "PROMISES NO LOSS",
+  recovery: "false promise of recovery",
+  noLoss: "false promise of no loss",
 };
 
-function formatRow(texts: readonly string[]): string {
-  return `  ${texts.map((text, at) => text.padEnd(COLUMN_WIDTHS[at] ?? 0)).join(" ")}`;
-}
-
-function formatFigures(figures: CellFigures): string {
-  const { outageSeconds, outageRange, lostInTime, lostLate } = figures;
-  const outage = `${outageSeconds.toFixed(1)} s (${outageRange.min.toFixed(1)}–${outageRange.max.toFixed(1)})`;
+/** Such as "pause, 11.0 s (10.2–11.8), 3 lost". */
+export function formatFigures(figures: CellFigures, showsSearches = false): string {
+  const { outageSeconds, outageRange, lostInTime, lostLate, failedSearches = 0 } = figures;
+  const outcome = findOutcome(figures);
+  const [min, max] = [outageRange.min.toFixed(1), outageRange.max.toFixed(1)];
+  const length = `${outageSeconds.toFixed(1)} s${min === max ? "" : ` (${min}–${max})`}`;
   return [
-    `${OUTCOME_TEXT[findOutcome(figures)]} ${outage}`,
+    outcome === "never" ? OUTCOME_TEXT.never : `${OUTCOME_TEXT[outcome]}, ${length}`,
     ...(lostInTime > 0 ? [`${lostInTime} lost`] : []),
-    ...(lostLate > 0 ? [`${lostLate} late`] : []),
+    ...(lostLate > 0 ? [`${lostLate} lost after the timeout`] : []),
+    ...(showsSearches ? [plural(failedSearches, "failed search", "failed searches")] : []),
   ].join(", ");
 }
 
-function formatScore({ cell, predicted, real, misses, falsePromises }: CellScore): string {
+export function formatVerdict({ misses, falsePromises }: CellScore): string {
   const problems = [
     ...misses.map(({ aspect, direction }) => `${direction} ${aspect}`),
     ...falsePromises.map((promise) => PROMISE_TEXT[promise]),
   ];
-  const verdict = problems.join(", ") || "agrees";
-  return formatRow([cell.failure, cell.ledController, formatFigures(predicted), formatFigures(real), verdict]);
+  return problems.join(", ") || "agrees";
 }
 
-export function formatTable(scores: readonly CellScore[]): string {
-  return [formatRow(["Failure", "Led", "Predicted", "Real", "Verdict"]), ...scores.map(formatScore)].join("\n");
+/** The first row is the header. */
+export function listScoreRows(scores: readonly CellScore[]): readonly (readonly string[])[] {
+  const rows = scores.map((score) => {
+    const figures = [score.predicted, score.real].map((one) =>
+      formatFigures(one, score.real.failedSearches !== undefined),
+    );
+    return [nameCell(score.cell), ...figures, formatVerdict(score)];
+  });
+  return [["Failure", "Simulated", "Real", "Verdict"], ...rows];
+}
+
+export function alignRows(rows: readonly (readonly string[])[]): string {
+  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  return rows.map((row) => `  ${row.map((text, at) => text.padEnd(widthOf(at))).join("   ")}`.trimEnd()).join("\n");
 }
 
 /** A miss in both directions counts as optimistic. */

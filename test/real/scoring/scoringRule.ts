@@ -1,5 +1,5 @@
 // The one rule by which a prediction agrees with a real cluster. README.md gives the reasons.
-import type { Recovery } from "../../src/data/drill/drillTypes.ts";
+import type { Recovery } from "../../../src/data/drill/drillTypes.ts";
 import { BEST_RECOVERY_FIRST, type CellFigures } from "./cellFigures.ts";
 
 const MIN_PAUSE_SECONDS = 1;

@@ -1,0 +1,32 @@
+// etcd, through the etcd3 client with a deadline for each call.
+import { Etcd3 } from "etcd3";
+import { toMillis } from "../../../src/base/units.ts";
+import type { Host, Layout } from "../rig/layout.ts";
+import type { Adapter } from "./adapter.ts";
+import { buildEtcdCommand, clientUrlOf, findEtcdLeader, moveEtcdLeader, readEtcdRole } from "./etcdServer.ts";
+
+export function createAdapter({ members, settings, workload }: Layout): Adapter {
+  const flags = Object.entries(settings).map(([name, value]) => `--${name}=${value}`);
+  const connectTo = (hosts: readonly Host[]): Etcd3 =>
+    new Etcd3({
+      hosts: hosts.map(clientUrlOf),
+      defaultCallOptions: () => ({ deadline: Date.now() + toMillis(workload.clientTimeout) }),
+    });
+  return {
+    listServices: (host) => [
+      { name: "etcd", kind: "server", prepare: () => [...buildEtcdCommand(host, members), ...flags] },
+    ],
+    async bootstrap(start) {
+      for (const host of members) start(host);
+      await findEtcdLeader(members);
+    },
+    readRole: readEtcdRole,
+    async connect() {
+      const client = connectTo(members);
+      return { write: (key) => client.put(key).value("x").exec() };
+    },
+    // A serializable read needs no majority.
+    readKeys: (host) => connectTo([host]).getAll().serializable(true).keys(),
+    handOver: moveEtcdLeader,
+  };
+}

@@ -1,0 +1,65 @@
+// The databases that the rig can run, and what the command must know about them before it starts a run.
+import type { PresetName } from "../../../src/data/databases/presets.ts";
+import type { DatabaseId, Layout } from "../rig/layout.ts";
+import type { Adapter } from "./adapter.ts";
+import { readProgramVersion } from "./serverVersions.ts";
+
+export interface RealDatabase {
+  readonly id: DatabaseId;
+  readonly presets: readonly PresetName[];
+  /** The version of each server that a run needs, or undefined if it is not installed. */
+  readonly readVersions: () => Readonly<Record<string, string | undefined>>;
+  /** The npm package of the client. */
+  readonly client: string;
+  /** The number of machines of a separate controller. */
+  readonly controllerMachines: number;
+  /** True if a machine that has both roles runs them in one process. */
+  readonly isControllerBuiltIn?: true;
+  readonly canSearch?: true;
+  readonly canShard?: true;
+  /** The most runs at once, if the control run permits. */
+  readonly jobs: number;
+  /** Only for the estimate of the time left. */
+  readonly startSeconds: number;
+  readonly load: () => Promise<{ createAdapter(layout: Layout): Adapter }>;
+}
+
+export const REAL_DATABASES: Readonly<Record<DatabaseId, RealDatabase>> = {
+  etcd: {
+    id: "etcd",
+    presets: ["etcd"],
+    readVersions: () => ({ etcd: readProgramVersion("etcd") }),
+    client: "etcd3",
+    controllerMachines: 0,
+    jobs: 4,
+    startSeconds: 4,
+    load: () => import("./etcd.ts"),
+  },
+  redis: {
+    id: "redis",
+    presets: ["redis-sentinel"],
+    readVersions: () => ({ Redis: readProgramVersion("redis-server") }),
+    client: "ioredis",
+    controllerMachines: 3,
+    jobs: 6,
+    startSeconds: 8,
+    load: () => import("./redis.ts"),
+  },
+  mongodb: {
+    id: "mongodb",
+    presets: ["mongodb"],
+    readVersions: () => ({ MongoDB: readProgramVersion("mongod") }),
+    client: "mongodb",
+    controllerMachines: 0,
+    jobs: 4,
+    startSeconds: 18,
+    load: () => import("./mongodb.ts"),
+  },
+};
+
+/** A run loads only its own database's client. */
+export async function loadAdapter(layout: Layout): Promise<Adapter> {
+  return (await REAL_DATABASES[layout.database].load()).createAdapter(layout);
+}
+
+export const REAL_PRESETS: readonly PresetName[] = Object.values(REAL_DATABASES).flatMap(({ presets }) => presets);

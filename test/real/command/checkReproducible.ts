@@ -1,0 +1,70 @@
+// Refuses a setup that real servers would not reproduce, so that a difference in the results is never one of the setups.
+import { formatList } from "../../../src/base/formatText.ts";
+import { InputError } from "../../../src/cli/exit.ts";
+import { listMismatches } from "../../../src/data/databases/equivalentSettings.ts";
+import { listMappedOptions } from "../../../src/data/databases/settings/settingTable.ts";
+import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
+import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import { memberCount, type RunConfig } from "../../../src/model/protocol/config.ts";
+import { REAL_DATABASES, REAL_PRESETS, type RealDatabase } from "../adapters/realDatabases.ts";
+
+/** What the rig reproduces by itself, besides the database's table of settings. */
+const DEPLOYMENT_OPTIONS = [
+  "cluster.preset",
+  "cluster.settings",
+  "cluster.replicas",
+  "cluster.leader",
+  "cluster.restartTime",
+  "cluster.controller.members",
+  "cluster.controller.firstMember",
+  "cluster.controller.minMembers",
+  "workload.clients",
+  "workload.writesPerSecond",
+  "workload.searchesPerSecond",
+  "workload.readsPerSecond",
+  "workload.clientTimeout",
+];
+
+/** Beyond these, one computer would measure its own load. */
+const LIMITS: readonly (readonly [what: string, max: number, count: (config: RunConfig) => number])[] = [
+  ["data machines", 7, memberCount],
+  ["shards", 12, ({ shards }) => shards?.count ?? 1],
+  ["clients", 7, ({ workload }) => workload.clients],
+  ["writes a second", 100, ({ workload }) => workload.writesPerSecond],
+  ["searches a second", 20, ({ workload }) => workload.searchesPerSecond],
+];
+
+/** Such as "cluster.controller.lease". The walk stops at the `known` paths. */
+function listUnknownOptions(value: unknown, known: readonly string[], path = ""): readonly string[] {
+  if (known.includes(path) || value === undefined) return [];
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return [path];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    listUnknownOptions(inner, known, path === "" ? key : `${path}.${key}`),
+  );
+}
+
+/** The database that runs the column's setup. Throws an {@link InputError} if there is none. */
+export function checkReproducible({ name, setup, tested }: DrillColumn): RealDatabase {
+  const refuse = (problem: string): InputError => new InputError(`${name}: ${problem}`);
+  const preset = findAppliedPreset(setup);
+  const database = Object.values(REAL_DATABASES).find(({ presets }) => preset && presets.includes(preset.name));
+  if (preset === undefined || database === undefined)
+    throw refuse(`no real database can run this setup. Start from --preset ${formatList(REAL_PRESETS, "or")}.`);
+  const config = configOfSetup(tested);
+  if (config.shards !== undefined && !database.canShard)
+    throw refuse("the rig cannot shard this database. Remove the shards, or use --preset opensearch.");
+  const mapped = preset.database.settings.groups.flatMap((group) => listMappedOptions(group, config));
+  const unknown = listUnknownOptions(setup, [...DEPLOYMENT_OPTIONS, ...mapped, "shards.count", "shards.machines"]);
+  if (unknown.length > 0)
+    throw refuse(
+      `real servers cannot reproduce ${formatList(unknown)}. Use only the database's own settings, which npm run drill -- --help lists, and the options in docs/guides/real-drill.md.`,
+    );
+  const [mismatch] = listMismatches(preset.database, config);
+  if (mismatch !== undefined) throw refuse(mismatch);
+  if (config.workload.readsPerSecond > 0)
+    throw refuse("the real clients do not read single items. Set workload.readsPerSecond to 0.");
+  for (const [what, max, count] of LIMITS)
+    if (count(config) > max) throw refuse(`has ${count(config)} ${what}, but the rig's limit is ${max}. Use fewer.`);
+  return database;
+}

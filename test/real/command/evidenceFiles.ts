@@ -1,0 +1,103 @@
+// Turns a batch into a prediction or a recording, and saves it. A saved file is never replaced.
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { deepEqual } from "../../../src/base/equality.ts";
+import { groupBy } from "../../../src/base/groupBy.ts";
+import { toSeconds } from "../../../src/base/units.ts";
+import { InputError } from "../../../src/cli/exit.ts";
+import { predictCell, readVerdict } from "../scoring/predictCell.ts";
+import { PREDICTIONS_FOLDER, type Prediction, readPrediction } from "../scoring/prediction.ts";
+import { type CellKey, nameCell, RECORDINGS_FOLDER, type RecordedRun, type Recording } from "../scoring/recording.ts";
+import type { Batch, PlannedRun } from "./planBatch.ts";
+import type { FinishedRun, RunStore } from "./runStore.ts";
+
+const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
+const FOLDERS = { predict: PREDICTIONS_FOLDER, record: RECORDINGS_FOLDER };
+
+export type Versions = Pick<Recording, "servers" | "client">;
+export type NewRecording = Omit<Recording, "name">;
+
+function round(value: number, digits: number): number {
+  return Number(value.toFixed(digits));
+}
+
+function listCells({ runs }: Batch): readonly CellKey[] {
+  return groupBy(runs, ({ cell }) => nameCell(cell)).map(([{ cell }]) => cell);
+}
+
+export function buildPrediction(batch: Batch, seeds: number): Prediction {
+  const cells = listCells(batch).map((cell) => ({ ...cell, predicted: predictCell(batch.column, cell, seeds) }));
+  return { seeds, setup: batch.column.setup, cells };
+}
+
+function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {
+  const { failedSearches, ...figures } = readVerdict(result);
+  return {
+    ...figures,
+    failedWrites: result.figures.failedWrites,
+    ...(plan.layout.workload.searchesPerSecond > 0 && { failedSearches }),
+    ...(plan.repairAt !== undefined && { faultSeconds: toSeconds(result.faultLength) }),
+    ...(result.notes.length > 0 && { note: result.notes.join(" ") }),
+  };
+}
+
+/** It has the runs that have a result. */
+export function buildRecording(batch: Batch, store: RunStore, versions: Versions): NewRecording {
+  const finished = batch.runs.flatMap((run) => {
+    const result = store.read(run);
+    return result === undefined ? [] : [{ run, result }];
+  });
+  const control = store.read(batch.control);
+  const loads = [control ?? [], finished.map(({ result }) => result)]
+    .flat()
+    .map(({ loadAverage }) => round(loadAverage, 1));
+  return {
+    about: batch.column.name,
+    scored: true,
+    ...versions,
+    busyMachine: false,
+    loadAverage: { min: Math.min(...loads), max: Math.max(...loads) },
+    setup: batch.column.setup,
+    settings: batch.control.plan.layout.settings,
+    controlWaitSeconds: control?.figures.writeOutageSeconds,
+    cells: groupBy(finished, ({ run }) => nameCell(run.cell)).map((runs) => ({
+      ...runs[0].run.cell,
+      runs: runs.map(({ run, result }) => recordRun(run, result)),
+    })),
+  };
+}
+
+function fileOf(flag: keyof typeof FOLDERS, name: string): string {
+  return fileURLToPath(new URL(`${name}.json`, FOLDERS[flag]));
+}
+
+/** Call this before any run, so that an hour of runs does not end in a refusal. */
+export function checkNewFile(flag: keyof typeof FOLDERS, name: string, batches: readonly Batch[]): void {
+  const [batch, other] = batches;
+  const refuse = (problem: string): InputError => new InputError(`--${flag} ${name}: ${problem}`);
+  if (batch === undefined || other !== undefined)
+    throw refuse("a file holds one cluster. Give one preset, and one value for each setting.");
+  if (batch.runs.length === 0) throw refuse("there is no failure to save. Change --failure.");
+  const existing = [fileOf(flag, name), fileOf("record", name)].find((file) => existsSync(file));
+  if (existing !== undefined)
+    throw refuse(`${relative(ROOT, existing)} exists, and is never replaced. Choose another name.`);
+  const prediction = flag === "record" ? readPrediction(name) : undefined;
+  const describe = (setup: object, cells: readonly CellKey[]): unknown => [setup, cells.map(nameCell)];
+  if (
+    prediction &&
+    !deepEqual(describe(prediction.setup, prediction.cells), describe(batch.column.setup, listCells(batch)))
+  )
+    throw refuse("the prediction of this name has another setup or other failures. Use the arguments that made it.");
+}
+
+/** Returns the file's path in the repository. */
+export function saveNewFile(flag: keyof typeof FOLDERS, name: string, content: Prediction | NewRecording): string {
+  const file = fileOf(flag, name);
+  mkdirSync(FOLDERS[flag], { recursive: true });
+  // The formatter breaks only the objects that do not fit on a line.
+  writeFileSync(file, JSON.stringify(content), { flag: "wx" });
+  execFileSync("npx", ["--no-install", "biome", "format", "--write", file], { cwd: ROOT, stdio: "pipe" });
+  return relative(ROOT, file);
+}

@@ -1,0 +1,85 @@
+// Lists the real runs for one column of the drill. Run N repeats the simulated trial with seed N.
+import { present } from "../../../src/base/assert.ts";
+import { toSeconds } from "../../../src/base/units.ts";
+import { InputError } from "../../../src/cli/exit.ts";
+import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
+import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
+import { chooseExtendedLength } from "../../../src/data/drill/drillTiming.ts";
+import type { DrillCell, DrillColumn, FailureTask } from "../../../src/data/drill/drillTypes.ts";
+import type { FailureId } from "../../../src/data/drill/failures.ts";
+import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
+import { listMemberMachines } from "../../../src/model/protocol/controllerMembers.ts";
+import type { RealDatabase } from "../adapters/realDatabases.ts";
+import type { RunPlan } from "../rig/layout.ts";
+import type { CellKey } from "../scoring/recording.ts";
+import { checkReproducible } from "./checkReproducible.ts";
+import { planRun } from "./planRun.ts";
+
+export interface PlannedRun {
+  readonly cell: CellKey;
+  readonly seed: number;
+  readonly plan: RunPlan;
+  /** As in the drill, a longer fault checks a run in which writes resumed only with the repair. */
+  readonly longer?: RunPlan;
+  readonly expectedSeconds: number;
+}
+
+export interface Batch {
+  readonly column: DrillColumn;
+  readonly database: RealDatabase;
+  /** The run without a fault. */
+  readonly control: PlannedRun;
+  readonly runs: readonly PlannedRun[];
+  /** The failures that the drill simulates but that real servers cannot have, each with the reason. */
+  readonly omitted: readonly string[];
+}
+
+function planTask(task: FailureTask, database: RealDatabase): PlannedRun {
+  const { failure, leadsController, absence, seed } = task;
+  const trial = runFailureTrial(task);
+  const plan = planRun(trial, database);
+  const extended = chooseExtendedLength(configOfSetup(task.setup), task.faultLength);
+  const isExtendable = plan.repairAt !== undefined && extended > trial.faultLength;
+  return {
+    cell: {
+      failure,
+      ledController: leadsController === undefined ? "either" : leadsController ? "yes" : "no",
+      ...(absence !== undefined && { absenceSeconds: toSeconds(absence) }),
+    },
+    seed,
+    plan,
+    ...(isExtendable && { longer: planRun(runFailureTrial({ ...task, faultLength: extended }), database) }),
+    expectedSeconds:
+      database.startSeconds +
+      toSeconds(plan.steps.at(-1)?.at ?? plan.settlingTime) +
+      (plan.steps.length > 0 ? toSeconds(plan.settlingTime) : 0),
+  };
+}
+
+function explainImpossible({ id }: DrillCell, { tested }: DrillColumn, database: RealDatabase): string | undefined {
+  const isShared = database.isControllerBuiltIn && listMemberMachines(configOfSetup(tested)).length > 0;
+  return id === "controller-down" && isShared ? "the controller is part of the data servers’ processes" : undefined;
+}
+
+/** `failures` is empty for all that apply. Throws an {@link InputError} for what real servers cannot reproduce. */
+export function planBatch(column: DrillColumn, failures: readonly FailureId[], runs: number): Batch {
+  const database = checkReproducible(column);
+  const planCell = (cell: DrillCell, seed: number): readonly PlannedRun[] =>
+    listCellTasks(column, cell, seed).map((task) => planTask(task, database));
+  const omitted: string[] = [];
+  const cells = column.cells.filter((cell) => {
+    if (cell.id === "none" || (failures.length > 0 && !failures.includes(cell.id))) return false;
+    const reason = cell.status === "notApplicable" ? cell.reason : explainImpossible(cell, column, database);
+    if (reason !== undefined && failures.length > 0)
+      throw new InputError(`--failure ${cell.id}: does not apply to ${column.name} (${reason}). Leave it out.`);
+    if (reason !== undefined && cell.status !== "notApplicable") omitted.push(`${cell.id} was not run: ${reason}.`);
+    return reason === undefined;
+  });
+  return {
+    column,
+    database,
+    control: present(planCell({ id: "none", status: "pending" }, 1)[0], "the run without a fault"),
+    runs: cells.flatMap((cell) => Array.from({ length: runs }, (_, at) => planCell(cell, at + 1)).flat()),
+    omitted,
+  };
+}

@@ -1,0 +1,102 @@
+// Translates a simulated trial into a real run: the same machines in the same roles, and the faults of its scenario.
+import { present } from "../../../src/base/assert.ts";
+import { isReplica, replicaIds } from "../../../src/base/ids.ts";
+import { listRows, readSettings, type SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
+import { configOfSetup, nameMember } from "../../../src/data/drill/clusterSetup.ts";
+import { chooseSettlingTime } from "../../../src/data/drill/drillTiming.ts";
+import type { FailureTrial } from "../../../src/data/drill/drillTypes.ts";
+import { listInitialRoles } from "../../../src/data/drill/faultTargets.ts";
+import type { ActionFile } from "../../../src/data/scenarios/actionSchema.ts";
+import { expandSettings } from "../../../src/data/scenarios/databaseSettings.ts";
+import { parseDuration } from "../../../src/data/scenarios/duration.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import type { ScenarioFile } from "../../../src/data/scenarios/schema.ts";
+import { memberCount, type RunConfig } from "../../../src/model/protocol/config.ts";
+import { listControllerMembers } from "../../../src/model/protocol/controllerMembers.ts";
+import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
+import type { RealDatabase } from "../adapters/realDatabases.ts";
+import type { FaultStep, Host, Layout, RunPlan } from "../rig/layout.ts";
+
+const LEADER_FIRST = ["leader", "inSync", "follower"];
+
+function readFullSettings(scenario: ScenarioFile, config: RunConfig): SettingValues {
+  const { groups } = present(findAppliedPreset(scenario), "the scenario's preset").database.settings;
+  const values = readSettings(groups, config, expandSettings(scenario).entered);
+  return Object.fromEntries(
+    listRows(...groups).flatMap(({ name, prefix = "" }) => {
+      const value = values[name];
+      return value === undefined ? [] : [[`${prefix}${name}`, value]];
+    }),
+  );
+}
+
+function listShardMachines(config: RunConfig): Layout["shards"] {
+  const { controller, initialLeader, replicaCount } = config.cluster;
+  if (controller === undefined) {
+    const ids = replicaIds(replicaCount).toSorted((a, b) => Number(b === initialLeader) - Number(a === initialLeader));
+    return [ids.map((id) => nameMember(config, id))];
+  }
+  return listInitialRoles(config).map((voters) =>
+    voters.toSorted((a, b) => LEADER_FIRST.indexOf(a.role) - LEADER_FIRST.indexOf(b.role)).map(({ member }) => member),
+  );
+}
+
+function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDatabase): Layout {
+  const dataHost = (ordinal: number, name: string): Host => ({ name, ip: `127.1.0.${10 + ordinal}` });
+  const ownHost = (at: number): Host => ({ name: `controller${at + 1}`, ip: `127.1.0.${31 + at}` });
+  const shards = listShardMachines(config);
+  const leader = shards[0]?.[0];
+  const members = replicaIds(memberCount(config)).map((id) => dataHost(id, nameMember(config, id)));
+  const placed = listControllerMembers(config).map(({ address }, at) =>
+    isReplica(address) ? dataHost(address, nameMember(config, address)) : ownHost(at),
+  );
+  return {
+    database: database.id,
+    settings: readFullSettings(scenario, config),
+    members: members.toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader)),
+    controllers:
+      placed.length > 0 ? placed : Array.from({ length: database.controllerMachines }, (_, at) => ownHost(at)),
+    shards,
+    workload: { ...config.workload, ...(!database.canSearch && { searchesPerSecond: 0 }) },
+  };
+}
+
+function planStep(action: ActionFile, config: RunConfig): FaultStep {
+  const at = parseDuration(present(action.at, "the time of an action"));
+  switch (action.do) {
+    case "crash":
+    case "restart":
+    case "wipe":
+    case "pause":
+    case "resume": {
+      const host = present(action.replica ?? action.machine, "the machine of an action");
+      return { at, host, do: action.do !== "crash" ? action.do : action.silent ? "powerOff" : "kill" };
+    }
+    case "partition":
+      return { at, do: "isolate", host: present(action.groups[0]?.[0], "the isolated machine") };
+    case "heal":
+    case "crashController":
+    case "restartController":
+      return { at, do: action.do };
+    case "restartAll":
+      return { at, do: action.do, downtime: restartTimeOf(config.cluster) };
+    default:
+      throw new Error(`The rig cannot carry out the action "${action.do}".`);
+  }
+}
+
+export function planRun(trial: FailureTrial, database: RealDatabase): RunPlan {
+  const { scenario, faultLength, isolatedClients, repairAt } = trial;
+  const config = configOfSetup(scenario, scenario.seed);
+  const steps = (scenario.actions ?? []).map((action) => planStep(action, config));
+  // Without a fault, the clients write for as long as they do in the scenario.
+  const settlingTime = steps.length > 0 ? chooseSettlingTime(config) : parseDuration(present(scenario.until, "an end"));
+  return {
+    layout: planLayout(scenario, config, database),
+    steps,
+    repairAt,
+    settlingTime,
+    faultLength,
+    isolatedClients,
+  };
+}

@@ -1,0 +1,59 @@
+// Prints a line for each run that ends, with the time that the batch still needs.
+import { relative } from "node:path";
+import { plural } from "../../../src/base/formatText.ts";
+import { summarizeReal } from "../scoring/cellFigures.ts";
+import { readVerdict } from "../scoring/predictCell.ts";
+import { nameCell } from "../scoring/recording.ts";
+import { formatFigures } from "../scoring/scoreText.ts";
+import type { PlannedRun } from "./planBatch.ts";
+import type { BatchEvent } from "./runBatch.ts";
+import type { RunStore } from "./runStore.ts";
+
+/** `remaining` has the seconds that each unfinished run still needs, in the sequence in which they begin. */
+export function estimateSecondsLeft(remaining: readonly number[], jobs: number): number {
+  const workers = Array.from({ length: jobs }, () => 0);
+  for (const seconds of remaining) {
+    const earliest = Math.min(...workers);
+    workers[workers.indexOf(earliest)] = earliest + seconds;
+  }
+  return Math.max(...workers);
+}
+
+function formatTimeLeft(seconds: number): string {
+  return seconds < 60 ? "less than a minute left" : `about ${plural(Math.round(seconds / 60), "minute")} left`;
+}
+
+function nameRun({ cell, seed }: PlannedRun): string {
+  return cell.failure === "none" ? "control run" : `${nameCell(cell)}, run ${seed}`;
+}
+
+export function createProgress(store: RunStore, print: (line: string) => void): (event: BatchEvent) => void {
+  /** The unfinished runs, each with the time in milliseconds at which it began. */
+  let open = new Map<PlannedRun, number | undefined>();
+  let [total, jobs] = [0, 1];
+  const describeRest = (): string => {
+    const remaining = [...open].map(([run, beganAt = performance.now()]) =>
+      Math.max(1, run.expectedSeconds - (performance.now() - beganAt) / 1_000),
+    );
+    return open.size === 0 ? "" : ` (${formatTimeLeft(estimateSecondsLeft(remaining, jobs))})`;
+  };
+  return (event) => {
+    if (event.kind === "round") {
+      [open, total, jobs] = [new Map(event.runs.map((run) => [run, undefined])), event.runs.length, event.jobs];
+      return print(
+        `Starting ${plural(total, "run")}, including the control run, up to ${jobs} at once${describeRest()}`,
+      );
+    }
+    const { run } = event;
+    if (event.kind === "began") return void open.set(run, performance.now());
+    open.delete(run);
+    const outcome =
+      event.kind === "finished"
+        ? formatFigures(summarizeReal([readVerdict(event.result)]))
+        : event.kind === "refused"
+          ? `refused, because the machine is overloaded: ${event.problem}`
+          : `FAILED. ${event.problem} The logs are in ${relative(process.cwd(), store.folderOf(run))}`;
+    const endsRound = run.cell.failure === "none" && event.kind !== "finished";
+    print(`[${total - open.size}/${total}] ${nameRun(run)}: ${outcome}${endsRound ? "" : describeRest()}`);
+  };
+}

@@ -1,0 +1,111 @@
+// Reads the command line of `npm run drill:real`.
+import {
+  DRILL_OPTIONS,
+  type DrillRequest,
+  parseFailures,
+  toDrillRequest,
+} from "../../../src/cli/drill/drillOptions.ts";
+import { InputError } from "../../../src/cli/exit.ts";
+import { parseDigitsFlag } from "../../../src/cli/flags.ts";
+import { type CliOptions, formatHelpPage, formatInvocation, readArguments } from "../../../src/cli/help.ts";
+import { layOutLabelled } from "../../../src/cli/textLayout.ts";
+import { FAILURE_IDS, type FailureId } from "../../../src/data/drill/failures.ts";
+import { REAL_PRESETS } from "../adapters/realDatabases.ts";
+
+const MAX_RUNS = 10;
+const MAX_JOBS = 16;
+
+const REAL_OPTIONS = {
+  failure: { value: "A,B", about: "run only these failures, such as leader-crash", repeats: true },
+  runs: { value: "N", about: `number of real runs of each failure, from 1 to ${MAX_RUNS}`, default: 1 },
+  jobs: { value: "N", about: "the most runs at once; the default depends on the database" },
+  fresh: { about: "run everything again, instead of keeping the finished runs of an earlier call" },
+  predict: { value: "NAME", about: "start no server, and save the simulated results in test/real/predictions" },
+  record: { value: "NAME", about: "save the real results in test/real/recordings" },
+} satisfies CliOptions;
+
+const SHARED_OPTIONS = {
+  preset: { ...DRILL_OPTIONS.preset, about: "the databases to test, such as etcd,patroni" },
+  set: DRILL_OPTIONS.set,
+  seeds: { ...DRILL_OPTIONS.seeds, about: "number of simulated runs of each failure" },
+  json: { about: "print one JSON object" },
+  markdown: { about: "print Markdown" },
+  "max-lost": { value: "N", about: "exit with code 3 if a real run loses more than N acknowledged writes" },
+  "max-outage": {
+    value: "TIME",
+    about: "exit with code 3 if a real outage is longer than TIME, or lasts until the repair",
+  },
+  exempt: DRILL_OPTIONS.exempt,
+} satisfies CliOptions;
+
+const CALL = formatInvocation("drill:real");
+
+export const REAL_HELP = formatHelpPage({
+  usage: `${CALL} [SCENARIO] [options]`,
+  about:
+    "Start real servers in Linux namespaces of their own, run the drill's failures against them, and print the simulated and the real results side by side. Finished runs are kept, so the same command resumes an interrupted batch.",
+  groups: [
+    { heading: "Options of drill", options: SHARED_OPTIONS },
+    { heading: "Further options", options: REAL_OPTIONS },
+  ],
+  example: [
+    `${CALL} --preset etcd --failure leader-crash`,
+    `${CALL} --preset patroni --set ttl=40 --set cluster.replicas=3`,
+  ].join("\n"),
+  more: [
+    ...layOutLabelled([
+      ["Presets", [REAL_PRESETS.join(", ")]],
+      ["Failures", [FAILURE_IDS.join(", ")]],
+    ]),
+    "",
+    "Exit codes",
+    "  0  every run has a result, whether or not it agrees",
+    "  1  a run has no result, because it failed or the machine was overloaded",
+    "  2  invalid input, or a server is missing",
+    "  3  --max-lost or --max-outage was exceeded",
+    "",
+    "See docs/guides/real-drill.md.",
+  ].join("\n"),
+});
+
+export interface RealRequest extends DrillRequest {
+  /** Empty for all that apply. */
+  readonly failures: readonly FailureId[];
+  readonly runs: number;
+  readonly jobs: number | undefined;
+  readonly isFresh: boolean;
+  readonly predict: string | undefined;
+  readonly record: string | undefined;
+}
+
+function parseName(flag: string, text: string | undefined): string | undefined {
+  if (text === undefined || /^[a-z0-9][a-z0-9-]{0,59}$/.test(text)) return text;
+  throw new InputError(
+    `--${flag}: ${JSON.stringify(text)} is not a name. Use up to 60 lower-case letters, digits and hyphens.`,
+  );
+}
+
+/** Throws an {@link InputError} for invalid arguments. */
+export function readRealOptions(args: readonly string[]): RealRequest {
+  const { values, positionals } = readArguments(
+    args,
+    { ...DRILL_OPTIONS, ...REAL_OPTIONS },
+    { allowPositionals: true },
+  );
+  const request = toDrillRequest(values, positionals);
+  if (request.findLoss || request.diskLoss)
+    throw new InputError(
+      `--${request.findLoss ? "find-loss" : "disk-loss"}: the search would take days on real servers. Use it with npm run drill.`,
+    );
+  if (values.predict !== undefined && values.record !== undefined)
+    throw new InputError("--record: cannot be combined with --predict. Commit the prediction first, and then record.");
+  return {
+    ...request,
+    failures: parseFailures("failure", values.failure),
+    runs: parseDigitsFlag(values, "runs", 1, MAX_RUNS) ?? 1,
+    jobs: parseDigitsFlag(values, "jobs", 1, MAX_JOBS),
+    isFresh: values.fresh ?? false,
+    predict: parseName("predict", values.predict),
+    record: parseName("record", values.record),
+  };
+}

@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# Installs the servers for `npm run drill:real` on Debian 12 or a similar system. Usage: install-servers.sh [FOLDER]
+# Patroni and the namespace tools come from the system's packages. Everything else goes into FOLDER, from conda-forge.
+set -euo pipefail
+
+folder="$(realpath -m "${1:-${XDG_DATA_HOME:-$HOME/.local/share}/replicascope/servers}")"
+
+fail() {
+  echo "$1" >&2
+  exit 2
+}
+
+command -v micromamba >/dev/null ||
+  fail "micromamba is not on the PATH. Install it as https://mamba.readthedocs.io describes, and run this script again."
+
+is_installed() {
+  [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]
+}
+
+packages=(iproute2 util-linux patroni python3-etcd)
+command -v apt-get >/dev/null ||
+  fail "This script needs apt-get. On another Linux system, install the programs that test/real/README.md lists."
+missing=()
+for package in "${packages[@]}"; do is_installed "$package" || missing+=("$package"); done
+if [ "${#missing[@]}" -gt 0 ]; then
+  as_root=()
+  [ "$(id -u)" -eq 0 ] || as_root=(sudo)
+  "${as_root[@]}" apt-get update -q
+  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${missing[@]}"
+fi
+
+# The versions of the recordings. Debian 12's Patroni supports PostgreSQL up to version 15.
+action=create
+[ ! -d "$folder/conda-meta" ] || action=install
+micromamba "$action" --yes --quiet --prefix "$folder" --override-channels --channel conda-forge \
+  etcd=3.4 redis-server=8.8 mongodb=8.3 opensearch=3.5 postgresql=15 pgvector
+
+echo "The servers are installed. Add them to the PATH of each shell in which you run the drill:"
+printf '\n  export PATH=%q:"$PATH"\n' "$folder/bin"

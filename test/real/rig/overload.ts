@@ -1,0 +1,22 @@
+// Tells an overloaded machine from a database's outage. No sign depends on what happened to the cluster after a fault.
+
+/** A longer delay of the rig itself could turn "no outage" into a pause. */
+const MAX_OWN_DELAY_MS = 500;
+
+export interface LoadObservations {
+  /** By the drill's own rule for an outage, before the first fault or in a run without one. */
+  readonly hadOutageWithoutFault: boolean;
+  readonly keptLeaders: boolean;
+  /** The longest time for which the process of the clients did not run. */
+  readonly longestOwnDelayMs: number;
+}
+
+export function listOverloadSigns(seen: LoadObservations): readonly string[] {
+  return [
+    ...(seen.hadOutageWithoutFault ? ["writes stalled although nothing had failed"] : []),
+    ...(seen.keptLeaders ? [] : ["the roles changed although nothing had failed"]),
+    ...(seen.longestOwnDelayMs > MAX_OWN_DELAY_MS
+      ? [`the clients did not get to run for ${Math.round(seen.longestOwnDelayMs)} ms`]
+      : []),
+  ];
+}

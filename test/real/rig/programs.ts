@@ -1,0 +1,27 @@
+// Finds programs on the PATH.
+import { accessSync, constants, realpathSync, statSync } from "node:fs";
+import { delimiter, resolve } from "node:path";
+
+/** Debian keeps `ip` and `bridge` in folders that are not on an ordinary user's PATH. */
+export function searchPath(): string {
+  const folders = (process.env.PATH ?? "").split(delimiter).filter((folder) => folder !== "");
+  return [...folders.map((folder) => resolve(folder)), "/usr/sbin", "/sbin"].join(delimiter);
+}
+
+function isExecutable(file: string): boolean {
+  try {
+    accessSync(file, constants.X_OK);
+    return statSync(file).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/** The program's file, with symbolic links resolved. */
+export function findProgram(name: string): string | undefined {
+  const file = searchPath()
+    .split(delimiter)
+    .map((folder) => resolve(folder, name))
+    .find(isExecutable);
+  return file && realpathSync(file);
+}

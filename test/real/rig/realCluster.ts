@@ -1,0 +1,143 @@
+// Starts a real cluster in the state in which the scenario begins, and applies the scenario's faults to it.
+import { assertNever, present } from "../../../src/base/assert.ts";
+import { type Micros, toMillis } from "../../../src/base/units.ts";
+import type { Adapter, Role } from "../adapters/adapter.ts";
+import type { FaultStep, Host, Layout } from "./layout.ts";
+import { Machine } from "./machine.ts";
+import { createNetwork, setReachable } from "./network.ts";
+import { sleep, WaitError, waitFor } from "./waiting.ts";
+
+const MAX_SETTLING_SECONDS = 90;
+/** Time for requests to the former leader to finish, before it is stopped. */
+const HANDOVER_GRACE_MS = 500;
+
+export class RealCluster {
+  readonly #layout: Layout;
+  readonly #adapter: Adapter;
+  readonly #machines: ReadonlyMap<string, Machine>;
+  readonly #notes: string[] = [];
+
+  constructor(layout: Layout, adapter: Adapter, logFolder: string) {
+    this.#layout = layout;
+    this.#adapter = adapter;
+    const hosts = [...layout.members, ...layout.controllers];
+    this.#machines = new Map(
+      hosts.map((host) => [host.name, new Machine(host, adapter.listServices(host), logFolder)]),
+    );
+  }
+
+  get notes(): readonly string[] {
+    const exits = [...this.#machines.values()].flatMap(({ host, exitedAlone }) =>
+      [...exitedAlone].map((service) => `${service} on ${host.name} exited by itself.`),
+    );
+    return [...exits, ...this.#notes];
+  }
+
+  #machine(name: string): Machine {
+    return present(this.#machines.get(name), `the machine ${name}`);
+  }
+
+  /** The roles of the data machines whose server runs. */
+  async #readRoles(): Promise<readonly (readonly [Host, Role])[]> {
+    const serving = this.#layout.members.filter(({ name }) => this.#machine(name).isServing);
+    // A server that does not answer is still starting or recovering.
+    const readRole = (host: Host): Promise<Role> => this.#adapter.readRole(host).catch(() => "busy");
+    return Promise.all(serving.map(async (host) => [host, await readRole(host)] as const));
+  }
+
+  /** The leader, if every other running server follows it. */
+  async #findSettledLeader(): Promise<Host | undefined> {
+    const [leader, ...others] = (await this.#readRoles()).filter(([, role]) => role !== "follower");
+    return leader?.[1] === "leader" && others.length === 0 ? leader[0] : undefined;
+  }
+
+  #settle(): Promise<Host> {
+    return waitFor("one leader that all others follow", MAX_SETTLING_SECONDS, () => this.#findSettledLeader());
+  }
+
+  async start(): Promise<void> {
+    await createNetwork([...this.#machines.values()].map(({ host }) => host));
+    await this.#adapter.bootstrap((host, kind) => this.#machine(host.name).start(kind));
+    const [leader, wanted] = [await this.#settle(), present(this.#layout.members[0], "the first leader")];
+    if (leader === wanted) return;
+    await this.#adapter.handOver?.(leader, wanted);
+    await waitFor(`${wanted.name} to lead`, MAX_SETTLING_SECONDS, async () => (await this.#settle()) === wanted);
+  }
+
+  /** The faults name their machines, so they would hit the wrong ones after an unplanned election. */
+  async hasFirstLeaders(): Promise<boolean> {
+    const { members, controllers } = this.#layout;
+    const controller = await this.#adapter.findControllerLeader?.();
+    const isControllerInPlace = controller === undefined || controller === controllers[0]?.name;
+    return isControllerInPlace && (await this.#findSettledLeader()) === members[0];
+  }
+
+  async apply(step: FaultStep): Promise<void> {
+    const controllers = this.#layout.controllers.map(({ name }) => this.#machine(name));
+    switch (step.do) {
+      case "kill":
+        return this.#machine(step.host).kill();
+      case "powerOff":
+        // The port goes first, because the kernel would close the connections of a killed process.
+        await setReachable(this.#machine(step.host).host, false);
+        return this.#machine(step.host).kill();
+      case "wipe":
+      case "restart":
+        if (step.do === "wipe") this.#machine(step.host).wipe();
+        await setReachable(this.#machine(step.host).host, true);
+        return this.#machine(step.host).start();
+      case "pause":
+        return this.#machine(step.host).signalAll("SIGSTOP");
+      case "resume":
+        return this.#machine(step.host).signalAll("SIGCONT");
+      case "isolate":
+        return setReachable(this.#machine(step.host).host, false);
+      case "heal":
+        for (const host of this.#layout.members) await setReachable(host, true);
+        return;
+      case "crashController":
+        await Promise.all(controllers.map((machine) => machine.stop("SIGKILL", "controller")));
+        return;
+      case "restartController":
+        for (const machine of controllers) machine.start("controller");
+        return;
+      case "restartAll":
+        return this.#restartAll(step.downtime);
+      default:
+        return assertNever(step);
+    }
+  }
+
+  /** The leader goes last, and hands over first if the database has a command for that. */
+  async #restartAll(downtime: Micros): Promise<void> {
+    const { members } = this.#layout;
+    for (const host of [...members.slice(1), ...members.slice(0, 1)]) {
+      const successor = members.find((other) => other !== host);
+      if ((await this.#settle()) === host && successor !== undefined && this.#adapter.handOver !== undefined) {
+        await this.#adapter.handOver(host, successor);
+        await sleep(HANDOVER_GRACE_MS);
+      }
+      await this.#machine(host.name).stop("SIGTERM");
+      await sleep(toMillis(downtime));
+      this.#machine(host.name).start();
+    }
+    await this.#settle();
+  }
+
+  /**
+   * The servers whose data counts at the end: the leader or, if there is none, every server that runs. This waits for a
+   * deposed leader to step down, because it would still have the writes that are about to be lost.
+   */
+  async findFinalServers(): Promise<readonly Host[]> {
+    try {
+      return [await this.#settle()];
+    } catch (error) {
+      if (!(error instanceof WaitError)) throw error;
+      const roles = await this.#readRoles();
+      const leaders = roles.filter(([, role]) => role === "leader");
+      if (leaders.length > 1) throw error;
+      this.#notes.push(`The roles did not settle: ${roles.map(([{ name }, role]) => `${name} ${role}`).join(", ")}.`);
+      return (leaders.length === 1 ? leaders : roles).map(([host]) => host);
+    }
+  }
+}

@@ -1,0 +1,28 @@
+// Bounded waits in real time.
+import { setTimeout as sleep } from "node:timers/promises";
+import { errorMessage } from "../../../src/base/formatText.ts";
+
+const POLL_INTERVAL_MS = 400;
+
+export { sleep };
+
+export class WaitError extends Error {}
+
+/** Repeats `check` until it returns something other than false or undefined. A rejection means "not yet". */
+export async function waitFor<Value>(
+  what: string,
+  limitSeconds: number,
+  check: () => Promise<Value | false | undefined>,
+): Promise<Value> {
+  let lastProblem = "";
+  for (const end = performance.now() + 1_000 * limitSeconds; performance.now() < end; await sleep(POLL_INTERVAL_MS)) {
+    try {
+      const value = await check();
+      if (value !== false && value !== undefined) return value;
+      lastProblem = "";
+    } catch (error) {
+      lastProblem = ` The last error was: ${errorMessage(error)}`;
+    }
+  }
+  throw new WaitError(`Waited ${limitSeconds} s in vain for ${what}.${lastProblem}`);
+}
