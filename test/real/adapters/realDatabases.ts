@@ -2,7 +2,7 @@
 import type { PresetName } from "../../../src/data/databases/presets.ts";
 import type { DatabaseId, Layout } from "../rig/layout.ts";
 import type { Adapter } from "./adapter.ts";
-import { readProgramVersion } from "./serverVersions.ts";
+import { readOpenSearchVersion, readPgvectorVersion, readProgramVersion } from "./serverVersions.ts";
 
 export interface RealDatabase {
   readonly id: DatabaseId;
@@ -54,6 +54,34 @@ export const REAL_DATABASES: Readonly<Record<DatabaseId, RealDatabase>> = {
     jobs: 4,
     startSeconds: 18,
     load: () => import("./mongodb.ts"),
+  },
+  patroni: {
+    id: "patroni",
+    presets: ["patroni", "patroni-sync"],
+    readVersions: () => ({
+      Patroni: readProgramVersion("patroni"),
+      PostgreSQL: readProgramVersion("postgres"),
+      pgvector: readPgvectorVersion(),
+      etcd: readProgramVersion("etcd"),
+    }),
+    client: "pg",
+    controllerMachines: 1,
+    canSearch: true,
+    jobs: 6,
+    startSeconds: 12,
+    load: () => import("./patroni.ts"),
+  },
+  opensearch: {
+    id: "opensearch",
+    presets: ["opensearch"],
+    readVersions: () => ({ OpenSearch: readOpenSearchVersion(), Java: readProgramVersion("java") }),
+    client: "@opensearch-project/opensearch",
+    controllerMachines: 1,
+    isControllerBuiltIn: true,
+    canShard: true,
+    jobs: 1,
+    startSeconds: 20,
+    load: () => import("./opensearch.ts"),
   },
 };
 

@@ -4,7 +4,7 @@ import type { SettingValues } from "../../../src/data/databases/settings/setting
 import type { JudgedFault, Verdict } from "../../../src/data/drill/judgeRequests.ts";
 import type { WorkloadConfig } from "../../../src/model/protocol/config.ts";
 
-export type DatabaseId = "etcd" | "redis" | "mongodb";
+export type DatabaseId = "etcd" | "redis" | "mongodb" | "patroni" | "opensearch";
 
 /** A machine. A data machine has the name that the scenario gives it, such as `r1` or `m1`. */
 export interface Host {

@@ -1,0 +1,118 @@
+// OpenSearch, through its official client. The shards are placed exactly as the scenario has them.
+import { Client } from "@opensearch-project/opensearch";
+import { z } from "zod";
+import { present } from "../../../src/base/assert.ts";
+import { toMillis } from "../../../src/base/units.ts";
+import type { Host, Layout } from "../rig/layout.ts";
+import { waitFor } from "../rig/waiting.ts";
+import { type Adapter, cachePerHost, includesHost, MAX_START_SECONDS } from "./adapter.ts";
+import { HTTP_PORT, prepareNode } from "./opensearchServer.ts";
+
+const INDEX = "items";
+const ADMIN_TIMEOUT_MS = 10_000;
+/** Above the most writes that a run can send. */
+const MAX_KEYS = 100_000;
+const MAX_ROUTING_TRIALS = 500;
+
+const healthSchema = z.object({ status: z.string(), number_of_nodes: z.number() });
+const copiesSchema = z.array(z.object({ shard: z.string(), prirep: z.string(), node: z.string().nullable() }));
+const shardsSchema = z.object({ shards: z.array(z.array(z.object({ shard: z.number() }))) });
+const hitsSchema = z.object({ hits: z.object({ hits: z.array(z.object({ _id: z.string() })) }) });
+const managerSchema = z.tuple([z.object({ node: z.string() })]);
+
+function urlOf({ ip }: Host): string {
+  return `http://${ip}:${HTTP_PORT}`;
+}
+
+export function createAdapter(layout: Layout): Adapter {
+  const { members, controllers, settings, shards, workload } = layout;
+  const first = present(members[0], "a data node");
+  const nodes = [...members, ...controllers.filter((host) => !includesHost(members, host))];
+  const direct = cachePerHost(
+    (host) => new Client({ node: urlOf(host), requestTimeout: ADMIN_TIMEOUT_MS, maxRetries: 0 }),
+  );
+  const ask = async (host: Host, method: string, path: string, body?: Record<string, unknown>): Promise<unknown> =>
+    (await direct(host).transport.request({ method, path, ...(body && { body }) })).body;
+  const readHealth = async (host: Host) => healthSchema.parse(await ask(host, "GET", "/_cluster/health"));
+  const setAllocation = (value: "none" | null): Promise<unknown> =>
+    ask(first, "PUT", "/_cluster/settings", { persistent: { "cluster.routing.allocation.enable": value } });
+  let isFounded = false;
+
+  const allocate = async (commands: readonly object[], status: string): Promise<void> => {
+    if (commands.length === 0) return;
+    await ask(first, "POST", "/_cluster/reroute", { commands });
+    await waitFor(`the index to be ${status}`, MAX_START_SECONDS, async () =>
+      ["green", status].includes((await readHealth(first)).status),
+    );
+  };
+
+  /** For each shard, a routing value that leads to it. */
+  const findRoutes = async (): Promise<ReadonlyMap<number | undefined, string>> => {
+    const routes = new Map<number | undefined, string>();
+    for (let route = 0; route < MAX_ROUTING_TRIALS && routes.size < shards.length; route += 1) {
+      const found = shardsSchema.parse(await ask(first, "GET", `/${INDEX}/_search_shards?routing=${route}`));
+      routes.set(found.shards[0]?.[0]?.shard, `${route}`);
+    }
+    return routes;
+  };
+
+  return {
+    listServices: (host) => [
+      {
+        name: "opensearch",
+        kind: includesHost(members, host) ? "server" : "controller",
+        prepare: (folder) => prepareNode(host, folder, layout, !isFounded && host.name === controllers[0]?.name),
+      },
+    ],
+    async bootstrap(start) {
+      for (const host of nodes) start(host);
+      isFounded = true;
+      await waitFor(
+        "all nodes",
+        MAX_START_SECONDS,
+        async () => (await readHealth(first)).number_of_nodes === nodes.length,
+      );
+      await setAllocation("none");
+      const own = Object.fromEntries(Object.entries(settings).filter(([name]) => name.startsWith("index.")));
+      await ask(first, "PUT", `/${INDEX}?wait_for_active_shards=0`, {
+        settings: { ...own, "index.max_result_window": MAX_KEYS },
+        mappings: { properties: { key: { type: "keyword" } } },
+      });
+      const copies = shards.map((names, shard) => names.map((node) => ({ index: INDEX, shard, node })));
+      await allocate(
+        copies.map(([copy]) => ({ allocate_empty_primary: { ...copy, accept_data_loss: true } })),
+        "yellow",
+      );
+      await allocate(
+        copies.flatMap(([, ...others]) => others.map((copy) => ({ allocate_replica: copy }))),
+        "green",
+      );
+      await setAllocation(null);
+    },
+    /** The node with the first shard's primary counts as the leader. */
+    async readRole(host) {
+      if ((await readHealth(host)).status !== "green") return "busy";
+      const copies = copiesSchema.parse(await ask(host, "GET", `/_cat/shards/${INDEX}?format=json`));
+      return copies.some(({ shard, prirep, node }) => shard === "0" && prirep === "p" && node === host.name)
+        ? "leader"
+        : "follower";
+    },
+    findControllerLeader: async () =>
+      managerSchema.parse(await ask(first, "GET", "/_cat/cluster_manager?format=json"))[0].node,
+    async connect() {
+      const routes = await findRoutes();
+      const client = new Client({ nodes: members.map(urlOf), requestTimeout: toMillis(workload.clientTimeout) });
+      return {
+        write: (key, shard) =>
+          client.index({ index: INDEX, id: key, routing: present(routes.get(shard), "a route"), body: { key } }),
+      };
+    },
+    async readKeys(host) {
+      await ask(host, "POST", `/${INDEX}/_refresh`);
+      const path = `/${INDEX}/_search?preference=_primary_first&allow_partial_search_results=false`;
+      return hitsSchema
+        .parse(await ask(host, "POST", path, { size: MAX_KEYS, _source: false }))
+        .hits.hits.map(({ _id }) => _id);
+    },
+  };
+}

@@ -1,0 +1,91 @@
+// Stores and searches the catalogue's embeddings with pgvector. The pg client knows only one server, so this finds the
+// primary as libpq does with several hosts.
+import { randomBytes } from "node:crypto";
+import pg from "pg";
+import { present } from "../../../src/base/assert.ts";
+import { toMillis } from "../../../src/base/units.ts";
+import { datasetForWorkload } from "../../../src/data/dataset.ts";
+import type { Host, Layout } from "../rig/layout.ts";
+import { sleep } from "../rig/waiting.ts";
+import { type Client, cachePerHost } from "./adapter.ts";
+
+export const POSTGRES_PORT = 5432;
+const MAX_CONNECTIONS = 32;
+/** The simulation turns Patroni's lag limit into writes of 1,536 dimensions, so each row is padded to that size. */
+const ROW_BYTES = 4 * 1_536;
+
+const INSERT = "insert into items (key, embedding, padding) values ($1, $2, $3)";
+const SEARCH = "select key from items order by embedding <=> $1 limit $2";
+
+/** The pool drops an idle connection that breaks, and reports that here. No request is affected. */
+function leaveToPool(): void {}
+
+export function createPools(timeoutMs: number): (host: Host) => pg.Pool {
+  const limits = { max: MAX_CONNECTIONS, connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
+  return cachePerHost(({ ip }) =>
+    new pg.Pool({ host: ip, port: POSTGRES_PORT, user: "postgres", ...limits }).on("error", leaveToPool),
+  );
+}
+
+function listEmbeddings({ workload }: Layout): readonly (readonly number[])[] {
+  return datasetForWorkload(workload).items.flatMap(({ drafts }) =>
+    drafts.slice(0, 1).map(({ embedding }) => [...embedding]),
+  );
+}
+
+export async function createCatalogue(pool: pg.Pool, layout: Layout): Promise<void> {
+  const embeddings = listEmbeddings(layout);
+  const dimension = present(embeddings[0], "an embedding").length;
+  await pool.query("create extension vector");
+  await pool.query(`create table items (key text primary key, embedding vector(${dimension}), padding bytea)`);
+  for (const [at, embedding] of embeddings.entries())
+    await pool.query(INSERT, [`item-${at}`, JSON.stringify(embedding), null]);
+}
+
+export function connectToPostgres(layout: Layout, slot: number): Client {
+  const { members, workload } = layout;
+  const poolOf = createPools(toMillis(workload.clientTimeout));
+  const embeddings = listEmbeddings(layout);
+  const pickEmbedding = (at: number): readonly number[] => present(embeddings[at % embeddings.length], "an embedding");
+  let primary: Host | undefined;
+  let writes = 0;
+
+  const confirmPrimary = async (host: Host): Promise<Host> => {
+    const { rows } = await poolOf(host).query("select pg_is_in_recovery() as standby");
+    if (rows[0].standby) throw new Error(`${host.name} is a standby`);
+    return host;
+  };
+
+  return {
+    async write(key) {
+      const host = primary ?? (await Promise.any(members.map(confirmPrimary)));
+      primary = host;
+      writes += 1;
+      const embedding = pickEmbedding(writes);
+      try {
+        await poolOf(host).query(INSERT, [
+          key,
+          JSON.stringify(embedding),
+          randomBytes(ROW_BYTES - 4 * embedding.length),
+        ]);
+      } catch (error) {
+        if (primary === host) primary = undefined;
+        throw error;
+      }
+    },
+    // Like a simulated client, it asks its own server first, and each of the others when the answer is overdue.
+    async search(query) {
+      const own = slot % members.length;
+      let isAnswered = false;
+      await Promise.any(
+        [...members.slice(own), ...members.slice(0, own)].map(async (host, at) => {
+          await sleep(at * toMillis(workload.askAgainAfter));
+          if (isAnswered) return;
+          const { rowCount } = await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);
+          if (rowCount !== workload.k) throw new Error(`${host.name} found ${rowCount} neighbours`);
+          isAnswered = true;
+        }),
+      );
+    },
+  };
+}
