@@ -25,7 +25,13 @@ function compare(a: Version, b: Version): number {
 
 /** The parts of a range such as `^20.19.0 || >=22`. */
 function partsOf(range: string) {
-  return range.split("||").map((part) => {
+  return range.split("||").map((written) => {
+    // These spell `>=0`, `^6` and `>=10` as `*`, `6.*` and `>=10.x`.
+    const part = written
+      .trim()
+      .replace(/^\*$/, ">=0")
+      .replace(/^(\d+)\.[*x]$/, "^$1")
+      .replace(/^(>=\s*\d+)\.[*x]$/, "$1");
     const [, sign, major, minor = "0", patch = "0"] =
       /^\s*(\^|>=)\s*(\d+)(?:\.(\d+))?(?:\.(\d+))?\s*$/.exec(part) ?? [];
     if (Number(major ?? 0) === 0 && sign !== ">=") throw new Error(`This test cannot read the range ${range}.`);

@@ -11,12 +11,20 @@ import { removeControlCharacters } from "../../src/cli/textLayout.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import { checkNamespaces, checkServers } from "./command/checkSystem.ts";
 import { type Comparison, formatComparisons, toCheckedCluster } from "./command/comparisonText.ts";
-import { buildPrediction, buildRecording, checkNewFile, saveNewFile, type Versions } from "./command/evidenceFiles.ts";
+import {
+  buildPrediction,
+  buildRecording,
+  checkNewFile,
+  checkUnseen,
+  saveNewFile,
+  type Versions,
+} from "./command/evidenceFiles.ts";
+import { exitWithParent } from "./command/parentWatch.ts";
 import { type Batch, planBatch } from "./command/planBatch.ts";
 import { createProgress } from "./command/progress.ts";
 import { REAL_HELP, type RealRequest, readRealOptions } from "./command/realOptions.ts";
 import { runBatch } from "./command/runBatch.ts";
-import { RunStore } from "./command/runStore.ts";
+import { RunStore, readRigSource } from "./command/runStore.ts";
 import { launchTrial } from "./rig/launchTrial.ts";
 import { scoreRecording } from "./scoring/scoreRecording.ts";
 
@@ -38,7 +46,7 @@ async function compare(
   versions: Versions,
   request: RealRequest,
 ): Promise<Comparison & { readonly missingRuns: number }> {
-  const store = new RunStore(RUNS_FOLDER, versions);
+  const store = new RunStore(RUNS_FOLDER, [versions, readRigSource()]);
   const all = [batch.control, ...batch.runs];
   if (request.isFresh) for (const run of all) store.forget(run);
   const countMissing = (runs = all): number => runs.filter((run) => store.read(run) === undefined).length;
@@ -46,7 +54,7 @@ async function compare(
   const kept = batch.runs.length - countMissing([...batch.runs]);
   if (kept > 0)
     report(`Keeping ${plural(kept, "finished run")} of an earlier call. Use --fresh to run everything again.`);
-  const host = { store, launch: launchTrial, onEvent: createProgress(store, report) };
+  const host = { store, launch: launchTrial, onEvent: createProgress(report) };
   if (!(await runBatch(batch, request.jobs ?? batch.database.jobs, host)))
     report("This machine is overloaded even by one run at a time. Stop other work on it, or use a smaller cluster.");
   const recording = buildRecording(batch, store, versions);
@@ -61,16 +69,15 @@ async function main(args: readonly string[]): Promise<number> {
   warn([...new Set(columns.flatMap(({ warnings }) => warnings))].map(removeControlCharacters));
   if (request.predict !== undefined) {
     checkNewFile("predict", request.predict, batches);
-    const file = saveNewFile(
-      "predict",
-      request.predict,
-      buildPrediction(present(batches[0], "a cluster"), request.seeds),
-    );
+    const batch = present(batches[0], "a cluster");
+    checkUnseen(request.predict, batch, RUNS_FOLDER);
+    const file = saveNewFile("predict", request.predict, buildPrediction(batch, request.seeds));
     report(`Saved ${file}. Commit it, and then repeat this command with --record instead of --predict.`);
     return 0;
   }
   if (request.record !== undefined) checkNewFile("record", request.record, batches);
   checkNamespaces();
+  exitWithParent();
   const prepared = batches.map((batch) => ({ batch, versions: readVersions(batch) }));
 
   const comparisons = [];

@@ -19,7 +19,7 @@ is_installed() {
 
 packages=(iproute2 util-linux patroni python3-etcd)
 command -v apt-get >/dev/null ||
-  fail "This script needs apt-get. On another Linux system, install the programs that test/real/README.md lists."
+  fail "This script needs apt-get. On another Linux system, install the programs that docs/guides/real-drill.md lists."
 missing=()
 for package in "${packages[@]}"; do is_installed "$package" || missing+=("$package"); done
 if [ "${#missing[@]}" -gt 0 ]; then

@@ -31,8 +31,8 @@ export interface Adapter {
   bootstrap(start: StartServices): Promise<void>;
   /** The server's own opinion. */
   readRole(host: Host): Promise<Role>;
-  /** The name of a machine. Absent if the database has no controller, or its members are all alike. */
-  findControllerLeader?(): Promise<string>;
+  /** Whether the roles other than the leader's match the layout, such as who leads the controller. */
+  hasPlannedRoles?(): Promise<boolean>;
   connect(slot: number): Promise<Client>;
   readKeys(host: Host): Promise<readonly string[]>;
   /** The database may choose another successor. */

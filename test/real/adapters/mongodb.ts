@@ -1,5 +1,5 @@
 // A MongoDB replica set, through the official driver.
-import { type Collection, MongoClient } from "mongodb";
+import { type Collection, MongoClient, ReadPreference } from "mongodb";
 import { present } from "../../../src/base/assert.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
@@ -65,6 +65,7 @@ export function createAdapter({ members, settings }: Layout): Adapter {
       // The driver gives up on writes that it could not send in time, but still hears late answers.
       const client = new MongoClient(`mongodb://${members.map(({ ip }) => ip).join()}`, {
         replicaSet: REPLICA_SET,
+        readPreference: ReadPreference.fromString(`${settings.readPreference}`),
         writeConcern: { w: w === "majority" ? w : Number(w), journal: true },
         serverSelectionTimeoutMS: Number(serverSelectionTimeoutMS),
         waitQueueTimeoutMS: Number(serverSelectionTimeoutMS),

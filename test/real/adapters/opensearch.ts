@@ -20,6 +20,8 @@ const shardsSchema = z.object({ shards: z.array(z.array(z.object({ shard: z.numb
 const hitsSchema = z.object({ hits: z.object({ hits: z.array(z.object({ _id: z.string() })) }) });
 const managerSchema = z.tuple([z.object({ node: z.string() })]);
 
+type Copy = z.infer<typeof copiesSchema>[number];
+
 function urlOf({ ip }: Host): string {
   return `http://${ip}:${HTTP_PORT}`;
 }
@@ -34,6 +36,8 @@ export function createAdapter(layout: Layout): Adapter {
   const ask = async (host: Host, method: string, path: string, body?: Record<string, unknown>): Promise<unknown> =>
     (await direct(host).transport.request({ method, path, ...(body && { body }) })).body;
   const readHealth = async (host: Host) => healthSchema.parse(await ask(host, "GET", "/_cluster/health"));
+  const listCopies = async (host: Host): Promise<readonly Copy[]> =>
+    copiesSchema.parse(await ask(host, "GET", `/_cat/shards/${INDEX}?format=json`));
   const setAllocation = (value: "none" | null): Promise<unknown> =>
     ask(first, "PUT", "/_cluster/settings", { persistent: { "cluster.routing.allocation.enable": value } });
   let isFounded = false;
@@ -92,13 +96,19 @@ export function createAdapter(layout: Layout): Adapter {
     /** The node with the first shard's primary counts as the leader. */
     async readRole(host) {
       if ((await readHealth(host)).status !== "green") return "busy";
-      const copies = copiesSchema.parse(await ask(host, "GET", `/_cat/shards/${INDEX}?format=json`));
+      const copies = await listCopies(host);
       return copies.some(({ shard, prirep, node }) => shard === "0" && prirep === "p" && node === host.name)
         ? "leader"
         : "follower";
     },
-    findControllerLeader: async () =>
-      managerSchema.parse(await ask(first, "GET", "/_cat/cluster_manager?format=json"))[0].node,
+    async hasPlannedRoles() {
+      const [{ node: manager }] = managerSchema.parse(await ask(first, "GET", "/_cat/cluster_manager?format=json"));
+      const isInPlace = ({ shard, prirep, node }: Copy): boolean => {
+        const at = shards[Number(shard)]?.indexOf(node ?? "") ?? -1;
+        return prirep === "p" ? at === 0 : at > 0;
+      };
+      return manager === controllers[0]?.name && (await listCopies(first)).every(isInPlace);
+    },
     async connect() {
       const routes = await findRoutes();
       const client = new Client({ nodes: members.map(urlOf), requestTimeout: toMillis(workload.clientTimeout) });

@@ -60,6 +60,7 @@ export function createAdapter(layout: Layout): Adapter {
   const synchronousCount = settings.synchronous_mode
     ? Math.min(Number(settings.synchronous_node_count), members.length - 1)
     : 0;
+  const inSync = (shards[0] ?? []).slice(1, 1 + synchronousCount);
   const admin = createPools(ADMIN_TIMEOUT_MS);
 
   const readRole = async (host: Host): Promise<Role> => {
@@ -92,19 +93,21 @@ export function createAdapter(layout: Layout): Adapter {
       if (elected !== wanted) await moveEtcdLeader(elected, wanted);
       start(first, "server");
       await waitForRole(first, "leader");
-      await createCatalogue(admin(first), layout);
-      // Patroni keeps the synchronous standbys that it has, so those of the scenario start first.
-      const inSync = (shards[0] ?? []).slice(1, 1 + synchronousCount);
+      // Patroni keeps the synchronous standbys that it has, so the scenario's start first.
       const standbys = members.slice(1);
       for (const host of standbys.filter(({ name }) => inSync.includes(name))) start(host, "server");
       await waitForSynchronous(first);
+      await createCatalogue(admin(first), layout);
       for (const host of standbys) start(host, "server");
       // A standby that Patroni has not yet published could not take over.
       for (const host of standbys)
         await waitFor(`${host.name} to run`, MAX_START_SECONDS, async () => (await callPatroni(host, "replica")).ok);
     },
     readRole,
-    findControllerLeader: async () => (await findEtcdLeader(controllers)).name,
+    async hasPlannedRoles() {
+      const [controller, synchronous] = await Promise.all([findEtcdLeader(controllers), listSynchronous(first)]);
+      return controller === controllers[0] && inSync.every((name) => synchronous.includes(name));
+    },
     connect: async (slot) => connectToPostgres(layout, slot),
     readKeys: async (host) => (await admin(host).query("select key from items")).rows.map(({ key }) => key),
     async handOver(leader, successor) {

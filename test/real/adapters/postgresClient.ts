@@ -1,5 +1,5 @@
-// Stores and searches the catalogue's embeddings with pgvector. The pg client knows only one server, so this finds the
-// primary as libpq does with several hosts.
+// Stores and searches the catalogue's embeddings with pgvector. The pg client knows only one server, so after an error
+// this asks all servers at once which is the primary. libpq asks them in turn, which takes longer if one is silent.
 import { randomBytes } from "node:crypto";
 import pg from "pg";
 import { present } from "../../../src/base/assert.ts";

@@ -2,18 +2,21 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { InputError } from "../../../src/cli/exit.ts";
 import { findProgram } from "../rig/programs.ts";
 
 const VERSION = /\d+\.\d+(\.\d+)?/;
 
-function readOutput(file: string, flag: string): string | undefined {
-  const { status, stdout } = spawnSync(file, [flag], { encoding: "utf8", timeout: 60_000 });
-  return status === 0 ? stdout.trim() : undefined;
+function readOutput(file: string, flag: string): string {
+  const { status, stdout, stderr, error } = spawnSync(file, [flag], { encoding: "utf8" });
+  if (status !== 0)
+    throw new InputError(`${file} ${flag} failed, so install that server again: ${error?.message ?? stderr}`);
+  return stdout.trim();
 }
 
 export function readProgramVersion(name: string): string | undefined {
   const file = findProgram(name);
-  return file && readOutput(file, "--version")?.match(VERSION)?.[0];
+  return file && readOutput(file, "--version").match(VERSION)?.[0];
 }
 
 /** The folder with PostgreSQL's programs. */
@@ -24,7 +27,7 @@ export function findPostgresFolder(): string | undefined {
 
 export function readPgvectorVersion(): string | undefined {
   const folder = findPostgresFolder();
-  const share = folder && readOutput(join(folder, "pg_config"), "--sharedir");
+  const share = folder && existsSync(join(folder, "pg_config")) && readOutput(join(folder, "pg_config"), "--sharedir");
   const control = share && join(share, "extension/vector.control");
   return control && existsSync(control) ? readFileSync(control, "utf8").match(VERSION)?.[0] : undefined;
 }

@@ -80,7 +80,7 @@ export function toCheckedCluster({ recording, scores }: Comparison): CheckedClus
   const failures = scores.map(({ cell, real }) => ({
     id: cell.failure,
     recovery: real.recovery,
-    hasOutage: real.outageRange.max > (recording.controlWaitSeconds ?? 0),
+    hasOutage: cell.runs.some(({ hasOutage }) => hasOutage),
     finished: true,
     lostWrites: { max: Math.max(...cell.runs.map(({ lostInTime, lostLate = 0 }) => lostInTime + lostLate)) },
     writeOutageSeconds: real.outageRange,

@@ -8,10 +8,10 @@ import { groupBy } from "../../../src/base/groupBy.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { InputError } from "../../../src/cli/exit.ts";
 import { predictCell, readVerdict } from "../scoring/predictCell.ts";
-import { PREDICTIONS_FOLDER, type Prediction, readPrediction } from "../scoring/prediction.ts";
+import { MIN_PREDICTED_RUNS, PREDICTIONS_FOLDER, type Prediction, readPrediction } from "../scoring/prediction.ts";
 import { type CellKey, nameCell, RECORDINGS_FOLDER, type RecordedRun, type Recording } from "../scoring/recording.ts";
 import type { Batch, PlannedRun } from "./planBatch.ts";
-import type { FinishedRun, RunStore } from "./runStore.ts";
+import { type FinishedRun, type RunStore, wasAttempted } from "./runStore.ts";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const FOLDERS = { predict: PREDICTIONS_FOLDER, record: RECORDINGS_FOLDER };
@@ -36,6 +36,7 @@ function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {
   const { failedSearches, ...figures } = readVerdict(result);
   return {
     ...figures,
+    hasOutage: result.hasOutage,
     failedWrites: result.figures.failedWrites,
     ...(plan.layout.workload.searchesPerSecond > 0 && { failedSearches }),
     ...(plan.repairAt !== undefined && { faultSeconds: toSeconds(result.faultLength) }),
@@ -84,12 +85,29 @@ export function checkNewFile(flag: keyof typeof FOLDERS, name: string, batches: 
   if (existing !== undefined)
     throw refuse(`${relative(ROOT, existing)} exists, and is never replaced. Choose another name.`);
   const prediction = flag === "record" ? readPrediction(name) : undefined;
-  const describe = (setup: object, cells: readonly CellKey[]): unknown => [setup, cells.map(nameCell)];
-  if (
-    prediction &&
-    !deepEqual(describe(prediction.setup, prediction.cells), describe(batch.column.setup, listCells(batch)))
-  )
-    throw refuse("the prediction of this name has another setup or other failures. Use the arguments that made it.");
+  if (prediction === undefined) return;
+  const status = execFileSync("git", ["status", "--porcelain", "--", fileOf("predict", name)], {
+    cwd: ROOT,
+    encoding: "utf8",
+  });
+  const problem = status === "" ? explainMismatch(prediction, batch) : "commit the prediction of this name first.";
+  if (problem !== undefined) throw refuse(problem);
+}
+
+/** Why the batch would be no fair test of the prediction. */
+export function explainMismatch({ setup, cells }: Prediction, batch: Batch): string | undefined {
+  if (!deepEqual([setup, cells.map(nameCell)], [batch.column.setup, listCells(batch).map(nameCell)]))
+    return "the prediction of this name has another setup or other failures. Use the arguments that made it.";
+  const isThin = groupBy(batch.runs, ({ cell }) => nameCell(cell)).some(({ length }) => length < MIN_PREDICTED_RUNS);
+  return isThin ? `a prediction needs ${MIN_PREDICTED_RUNS} runs of each failure. Raise --runs.` : undefined;
+}
+
+/** `folder` has the runs of earlier calls. */
+export function checkUnseen(name: string, { runs }: Batch, folder: string): void {
+  if (runs.some((run) => wasAttempted(folder, run)))
+    throw new InputError(
+      `--predict ${name}: this setup has already run for real, so that would be no prediction. Choose other settings.`,
+    );
 }
 
 /** Returns the file's path in the repository. */

@@ -1,6 +1,6 @@
 // Lists the real runs for one column of the drill. Run N repeats the simulated trial with seed N.
 import { present } from "../../../src/base/assert.ts";
-import { toSeconds } from "../../../src/base/units.ts";
+import { toSeconds, ZERO } from "../../../src/base/units.ts";
 import { InputError } from "../../../src/cli/exit.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
@@ -14,6 +14,9 @@ import type { RunPlan } from "../rig/layout.ts";
 import type { CellKey } from "../scoring/recording.ts";
 import { checkReproducible } from "./checkReproducible.ts";
 import { planRun } from "./planRun.ts";
+
+/** This leaves a run enough of its own time limit for a slow recovery. */
+const MAX_FAULT_SECONDS = 300;
 
 export interface PlannedRun {
   readonly cell: CellKey;
@@ -40,6 +43,13 @@ function planTask(task: FailureTask, database: RealDatabase): PlannedRun {
   const plan = planRun(trial, database);
   const extended = chooseExtendedLength(configOfSetup(task.setup), task.faultLength);
   const isExtendable = plan.repairAt !== undefined && extended > trial.faultLength;
+  const longer = isExtendable ? planRun(runFailureTrial({ ...task, faultLength: extended }), database) : undefined;
+  const lastStep = toSeconds((longer ?? plan).steps.at(-1)?.at ?? ZERO);
+  if (lastStep > MAX_FAULT_SECONDS)
+    throw new InputError(
+      `${failure}: would take ${Math.round(lastStep)} s in real time, but the rig's limit is ${MAX_FAULT_SECONDS} s. Use shorter timeouts.`,
+    );
+  const starts = failure === "rolling-restart" ? 1 + plan.layout.members.length : 1;
   return {
     cell: {
       failure,
@@ -48,11 +58,9 @@ function planTask(task: FailureTask, database: RealDatabase): PlannedRun {
     },
     seed,
     plan,
-    ...(isExtendable && { longer: planRun(runFailureTrial({ ...task, faultLength: extended }), database) }),
+    ...(longer && { longer }),
     expectedSeconds:
-      database.startSeconds +
-      toSeconds(plan.steps.at(-1)?.at ?? plan.settlingTime) +
-      (plan.steps.length > 0 ? toSeconds(plan.settlingTime) : 0),
+      starts * database.startSeconds + toSeconds(plan.steps.at(-1)?.at ?? ZERO) + toSeconds(plan.settlingTime),
   };
 }
 

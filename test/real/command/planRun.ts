@@ -47,7 +47,10 @@ function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDat
   const shards = listShardMachines(config);
   const leader = shards[0]?.[0];
   const members = replicaIds(memberCount(config)).map((id) => dataHost(id, nameMember(config, id)));
-  const placed = listControllerMembers(config).map(({ address }, at) =>
+  // All of the real nodes are eligible. That one of an even number does not vote is for the database to decide.
+  const { controller } = config.cluster;
+  const cluster = { ...config.cluster, controller: controller && { ...controller, oddMembers: false } };
+  const placed = listControllerMembers({ ...config, cluster }).map(({ address }, at) =>
     isReplica(address) ? dataHost(address, nameMember(config, address)) : ownHost(at),
   );
   return {

@@ -7,7 +7,6 @@ import { nameCell } from "../scoring/recording.ts";
 import { formatFigures } from "../scoring/scoreText.ts";
 import type { PlannedRun } from "./planBatch.ts";
 import type { BatchEvent } from "./runBatch.ts";
-import type { RunStore } from "./runStore.ts";
 
 /** `remaining` has the seconds that each unfinished run still needs, in the sequence in which they begin. */
 export function estimateSecondsLeft(remaining: readonly number[], jobs: number): number {
@@ -27,7 +26,13 @@ function nameRun({ cell, seed }: PlannedRun): string {
   return cell.failure === "none" ? "control run" : `${nameCell(cell)}, run ${seed}`;
 }
 
-export function createProgress(store: RunStore, print: (line: string) => void): (event: BatchEvent) => void {
+function describeEnd(event: Exclude<BatchEvent, { kind: "round" | "began" }>): string {
+  if (event.kind === "finished") return formatFigures(summarizeReal([readVerdict(event.result)]));
+  if (event.kind === "refused") return `refused, because the machine is overloaded: ${event.problem}`;
+  return `FAILED. ${event.problem} The logs are in ${relative(process.cwd(), event.logFolder)}`;
+}
+
+export function createProgress(print: (line: string) => void): (event: BatchEvent) => void {
   /** The unfinished runs, each with the time in milliseconds at which it began. */
   let open = new Map<PlannedRun, number | undefined>();
   let [total, jobs] = [0, 1];
@@ -47,13 +52,7 @@ export function createProgress(store: RunStore, print: (line: string) => void): 
     const { run } = event;
     if (event.kind === "began") return void open.set(run, performance.now());
     open.delete(run);
-    const outcome =
-      event.kind === "finished"
-        ? formatFigures(summarizeReal([readVerdict(event.result)]))
-        : event.kind === "refused"
-          ? `refused, because the machine is overloaded: ${event.problem}`
-          : `FAILED. ${event.problem} The logs are in ${relative(process.cwd(), store.folderOf(run))}`;
     const endsRound = run.cell.failure === "none" && event.kind !== "finished";
-    print(`[${total - open.size}/${total}] ${nameRun(run)}: ${outcome}${endsRound ? "" : describeRest()}`);
+    print(`[${total - open.size}/${total}] ${nameRun(run)}: ${describeEnd(event)}${endsRound ? "" : describeRest()}`);
   };
 }

@@ -15,7 +15,7 @@ import { REAL_PRESETS } from "../adapters/realDatabases.ts";
 const MAX_RUNS = 10;
 const MAX_JOBS = 16;
 
-const REAL_OPTIONS = {
+export const REAL_OPTIONS = {
   failure: { value: "A,B", about: "run only these failures, such as leader-crash", repeats: true },
   runs: { value: "N", about: `number of real runs of each failure, from 1 to ${MAX_RUNS}`, default: 1 },
   jobs: { value: "N", about: "the most runs at once; the default depends on the database" },

@@ -1,6 +1,6 @@
 // Carries out a batch's runs, as many at once as the machine allows, and keeps only those of a machine that kept up.
 import { errorMessage, formatList } from "../../../src/base/formatText.ts";
-import { toSeconds } from "../../../src/base/units.ts";
+import { later, seconds, toSeconds } from "../../../src/base/units.ts";
 import type { Launch } from "../rig/launchTrial.ts";
 import type { RunPlan, RunResult } from "../rig/layout.ts";
 import type { Batch, PlannedRun } from "./planBatch.ts";
@@ -13,7 +13,8 @@ export type BatchEvent =
   | { readonly kind: "round"; readonly runs: readonly PlannedRun[]; readonly jobs: number }
   | { readonly kind: "began"; readonly run: PlannedRun }
   | { readonly kind: "finished"; readonly run: PlannedRun; readonly result: FinishedRun }
-  | { readonly kind: "refused" | "failed"; readonly run: PlannedRun; readonly problem: string };
+  | { readonly kind: "refused"; readonly run: PlannedRun; readonly problem: string }
+  | { readonly kind: "failed"; readonly run: PlannedRun; readonly problem: string; readonly logFolder: string };
 
 export interface BatchHost {
   readonly store: RunStore;
@@ -30,9 +31,9 @@ function createStartQueue(): () => Promise<() => void> {
     });
 }
 
-/** Returns the runs that an overload has spoiled. The control run goes first, while the others start beside it. */
+/** Returns the runs that an overload has spoiled. The control run goes first, and lasts while the others start beside it. */
 async function runRound(
-  control: PlannedRun,
+  { control, database }: Pick<Batch, "control" | "database">,
   runs: readonly PlannedRun[],
   jobs: number,
   { store, launch, onEvent }: BatchHost,
@@ -40,13 +41,17 @@ async function runRound(
   const abort = new AbortController();
   const awaitTurn = createStartQueue();
   const refused: PlannedRun[] = [];
+  const logFolders = new Map<PlannedRun, string>();
+  const untilAllRun = seconds(Math.min(jobs - 1, runs.length) * database.startSeconds);
+  const controlPlan = { ...control.plan, settlingTime: later(control.plan.settlingTime, untilAllRun) };
 
   const runPlan = async (run: PlannedRun, plan: RunPlan): Promise<FinishedRun> => {
     const onStarted = await awaitTurn();
     try {
       abort.signal.throwIfAborted();
       onEvent({ kind: "began", run });
-      const logFolder = `${store.folderOf(run)}${plan === run.plan ? "" : "-longer"}`;
+      const logFolder = `${store.folderOf(run)}${plan === run.longer ? "-longer" : ""}`;
+      logFolders.set(run, logFolder);
       return { ...(await launch({ plan, logFolder, onStarted, signal: abort.signal })), faultLength: plan.faultLength };
     } finally {
       onStarted();
@@ -54,7 +59,7 @@ async function runRound(
   };
 
   const measure = async (run: PlannedRun): Promise<FinishedRun> => {
-    const result = await runPlan(run, run.plan);
+    const result = await runPlan(run, run === control ? controlPlan : run.plan);
     if (result.recovery !== "afterRepair" || result.overload.length > 0 || run.longer === undefined) return result;
     const longer = await runPlan(run, run.longer);
     const note = `Recovery was slow, so the fault was extended to ${toSeconds(longer.faultLength)} s.`;
@@ -73,9 +78,17 @@ async function runRound(
         return true;
       }
       refused.push(run);
+      store.noteAttempt(run, formatList(result.overload));
       onEvent({ kind: "refused", run, problem: formatList(result.overload) });
     } catch (error) {
-      if (!abort.signal.aborted) onEvent({ kind: "failed", run, problem: errorMessage(error) });
+      if (abort.signal.aborted) return false;
+      store.noteAttempt(run, errorMessage(error));
+      onEvent({
+        kind: "failed",
+        run,
+        problem: errorMessage(error),
+        logFolder: logFolders.get(run) ?? store.folderOf(run),
+      });
     }
     return false;
   };
@@ -95,18 +108,15 @@ async function runRound(
 }
 
 /** The results are in the store afterwards. Resolves to false if the machine was overloaded even by one run at a time. */
-export async function runBatch(
-  { control, runs }: Pick<Batch, "control" | "runs">,
-  maxJobs: number,
-  host: BatchHost,
-): Promise<boolean> {
+export async function runBatch(batch: Batch, maxJobs: number, host: BatchHost): Promise<boolean> {
+  const { control, runs } = batch;
   let pending: readonly PlannedRun[] = [control, ...runs].filter((run) => host.store.read(run) === undefined);
   let singleRounds = 0;
   for (let jobs = maxJobs; pending.length > 0 && singleRounds < MAX_SINGLE_ROUNDS; jobs = Math.ceil(jobs / 2)) {
     if (jobs === 1) singleRounds += 1;
     // The longest runs go first, so that the last one does not run alone.
     const faults = pending.filter((run) => run !== control).toSorted((a, b) => b.expectedSeconds - a.expectedSeconds);
-    pending = await runRound(control, faults, jobs, host);
+    pending = await runRound(batch, faults, jobs, host);
   }
   return pending.length === 0;
 }

@@ -34,10 +34,10 @@ export function launchTrial({ plan, logFolder, onStarted, signal }: Launch): Pro
     detached: true,
     stdio: ["ignore", log, log, "ipc"],
     signal,
-    timeout: 1_000 * MAX_RUN_SECONDS,
     killSignal: "SIGKILL",
   });
   closeSync(log);
+  const deadline = setTimeout(() => child.kill("SIGKILL"), 1_000 * MAX_RUN_SECONDS).unref();
   return new Promise((resolve, reject) => {
     let last: RunMessage | undefined;
     child.on("message", (message: RunMessage) => {
@@ -47,6 +47,7 @@ export function launchTrial({ plan, logFolder, onStarted, signal }: Launch): Pro
     });
     child.once("error", reject);
     child.once("close", () => {
+      clearTimeout(deadline);
       if (last?.kind === "finished") return resolve(last.result);
       const ended = child.killed ? `The run took more than ${MAX_RUN_SECONDS} s.` : "The run ended without a result.";
       reject(new Error(last?.kind === "failed" ? last.problem : ended));

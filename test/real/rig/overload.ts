@@ -2,6 +2,8 @@
 
 /** A longer delay of the rig itself could turn "no outage" into a pause. */
 const MAX_OWN_DELAY_MS = 500;
+/** A later step would make the fault shorter or longer than the scenario's. */
+const MAX_STEP_DELAY_MS = 250;
 
 export interface LoadObservations {
   /** By the drill's own rule for an outage, before the first fault or in a run without one. */
@@ -9,6 +11,7 @@ export interface LoadObservations {
   readonly keptLeaders: boolean;
   /** The longest time for which the process of the clients did not run. */
   readonly longestOwnDelayMs: number;
+  readonly longestStepDelayMs: number;
 }
 
 export function listOverloadSigns(seen: LoadObservations): readonly string[] {
@@ -17,6 +20,9 @@ export function listOverloadSigns(seen: LoadObservations): readonly string[] {
     ...(seen.keptLeaders ? [] : ["the roles changed although nothing had failed"]),
     ...(seen.longestOwnDelayMs > MAX_OWN_DELAY_MS
       ? [`the clients did not get to run for ${Math.round(seen.longestOwnDelayMs)} ms`]
+      : []),
+    ...(seen.longestStepDelayMs > MAX_STEP_DELAY_MS
+      ? [`a fault or repair came ${Math.round(seen.longestStepDelayMs)} ms late`]
       : []),
   ];
 }

@@ -1,5 +1,6 @@
 // Starts a real cluster in the state in which the scenario begins, and applies the scenario's faults to it.
 import { assertNever, present } from "../../../src/base/assert.ts";
+import { formatList } from "../../../src/base/formatText.ts";
 import { type Micros, toMillis } from "../../../src/base/units.ts";
 import type { Adapter, Role } from "../adapters/adapter.ts";
 import type { FaultStep, Host, Layout } from "./layout.ts";
@@ -8,6 +9,7 @@ import { createNetwork, setReachable } from "./network.ts";
 import { sleep, WaitError, waitFor } from "./waiting.ts";
 
 const MAX_SETTLING_SECONDS = 90;
+const MAX_READING_SECONDS = 30;
 /** Time for requests to the former leader to finish, before it is stopped. */
 const HANDOVER_GRACE_MS = 500;
 
@@ -65,11 +67,13 @@ export class RealCluster {
   }
 
   /** The faults name their machines, so they would hit the wrong ones after an unplanned election. */
-  async hasFirstLeaders(): Promise<boolean> {
-    const { members, controllers } = this.#layout;
-    const controller = await this.#adapter.findControllerLeader?.();
-    const isControllerInPlace = controller === undefined || controller === controllers[0]?.name;
-    return isControllerInPlace && (await this.#findSettledLeader()) === members[0];
+  async hasPlannedRoles(): Promise<boolean> {
+    if (this.notes.length > 0) throw new Error(`Before any fault, ${this.notes.join(" ")}`);
+    const [leader, hasOtherRoles = true] = await Promise.all([
+      this.#findSettledLeader(),
+      this.#adapter.hasPlannedRoles?.(),
+    ]);
+    return hasOtherRoles && leader === this.#layout.members[0];
   }
 
   async apply(step: FaultStep): Promise<void> {
@@ -124,20 +128,32 @@ export class RealCluster {
     await this.#settle();
   }
 
-  /**
-   * The servers whose data counts at the end: the leader or, if there is none, every server that runs. This waits for a
-   * deposed leader to step down, because it would still have the writes that are about to be lost.
-   */
-  async findFinalServers(): Promise<readonly Host[]> {
+  /** Waits for a deposed leader to step down, because it still has the writes that are about to be lost. */
+  async awaitFinalRoles(): Promise<void> {
     try {
-      return [await this.#settle()];
+      await this.#settle();
     } catch (error) {
       if (!(error instanceof WaitError)) throw error;
-      const roles = await this.#readRoles();
-      const leaders = roles.filter(([, role]) => role === "leader");
-      if (leaders.length > 1) throw error;
-      this.#notes.push(`The roles did not settle: ${roles.map(([{ name }, role]) => `${name} ${role}`).join(", ")}.`);
-      return (leaders.length === 1 ? leaders : roles).map(([host]) => host);
+      const roles = (await this.#readRoles()).map(([{ name }, role]) => `${name} ${role}`);
+      this.#notes.push(`The roles did not settle: ${roles.join(", ")}.`);
     }
+  }
+
+  /** The keys of the leader or, if there is none, of all servers that answer. */
+  async readStoredKeys(): Promise<ReadonlySet<string>> {
+    const keys = await waitFor("the stored keys", MAX_READING_SECONDS, async () => {
+      const roles = await this.#readRoles();
+      const [leader, rival] = roles.filter(([, role]) => role === "leader").map(([host]) => host);
+      if (rival !== undefined) throw new Error(`both ${leader?.name} and ${rival.name} claim to lead`);
+      if (leader !== undefined) return this.#adapter.readKeys(leader);
+      const reads = await Promise.allSettled(roles.map(([host]) => this.#adapter.readKeys(host)));
+      const answered = roles.filter((_, at) => reads[at]?.status === "fulfilled").map(([{ name }]) => name);
+      if (answered.length === 0) throw new Error("there is no leader, and no server has all the data");
+      this.#notes.push(
+        `There was no leader at the end, so a write counts as kept if ${formatList(answered, "or")} has it.`,
+      );
+      return reads.flatMap((read) => (read.status === "fulfilled" ? read.value : []));
+    });
+    return new Set(keys);
   }
 }

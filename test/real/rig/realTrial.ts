@@ -6,31 +6,20 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { after, type Micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
 import { haveWritesStopped, judgeRequests } from "../../../src/data/drill/judgeRequests.ts";
 import { listClientsWithOutage, listWriteStalls } from "../../../src/model/observers/writeStalls.ts";
-import type { Adapter } from "../adapters/adapter.ts";
 import { loadAdapter } from "../adapters/realDatabases.ts";
 import { connectClients } from "./clients.ts";
-import type { Host, RunPlan, RunResult } from "./layout.ts";
+import type { RunPlan, RunResult } from "./layout.ts";
 import { listOverloadSigns } from "./overload.ts";
 import { RealCluster } from "./realCluster.ts";
 import { RequestMeter } from "./requestMeter.ts";
-import { sleep, waitFor } from "./waiting.ts";
+import { sleep } from "./waiting.ts";
 import { runWorkload } from "./workload.ts";
 
 const POLL_INTERVAL_MS = 250;
-/** The longest extra wait for a slow recovery, before the run concludes that there is none. */
-const MAX_AWAITED_RECOVERY = seconds(60);
+/** The longest extra wait for a slow recovery. It is shorter than the drill's, because it passes in real time. */
+const MAX_EXTRA_WAIT = seconds(60);
 /** How long before the first fault the run checks who leads. */
 const LEADER_CHECK_MARGIN_MS = 1_000;
-
-async function readStoredKeys(adapter: Adapter, hosts: readonly Host[]): Promise<ReadonlySet<string>> {
-  const keys = await waitFor("the stored keys", 30, async () => {
-    const reads = await Promise.allSettled(hosts.map((host) => adapter.readKeys(host)));
-    const lists = reads.flatMap((read) => (read.status === "fulfilled" ? [read.value] : []));
-    if (lists.length === 0 && reads[0]?.status === "rejected") throw reads[0].reason;
-    return lists.length > 0 && lists.flat();
-  });
-  return new Set(keys);
-}
 
 export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: () => void): Promise<RunResult> {
   const { layout, steps } = plan;
@@ -55,20 +44,22 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
 
   const faultAt = toMillis(steps[0]?.at ?? plan.settlingTime);
   await sleepUntil(faultAt - LEADER_CHECK_MARGIN_MS);
-  const keptLeaders = await cluster.hasFirstLeaders();
+  const keptLeaders = await cluster.hasPlannedRoles();
   await sleepUntil(faultAt);
   const hadOutageWithoutFault = listClientsWithOutage(meter.soFar(now())).size > 0;
   let neededRepair: boolean | undefined;
+  let longestStepDelayMs = 0;
   for (const step of steps) {
     await sleepUntil(toMillis(step.at));
+    longestStepDelayMs = Math.max(longestStepDelayMs, toMillis(now()) - toMillis(step.at));
     if (step.at === plan.repairAt) neededRepair ??= isStopped();
     await cluster.apply(step);
   }
   if (steps.length > 0) await sleep(toMillis(plan.settlingTime));
   await waitWhile(() => listWriteStalls(meter.soFar(now())).length > 0, plan.faultLength);
-  await waitWhile(isStopped, MAX_AWAITED_RECOVERY);
+  await waitWhile(isStopped, MAX_EXTRA_WAIT);
   // The clients carry on meanwhile, because a deposed leader may still be taking writes.
-  const servers = await cluster.findFinalServers();
+  await cluster.awaitFinalRoles();
   await waitWhile(() => listWriteStalls(meter.soFar(now())).length > 0 && !isStopped(), plan.faultLength);
 
   const end = now();
@@ -78,14 +69,19 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   await workload;
   await sleep(toMillis(layout.workload.clientTimeout));
   const readAt = now();
-  const stored = await readStoredKeys(adapter, servers);
+  const stored = await cluster.readStoredKeys();
   const log = meter.requests.map((request) => JSON.stringify({ ...request, isStored: stored.has(request.key) }));
   writeFileSync(join(logFolder, "requests.jsonl"), `${log.join("\n")}\n`);
   const report = { clients: clientFigures, writes: meter.countLosses(stored, readAt) };
   return {
     ...judgeRequests(requests, report, plan, neededRepair === true),
     notes: cluster.notes,
-    overload: listOverloadSigns({ hadOutageWithoutFault, keptLeaders, longestOwnDelayMs: ownDelay.max / 1e6 }),
+    overload: listOverloadSigns({
+      hadOutageWithoutFault,
+      keptLeaders,
+      longestOwnDelayMs: ownDelay.max / 1e6,
+      longestStepDelayMs,
+    }),
     loadAverage: loadavg()[0] ?? 0,
   };
 }

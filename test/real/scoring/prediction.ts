@@ -6,6 +6,7 @@ import { cellKeySchema, nameCell, type Recording, setupSchema } from "./recordin
 import { type CellScore, scoreCell } from "./scoreRecording.ts";
 
 export const PREDICTIONS_FOLDER = new URL("../predictions/", import.meta.url);
+export const MIN_PREDICTED_RUNS = 3;
 
 const figuresSchema = z.strictObject({
   recovery: z.enum(["alone", "afterRepair", "never"]),

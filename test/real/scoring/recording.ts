@@ -12,8 +12,10 @@ const runSchema = z.strictObject({
   recovery: z.enum(["alone", "afterRepair", "never"]),
   outageSeconds: z.number().nonnegative(),
   lostInTime: countSchema,
-  /** Absent if the client could not hear a late acknowledgement. */
+  /** Absent or 0 if the client cannot hear a late acknowledgement. */
   lostLate: countSchema.optional(),
+  /** By the drill's rule, which notices pauses that are too short to be scored. */
+  hasOutage: z.boolean().optional(),
   failedWrites: countSchema.optional(),
   /** Absent if the clients did not search. */
   failedSearches: countSchema.optional(),

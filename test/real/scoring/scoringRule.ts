@@ -27,6 +27,11 @@ export function findOutcome(figures: CellFigures): Outcome {
   return countOutage(figures) === 0 ? "noOutage" : "pause";
 }
 
+/** The seconds by which a predicted outage may differ from a real one. */
+export function findTolerance(realSeconds: number): number {
+  return Math.max(TOLERANCE_SECONDS, TOLERANCE_SHARE * realSeconds);
+}
+
 /** The prediction agrees if the list is empty. */
 export function listMisses(predicted: CellFigures, real: CellFigures): readonly Miss[] {
   const compare = (aspect: Miss["aspect"], measureHarm: (figures: CellFigures) => number, tolerance = 0): Miss[] => {
@@ -36,11 +41,10 @@ export function listMisses(predicted: CellFigures, real: CellFigures): readonly 
   };
   // An outage that never ends is only as long as somebody watched it.
   const hasLength = predicted.recovery !== "never" && real.recovery !== "never";
-  const tolerance = Math.max(TOLERANCE_SECONDS, TOLERANCE_SHARE * real.outageSeconds);
   return [
     ...compare("recovery", (figures) => BEST_OUTCOME_FIRST.indexOf(findOutcome(figures))),
     ...compare("loss", ({ lostInTime }) => Math.sign(lostInTime)),
-    ...(hasLength ? compare("time", countOutage, tolerance) : []),
+    ...(hasLength ? compare("time", countOutage, findTolerance(real.outageSeconds)) : []),
   ];
 }
 
