@@ -1,10 +1,9 @@
-// Repeats experiments on real clusters with the presets. docs/concepts/validation.md describes the method.
-import { readFileSync } from "node:fs";
+// Repeats experiments on real clusters with the presets. `realExperiments.ts` describes the method.
 import { describe, expect, it } from "vitest";
 import { runScenario } from "../../src/cli/headless.ts";
 import { isLongSuite } from "../support/cases.ts";
 import { compileRun } from "../support/compileInputs.ts";
-import { FAULT_TIMES, REAL_EXPERIMENTS, tabulateExperiment } from "../support/realExperiments.ts";
+import { FAULT_TIMES, REAL_EXPERIMENTS } from "../support/realExperiments.ts";
 
 /** The pause lasts until the leader's next loop. Below 5 s it counts as "continue", as it would for some real runs. */
 const KNOWN_MISMATCHES = new Map([["patroni-sync: Follower killed", "continue"]]);
@@ -20,12 +19,10 @@ describe("the presets against real clusters", () => {
     it(title, () => {
       const times = FAULT_TIMES.filter((_, at) => isLongSuite || at === position % FAULT_TIMES.length);
       const runs = times.map(experiment.simulate);
-      for (const [at, { outcome }] of runs.entries()) {
-        expect([experiment.outcome, KNOWN_MISMATCHES.get(title)], `fault at ${times[at]} s`).toContain(outcome);
+      for (const [at, { outcome, seconds, lost }] of runs.entries()) {
+        const context = `fault at ${times[at]} s: ${seconds.join(", ")} s and ${lost} lost; real: ${experiment.figures}`;
+        expect([experiment.outcome, KNOWN_MISMATCHES.get(title)], context).toContain(outcome);
       }
-      if (!isLongSuite) return;
-      const page = readFileSync("docs/concepts/validation.md", "utf8");
-      expect(page, "Run test/generate/writeCalibration.ts").toContain(tabulateExperiment(experiment, runs).join(" | "));
     });
   }
 

@@ -14,7 +14,10 @@ import * as library from "../../src/cli/library.ts";
 import { readSearchOptions } from "../../src/cli/searchOptions.ts";
 import { readSimOptions } from "../../src/cli/simOptions.ts";
 import { validateLesson } from "../../src/cli/validateLesson.ts";
+import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
+import { checkReproducible } from "../real/command/checkReproducible.ts";
+import { readRealOptions } from "../real/command/realOptions.ts";
 import { isLongSuite } from "../support/cases.ts";
 import { listCodeBlocks, listCodeSpans, ROOT, removeCodeBlocks } from "./markdown.ts";
 
@@ -36,7 +39,7 @@ export function checkScenarioExample(text: string): void {
 }
 
 const COMMAND_LINE =
-  /(?:npm(?:\.cmd)? run (?:-s )?|\breplicascope )(sim|drill|experiment|check|search) +(?:-- )?(\S.*)/g;
+  /(?:npm(?:\.cmd)? run (?:-s )?|\breplicascope )(sim|drill|drill:real|experiment|check|search) +(?:-- )?(\S.*)/g;
 
 /** The words of each command line in the page, starting with the command's name and ending before any shell operator. */
 export function listCommandLines(page: string): readonly (readonly string[])[] {
@@ -62,6 +65,9 @@ export async function checkCommandLine([command, ...args]: readonly string[]): P
   else if (command === "drill") {
     const request = readDrillOptions(args);
     if (!isReadersFile(request.scenario)) buildDrillClusters(request);
+  } else if (command === "drill:real") {
+    const request = readRealOptions(args);
+    if (!isReadersFile(request.scenario)) planDrill(buildDrillClusters(request)).columns.forEach(checkReproducible);
   } else if (command === "sim") {
     const options = readSimOptions(args);
     if (isReadersFile(options.scenario)) return;

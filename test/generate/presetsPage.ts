@@ -75,7 +75,7 @@ export function renderPresetOverview(): string {
     presetLabel(preset),
   ]);
   return [
-    formatTable(["Preset", "Database", "Controller", "Source"], rows),
+    formatTable(["Preset", "Database", "Controller", "Evidence"], rows),
     ...DATABASES_WITHOUT_PRESET.map(({ reason }) => reason),
   ].join("\n\n");
 }

@@ -14,6 +14,7 @@ import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations
 import { ACTIONS } from "../../src/view/ui/actions/actions.ts";
 import type { Action } from "../../src/view/ui/actions/actionTypes.ts";
 import { GLOSSARY_ROWS } from "../../src/view/ui/glossary/searchGlossary.ts";
+import { REAL_OPTIONS } from "../real/command/realOptions.ts";
 import { renderDatabases } from "./databasesPage.ts";
 import { renderFeatureMatrix } from "./featureMatrix.ts";
 import { formatTable } from "./markdownTable.ts";
@@ -142,6 +143,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
   "docs/reference/presets.md": { overview: renderPresetOverview(), presets: renderPresets() },
   "docs/concepts/limitations.md": { features: renderFeatureMatrix() },
   "docs/guides/teaching.md": { lectures: renderLectures(), catalog: renderCatalog() },
+  "docs/guides/real-drill.md": { options: renderOptions(REAL_OPTIONS) },
   "docs/reference/shortcuts.md": { shortcuts: renderShortcuts() },
   "docs/reference/glossary.md": {
     glossary: formatTable(

@@ -1,8 +1,15 @@
-/** `npm run docs:generate` rewrites the generated sections of the reference pages. */
+/** `npm run docs:generate` rewrites the generated sections of the manual, and the plot of real outages. */
 import { readFileSync, writeFileSync } from "node:fs";
+import { collectEvidence } from "../real/scoring/evidence.ts";
+import { OUTAGE_PLOT, renderOutagePlot } from "./outagePlot.ts";
 import { GENERATED_PAGES, regenerateSections } from "./referenceSections.ts";
+import { renderScorePages } from "./scorePages.ts";
 
-for (const [path, sections] of Object.entries(GENERATED_PAGES)) {
-  const file = new URL(`../../${path}`, import.meta.url);
+const ROOT = new URL("../../", import.meta.url);
+const evidence = collectEvidence();
+
+for (const [path, sections] of Object.entries({ ...GENERATED_PAGES, ...renderScorePages(evidence) })) {
+  const file = new URL(path, ROOT);
   writeFileSync(file, regenerateSections(readFileSync(file, "utf8"), sections));
 }
+writeFileSync(new URL(OUTAGE_PLOT, ROOT), renderOutagePlot(evidence));

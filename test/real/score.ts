@@ -1,7 +1,15 @@
-// Prints the drill's predictions beside the recordings. Usage: npx tsx test/real/score.ts [NAME…]
+// Prints today's simulated results beside the recordings. Usage: npx tsx test/real/score.ts [NAME…]
+import { groupBy } from "../../src/base/groupBy.ts";
+import { collectEvidenceOf, type EvidenceKind, listPredicted } from "./scoring/evidence.ts";
 import { listRecordingNames, readRecording } from "./scoring/recording.ts";
-import { type CellScore, scoreRecording } from "./scoring/scoreRecording.ts";
 import { alignRows, formatTotal, listScoreRows } from "./scoring/scoreText.ts";
+
+const KIND_TEXT: Readonly<Record<EvidenceKind, string>> = {
+  prediction: "Predicted setups, with today's simulator",
+  calibration: "Calibration",
+  busy: "Calibration, from a busy machine",
+  unscored: "Not scored",
+};
 
 const known = listRecordingNames();
 const requested = process.argv.slice(2);
@@ -11,13 +19,13 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 
-const scored: CellScore[] = [];
-const unscored: CellScore[] = [];
-for (const recording of (requested.length > 0 ? requested : known).map(readRecording)) {
-  const scores = scoreRecording(recording);
-  (recording.scored ? scored : unscored).push(...scores);
-  console.log(`${recording.name}${recording.scored ? "" : " (not scored)"}: ${formatTotal(scores)}`);
-  console.log(`${alignRows(listScoreRows(scores))}\n`);
-}
-if (unscored.length > 0) console.log(`Not scored: ${formatTotal(unscored)}`);
-if (scored.length > 0) console.log(`Score: ${formatTotal(scored)}`);
+const evidence = (requested.length > 0 ? requested : known).flatMap((name) => {
+  const cells = collectEvidenceOf(readRecording(name));
+  const scores = cells.map(({ today }) => today);
+  console.log(`${name}: ${formatTotal(scores)}\n${alignRows(listScoreRows(scores))}\n`);
+  return cells;
+});
+for (const cells of groupBy(evidence, ({ kind }) => kind))
+  console.log(`${KIND_TEXT[cells[0].kind]}: ${formatTotal(cells.map(({ today }) => today))}`);
+if (listPredicted(evidence).length > 0)
+  console.log(`Predictions as committed: ${formatTotal(listPredicted(evidence))}`);

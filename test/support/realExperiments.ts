@@ -1,4 +1,15 @@
 // The 29 experiments that were run on real OpenSearch and Patroni clusters, and how to repeat them with the presets.
+//
+// - OpenSearch 3.5.0 had a dedicated cluster manager and three data nodes, of which one routed the requests. Each index
+//   had one shard with two replicas, and the default refresh and timeouts.
+// - PostgreSQL 15.18 with Patroni 3.0.2 had two replicas and one etcd 3.4.23 member, the default timings, a lag limit
+//   of 1 MiB and pg_rewind, without a watchdog.
+// - Each node had its own network namespace. "Killed" is SIGKILL, "frozen" is SIGSTOP, and "isolated" or "cut" drops
+//   packets silently. One writer sent five records a second, one at a time, with a timeout of 2 s.
+// - Each fault ran one to seven times on a busy two-core machine, without added latency. Times are good to about 3 s,
+//   and times below 3 s are upper bounds. Only these ranges were kept.
+// - In five of ten runs, a frozen Patroni leader woke up, took the leadership back and discarded 90 to 126 of its
+//   successor's writes. That defect is not simulated, so the two outcomes come from the other five runs.
 
 import { nameOf } from "../../src/base/ids.ts";
 import { toSeconds } from "../../src/base/units.ts";
@@ -251,24 +262,3 @@ export const REAL_EXPERIMENTS: readonly RealExperiment[] = [
     [FORCED, "pause, failover, loss", "91–106 lost"],
   ]),
 ];
-
-function formatRange(values: readonly number[]): string {
-  return [...new Set([Math.min(...values), Math.max(...values)].map(Math.round))].join("–");
-}
-
-/** An experiment's row on the validation page. */
-export function tabulateExperiment(
-  { preset, name, outcome, figures }: RealExperiment,
-  runs: readonly Observation[],
-): readonly string[] {
-  const seconds = runs.flatMap((run) => run.seconds);
-  const lost = runs.map((run) => run.lost);
-  const simulated = [
-    ...(seconds.length > 0 ? [`${formatRange(seconds)} s`] : []),
-    ...(Math.max(...lost) > 0 ? [`${formatRange(lost)} lost`] : []),
-  ];
-  const others = runs.map((run) => run.outcome).filter((seen) => seen !== outcome);
-  const agreement =
-    others.length === 0 ? "yes" : `**no** in ${others.length} of ${runs.length}: ${[...new Set(others)].join("; ")}`;
-  return [`\`${preset}\``, name, outcome, figures || "–", simulated.join(", ") || "–", agreement];
-}

@@ -78,6 +78,9 @@ interface PresetCluster
   readonly leaderless?: AsOptions<LeaderlessConfig>;
 }
 
+/** Of all recorded cases, the number in which the drill agrees. A test checks it against the recordings. */
+export type Score = readonly [agreeing: number, all: number];
+
 /** Scenario options that make a cluster behave like a database. */
 export interface PresetEntry {
   readonly name: PresetName;
@@ -89,8 +92,8 @@ export interface PresetEntry {
   readonly alias?: string;
   /** Other names under which users look for the preset. */
   readonly keywords: readonly string[];
-  /** The real system that was measured. Absent if the values come only from documentation and source code. */
-  readonly calibratedOn?: string;
+  /** How the drill fares against recordings of the real database. Absent if the preset was never run for real. */
+  readonly realScore?: { readonly predicted?: Score; readonly calibrated: Score };
   readonly cluster: PresetCluster;
   /** Applies only if the scenario has shards. */
   readonly shards?: { readonly healAfter?: string; readonly partialAnswers?: boolean };

@@ -35,7 +35,7 @@ export const ETCD: Database = {
       title: "etcd",
       summary: "Three replicas run Raft. Writes wait for a majority, and reads are linearizable.",
       keywords: ["Raft"],
-      calibratedOn: "etcd 3.4.23",
+      realScore: { predicted: [3, 3], calibrated: [12, 16] },
       cluster: {
         replicas: 3,
         mode: "quorum",
@@ -56,6 +56,7 @@ export const ETCD: Database = {
       differences: [
         "The real etcd has no vector search.",
         "Real clients such as etcd3 also write through followers, so a frozen follower delays some writes until their timeout.",
+        "After three errors, etcd3 avoids a member for 5 s, which can prolong an outage of several seconds.",
         "Real elections split the vote more often, so the slowest real failovers take longer.",
       ],
     },

@@ -41,7 +41,7 @@ export const MONGODB: Database = {
       title: "MongoDB",
       summary: "Three replicas elect a leader, which answers all reads. Writes wait for a majority.",
       keywords: ["Mongo", "Atlas", "replica set"],
-      calibratedOn: "MongoDB 8.3.7",
+      realScore: { predicted: [3, 3], calibrated: [21, 24] },
       cluster: {
         replicas: 3,
         mode: "quorum",

@@ -4,7 +4,6 @@ import { DEFAULT_LAG_ROWS, PATRONI_SETTINGS } from "./settings/patroni.ts";
 const PATRONI = {
   shortTitle: "Patroni",
   keywords: ["pgvector", "PostgreSQL", "Postgres"],
-  calibratedOn: "PostgreSQL 15.18 with Patroni 3.0.2",
   cluster: {
     replicas: 2,
     controller: {
@@ -30,7 +29,7 @@ const PATRONI = {
     "maxFailoverLag is an estimate of how many rows with 1,536 dimensions fit into a maximum_lag_on_failover of 1 MiB.",
   ],
   differences: [
-    "In Patroni 3.0.2, which Debian 12 ships, a frozen primary can wake up, overwrite the leader key and discard its successor’s writes, even in synchronous mode. This defect is not simulated, and no later version was tested.",
+    "In Patroni 3.0.2, which Debian 12 ships, a frozen primary can wake up, overwrite the leader key and discard its successor’s writes, even in synchronous mode. This defect is not simulated. Patroni 4.0.7 did not show it.",
     "The simulated lease always stops the old leader in time. Real Patroni needs a watchdog for that.",
     "A crash kills Patroni too. If only PostgreSQL dies, Patroni restarts it in place, without a failover.",
     "A simulated etcd member that has lost its disk rejoins as soon as the others have a majority. A real one needs an operator.",
@@ -77,6 +76,7 @@ export const POSTGRESQL: Database = {
       title: "PostgreSQL with Patroni",
       summary: "Two replicas with asynchronous replication. The leader holds a lease in etcd.",
       selectedBy: { synchronous_mode: false },
+      realScore: { predicted: [2, 3], calibrated: [28, 32] },
       cluster: { mode: "async", ...PATRONI.cluster },
       differences: [
         ...PATRONI.differences,
@@ -89,8 +89,13 @@ export const POSTGRESQL: Database = {
       title: "PostgreSQL with Patroni, synchronous",
       summary: "Two replicas. Writes wait for one follower while it is healthy, and the leader holds a lease in etcd.",
       selectedBy: { synchronous_mode: true },
+      realScore: { calibrated: [21, 22] },
       cluster: { mode: "quorum", writeQuorum: 2, ...PATRONI.cluster },
       derivation: ["W = 2 is synchronous_mode with one synchronous standby.", ...PATRONI.derivation],
+      differences: [
+        ...PATRONI.differences,
+        "Real writes that wait for a silent standby keep their connections. Once they have used up max_connections, searches fail too.",
+      ],
     },
   ],
   sources: toSourceList({

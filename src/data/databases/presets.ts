@@ -42,6 +42,9 @@ export function selectVariant(preset: Preset, values: SettingValues): Preset {
 }
 
 /** Says how far a preset can be trusted. */
-export function presetLabel({ calibratedOn }: Preset): string {
-  return calibratedOn === undefined ? "Taken from documentation" : `Calibrated on ${calibratedOn}`;
+export function presetLabel({ realScore }: Preset): string {
+  if (realScore === undefined) return "Taken from documentation, and never run on real servers";
+  const { predicted, calibrated } = realScore;
+  const predictions = predicted === undefined ? "" : `${predicted.join(" of ")} predictions and `;
+  return `On real servers, ${predictions}${calibrated.join(" of ")} calibration cases held`;
 }

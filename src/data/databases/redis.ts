@@ -48,7 +48,7 @@ export const REDIS: Database = {
       shortTitle: "Redis",
       summary: "Three replicas with asynchronous replication. Sentinel replaces a leader that is silent for 30 s.",
       keywords: ["Redis", "Sentinel"],
-      calibratedOn: "Redis 8.8.0",
+      realScore: { predicted: [3, 3], calibrated: [18, 20] },
       cluster: {
         replicas: 3,
         mode: "async",

@@ -150,8 +150,11 @@ describe("cluster.preset", () => {
 
   it("labels each preset with its source", () => {
     expect(PRESETS.map(({ name }) => name)).toEqual(PRESET_NAMES);
-    expect(presetLabel(presetNamed("opensearch"))).toBe("Calibrated on OpenSearch 3.5.0");
-    expect(presetLabel(presetNamed("qdrant"))).toBe("Taken from documentation");
+    expect(presetLabel(presetNamed("opensearch"))).toMatch(
+      /^On real servers, \d of 3 predictions and \d+ of \d+ calibration cases held$/,
+    );
+    expect(presetLabel(presetNamed("patroni-sync"))).toMatch(/^On real servers, \d+ of \d+ calibration cases held$/);
+    expect(presetLabel(presetNamed("qdrant"))).toBe("Taken from documentation, and never run on real servers");
     expect(presetNamed("qdrant").differences[0]).toContain("“the leader” stands for any replica");
   });
 });

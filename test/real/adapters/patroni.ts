@@ -36,7 +36,7 @@ function writeConfiguration({ name, ip }: Host, folder: string, { controllers, s
         superuser: { username: "postgres", password: "unused" },
         replication: { username: "replicator", password: "unused" },
       },
-      parameters: { unix_socket_directories: "", shared_buffers: "16MB", max_connections: 300 },
+      parameters: { unix_socket_directories: "", shared_buffers: "16MB" },
     },
   });
 }

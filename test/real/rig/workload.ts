@@ -23,7 +23,13 @@ export interface Workload {
 function send({ layout, clients, meter, now }: Workload, kind: MeteredRequest["kind"], count: number): void {
   const slot = count % clients.length;
   const shard = kind === "writes" ? Math.floor(count / clients.length) % layout.shards.length : 0;
-  const request: MeteredRequest = { client: clientId(slot + 1), kind, shard, key: `w${count}`, startedAt: now() };
+  const request: MeteredRequest = {
+    client: clientId(slot + 1),
+    kind,
+    shard,
+    key: `${kind}-${count}`,
+    startedAt: now(),
+  };
   const { write, search } = present(clients[slot], "a client");
   meter.start(request);
   setTimeout(() => meter.fail(request, now(), "timeout"), toMillis(layout.workload.clientTimeout));

@@ -1,33 +1,88 @@
 // Holds the drill to the recordings. `npx tsx test/real/score.ts` prints every cell.
+import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { PRESETS } from "../../../src/data/databases/presets.ts";
+import { readRepositoryFile } from "../../docs/markdown.ts";
+import { OUTAGE_PLOT, renderOutagePlot } from "../../generate/outagePlot.ts";
+import { regenerateSections } from "../../generate/referenceSections.ts";
+import { renderScorePages } from "../../generate/scorePages.ts";
+import { collectEvidence, collectEvidenceOf, listChangedCells, scorePreset } from "./evidence.ts";
+import { FITTED_CELLS, KNOWN_MISSES } from "./knownMisses.ts";
+import { PREDICTIONS_FOLDER, readPrediction, scorePrediction } from "./prediction.ts";
 import { listRecordingNames, readRecording } from "./recording.ts";
-import { countAgreements, scoreRecording } from "./scoreRecording.ts";
-import { formatTotal } from "./scoreText.ts";
 
-const SCORED_CELLS = 78;
-/** Raise this whenever the score rises. */
-const MIN_AGREEING_CELLS = 64;
+const knownMisses = KNOWN_MISSES.flatMap(({ cells }) => cells);
 
-/** A frozen primary of Patroni 3.0.2 can wake up and overwrite the leader key. The model leaves this defect out. */
-const EXCUSED_PROMISES = ["patroni leader-pause noLoss", "patroni-sync leader-pause noLoss"];
+describe.each(listRecordingNames())("the drill against the recording %s", (name) => {
+  it("agrees in every cell but the known misses", () => {
+    expect(listChangedCells(collectEvidenceOf(readRecording(name)), knownMisses)).toEqual([]);
+  });
 
-const recordings = listRecordingNames()
-  .map(readRecording)
-  .filter(({ scored }) => scored);
-
-describe("the drill against real clusters", () => {
-  for (const recording of recordings) {
-    it(`promises nothing that ${recording.name} did not keep`, () => {
-      const promises = scoreRecording(recording).flatMap(({ cell, falsePromises }) =>
-        falsePromises.map((promise) => `${recording.name} ${cell.failure} ${promise}`),
-      );
-      expect(promises.filter((promise) => !EXCUSED_PROMISES.includes(promise))).toEqual([]);
+  it("promises nothing that the cluster did not keep", () => {
+    const promises = collectEvidenceOf(readRecording(name)).flatMap(({ recording, today }) => {
+      // A frozen primary of Patroni 3.0.2 can wake up and overwrite the leader key. The model leaves this defect out.
+      const isExcused = recording.servers.Patroni === "3.0.2" && today.cell.failure === "leader-pause";
+      return today.falsePromises.filter((promise) => !(isExcused && promise === "noLoss"));
     });
-  }
+    expect(promises).toEqual([]);
+  });
+});
 
-  it(`agrees in at least ${MIN_AGREEING_CELLS} of ${SCORED_CELLS} cells`, () => {
-    const scores = recordings.flatMap((recording) => scoreRecording(recording));
-    expect(scores).toHaveLength(SCORED_CELLS);
-    expect(countAgreements(scores), formatTotal(scores)).toBeGreaterThanOrEqual(MIN_AGREEING_CELLS);
+describe("the check of a recording", () => {
+  const recording = readRecording("etcd-defaults");
+
+  it("fails if a cell stops agreeing", () => {
+    const slower = { cluster: { preset: "etcd", settings: { "election-timeout": 9_000 } } } as const;
+    const changed = listChangedCells(collectEvidenceOf({ ...recording, setup: slower }), knownMisses);
+    expect(changed).toContain("etcd-defaults: leader-crash does not agree");
+  });
+
+  it("fails if a known miss agrees", () => {
+    expect(listChangedCells(collectEvidenceOf(recording), [...knownMisses, "etcd-defaults: leader-crash"])).toEqual([
+      "etcd-defaults: leader-crash agrees now, so remove it from the known misses",
+    ]);
+  });
+});
+
+describe("the predictions", () => {
+  it.each(readdirSync(PREDICTIONS_FOLDER))("%s was tested with its own setup, three times in each cell", (file) => {
+    const name = file.replace(/\.json$/, "");
+    const [prediction, recording] = [present(readPrediction(name), name), readRecording(name)];
+    expect(recording.setup).toEqual(prediction.setup);
+    for (const { cell } of scorePrediction(prediction, recording)) expect(cell.runs.length).toBeGreaterThanOrEqual(3);
+  });
+
+  it("cannot be scored without a cell that they predicted", () => {
+    const name = "etcd-other-timeouts";
+    const cells = readRecording(name).cells.slice(1);
+    expect(() => scorePrediction(present(readPrediction(name), name), { cells })).toThrow("leader-crash");
+  });
+});
+
+describe("the published scores", () => {
+  it("keep the 78 cells from the busy machine", () => {
+    expect(collectEvidence().filter(({ kind }) => kind === "busy")).toHaveLength(78);
+  });
+
+  it("explain each miss once, including each prediction that missed", () => {
+    const evidence = collectEvidence();
+    const missed = evidence.filter(({ today }) => today.misses.length > 0);
+    expect(knownMisses.toSorted()).toEqual(missed.map(({ id }) => id).toSorted());
+    const repaired = evidence.filter((cell) => cell.asPredicted?.misses.length && !missed.includes(cell));
+    expect(FITTED_CELLS.flatMap(({ cells }) => cells)).toEqual(expect.arrayContaining(repaired.map(({ id }) => id)));
+  });
+
+  it.each(PRESETS)("are in the label of $name", (preset) => {
+    expect(preset.realScore).toEqual(scorePreset(collectEvidence(), preset));
+  });
+
+  it("are up to date in the manual", () => {
+    const evidence = collectEvidence();
+    for (const [path, sections] of Object.entries(renderScorePages(evidence))) {
+      const page = readRepositoryFile(path);
+      expect(page, "Run npm run docs:generate").toBe(regenerateSections(page, sections));
+    }
+    expect(readRepositoryFile(OUTAGE_PLOT), "Run npm run docs:generate").toBe(renderOutagePlot(evidence));
   });
 });

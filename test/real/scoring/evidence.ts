@@ -1,0 +1,84 @@
+// All recorded cells with their scores, sorted by how much they prove.
+import { present } from "../../../src/base/assert.ts";
+import type { Score } from "../../../src/data/databases/databaseEntry.ts";
+import type { Preset } from "../../../src/data/databases/presets.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import { FITTED_CELLS } from "./knownMisses.ts";
+import { readPrediction, scorePrediction } from "./prediction.ts";
+import { type CellKey, listRecordingNames, nameCell, type Recording, readRecording } from "./recording.ts";
+import { type CellScore, countAgreements, scoreRecording } from "./scoreRecording.ts";
+
+/**
+ * - "prediction": the simulated result was committed before the real runs.
+ * - "calibration": recorded by the rig, at settings like those to which the model was fitted.
+ * - "busy": the 78 cells from an overloaded machine, to which the model was fitted.
+ * - "unscored": further runs from that machine.
+ */
+export type EvidenceKind = "prediction" | "calibration" | "busy" | "unscored";
+
+export interface Evidence {
+  /** Such as "etcd-defaults: leader-crash". */
+  readonly id: string;
+  readonly kind: EvidenceKind;
+  readonly recording: Recording;
+  readonly preset: Preset;
+  /** Against today's simulator. */
+  readonly today: CellScore;
+  /** Against the committed prediction. This never changes. */
+  readonly asPredicted: CellScore | undefined;
+  /** True if the model was changed to fit this predicted cell, so that today's score for it is calibration. */
+  readonly isFitted: boolean;
+}
+
+export function identifyCell({ name }: Pick<Recording, "name">, cell: CellKey): string {
+  return `${name}: ${nameCell(cell)}`;
+}
+
+export function collectEvidenceOf(recording: Recording): readonly Evidence[] {
+  const prediction = readPrediction(recording.name);
+  const predicted = prediction === undefined ? [] : scorePrediction(prediction, recording);
+  const otherwise = !recording.scored ? "unscored" : recording.busyMachine ? "busy" : "calibration";
+  const preset = present(findAppliedPreset(recording.setup), "the recording's preset");
+  return scoreRecording(recording).map((today) => {
+    const id = identifyCell(recording, today.cell);
+    const asPredicted = predicted.find(({ cell }) => cell === today.cell);
+    const isFitted = FITTED_CELLS.some(({ cells }) => cells.includes(id));
+    return { id, kind: asPredicted ? "prediction" : otherwise, recording, preset, today, asPredicted, isFitted };
+  });
+}
+
+export function collectEvidence(): readonly Evidence[] {
+  return listRecordingNames().map(readRecording).flatMap(collectEvidenceOf);
+}
+
+export function toScore(scores: readonly CellScore[]): Score {
+  return [countAgreements(scores), scores.length];
+}
+
+export function listPredicted(evidence: readonly Evidence[]): readonly CellScore[] {
+  return evidence.flatMap(({ asPredicted }) => asPredicted ?? []);
+}
+
+export function listCalibrated(evidence: readonly Evidence[]): readonly CellScore[] {
+  const counts = ({ kind, isFitted }: Evidence): boolean => kind === "calibration" || kind === "busy" || isFitted;
+  return evidence.filter(counts).map(({ today }) => today);
+}
+
+/** What the preset's label should say. */
+export function scorePreset(evidence: readonly Evidence[], preset: Preset): Preset["realScore"] {
+  const own = evidence.filter((cell) => cell.preset === preset);
+  if (own.length === 0) return undefined;
+  const predicted = listPredicted(own);
+  return { ...(predicted.length > 0 && { predicted: toScore(predicted) }), calibrated: toScore(listCalibrated(own)) };
+}
+
+/** Explains how the cells differ from the `known` misses. Every other cell must keep agreeing. */
+export function listChangedCells(
+  evidence: readonly Pick<Evidence, "id" | "today">[],
+  known: readonly string[],
+): readonly string[] {
+  return evidence.flatMap(({ id, today }) => {
+    if (today.misses.length > 0 === known.includes(id)) return [];
+    return known.includes(id) ? `${id} agrees now, so remove it from the known misses` : `${id} does not agree`;
+  });
+}

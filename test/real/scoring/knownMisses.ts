@@ -1,0 +1,71 @@
+// Every recorded cell in which the drill is wrong, by cause. The validation page prints these lists.
+
+export interface ExplainedCells {
+  readonly title: string;
+  readonly explanation: string;
+  /** Each is the name of a recording, a colon and the name of a cell, as `score.ts` prints them. */
+  readonly cells: readonly string[];
+}
+
+export const KNOWN_MISSES: readonly ExplainedCells[] = [
+  {
+    title: "A frozen leader of Patroni 3.0.2 can take the leadership back",
+    explanation:
+      "When it wakes up, it overwrites the leader key, and its successor's writes are discarded, even in synchronous mode. The simulator leaves this defect out. With Patroni 4.0.7, which checks the key first, the predicted setup lost nothing in five freezes. Debian 12 ships 3.0.2.",
+    cells: [
+      "patroni-other-timeouts: leader-pause",
+      "patroni-defaults: leader-pause",
+      "patroni: leader-pause, does not lead the controller",
+      "patroni: leader-pause, leads the controller",
+      "patroni-sync: leader-pause, leads the controller",
+    ],
+  },
+  {
+    title: "A Redis client can wait long after the repair",
+    explanation:
+      "A client that stays with a dead machine learns of its return only from TCP's next retransmission. Linux doubles that interval, so the attempts come about 13, 27, 54 and 107 s after the fault. The simulator has no such back-off.",
+    cells: ["redis-defaults: disk-loss", "redis-sentinel: disk-loss"],
+  },
+  {
+    title: "The etcd client also writes through followers",
+    explanation:
+      "A frozen follower therefore holds up some writes until their deadline. Simulated clients write only to the leader.",
+    cells: ["etcd-defaults: follower-pause", "etcd: follower-pause"],
+  },
+  {
+    title: "Elections vary more than a few runs show",
+    explanation:
+      "The etcd run was just below the 1 s that counts as a pause. MongoDB's wait for a silent primary is either short or long, and these runs had the short wait. In `mongodb-defaults`, the other secondary was already replicating from the member that won.",
+    cells: ["etcd-defaults: leader-restart", "mongodb-defaults: leader-pause", "mongodb-w1: disk-loss"],
+  },
+  {
+    title: "A busy machine starts servers and promotes replicas slowly",
+    explanation:
+      "The simulator has the times of an idle machine, and restarts are instant. The rig's runs of the same failures agree, although some had other settings, and none had only two OpenSearch nodes. Expect such delays in an overloaded cluster.",
+    cells: [
+      "etcd: rolling-restart",
+      "mongodb-w1: follower-then-leader after 10 s",
+      "opensearch: leader-crash, does not lead the controller",
+      "opensearch: leader-crash, leads the controller",
+      "opensearch: follower-then-leader after 24 s",
+      "opensearch: rolling-restart",
+      "opensearch-two-nodes: leader-crash, leads the controller",
+    ],
+  },
+  {
+    title: "An isolated Patroni leader can be slow to return",
+    explanation:
+      "With two machines that also run etcd, writes resumed 24 to 28 s after the partition had healed. In the run that was examined, the leader was still completing its demotion.",
+    cells: ["patroni-two-machines: leader-isolated"],
+  },
+];
+
+/** Predicted cells to which the model was fitted afterwards. */
+export const FITTED_CELLS: readonly ExplainedCells[] = [
+  {
+    title: "OpenSearch promotes a replica at once",
+    explanation:
+      "The predicted pause after a crash was ten times too long, and held only because it was just below 1 s. The preset's `promotionTime` and `electionTime` now come from the rig's runs.",
+    cells: ["opensearch-other-timeouts: leader-crash"],
+  },
+];
