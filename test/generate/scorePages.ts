@@ -92,7 +92,7 @@ function renderPredictions(evidence: readonly Evidence[]): string {
   );
   const fitted = cells.filter(({ isFitted }) => isFitted);
   return [
-    `**${agreeing} of ${all} predictions held (${Math.round((100 * agreeing) / all)}%).** ${narrow.length} of them held only narrowly, with more than nine tenths of the tolerance for time used up. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range.`,
+    `**${agreeing} of ${all} predictions held (${Math.round((100 * agreeing) / all)}%).** Of those, ${narrow.length} held only narrowly, and used more than nine tenths of the tolerance for time. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range.`,
     formatTable(["Setup", "Failure", "Predicted", "Real, mean and range of three runs", "Verdict"], rows),
     ...(fitted.length === 0
       ? []
