@@ -63,7 +63,7 @@ describe("the drill's Markdown", () => {
     const text = formatDrillMarkdown(table, { searches, link: "http://localhost/#drill=1.abc" });
     expect(text).toContain("- Replicas: `index.number_of_replicas: 1`");
     expect(text).toMatch(/On real servers, \d+ of 3 predictions and \d+ of \d+ calibration cases held\./);
-    expect(text).toContain("- A killed replica stopped real writes for up to 3 s");
+    expect(text).toContain("On a busy machine, real writes stopped for up to 3 s");
     expect(text).toContain(
       "The controller (cluster manager) is assumed to run on separate machines, and to survive a zone outage, which takes a third location.",
     );
