@@ -20,6 +20,10 @@ function listToday(evidence: readonly Evidence[], kind: EvidenceKind): readonly 
   return evidence.filter((cell) => cell.kind === kind).map(({ today }) => today);
 }
 
+function listScored(evidence: readonly Evidence[]): readonly CellScore[] {
+  return evidence.filter(({ kind }) => kind !== "unscored").map(({ today }) => today);
+}
+
 function describeMisses(scores: readonly CellScore[]): string {
   const missed = scores.filter(({ misses }) => misses.length > 0);
   const optimistic = missed.filter(({ misses }) => misses.some(({ direction }) => direction === "optimistic"));
@@ -40,13 +44,12 @@ function renderScores(evidence: readonly Evidence[]): string {
     return [[`\`${preset.name}\``, servers.join(", "), `\`${recording.client}\``, ...listScores(own)]];
   });
   const never = PRESETS.filter((preset) => evidence.every((cell) => cell.preset !== preset));
-  const all = evidence.filter(({ kind }) => kind !== "unscored").map(({ today }) => today);
   return [
     formatTable(
       ["Preset", "Servers", "Client", "Predictions", "Calibration", "Calibration on a busy machine"],
       [...rows, ["**All**", "", "", ...listScores(evidence).map((score) => `**${score}**`)]],
     ),
-    `Today, ${describeMisses(all)} are optimistic: the real cluster stopped writes for longer, or lost writes. ${formatList(never.map(({ title }) => title))} were never run for real.`,
+    `Today, ${describeMisses(listScored(evidence))} are optimistic: the real cluster stopped writes for longer, or lost writes. ${formatList(never.map(({ title }) => title))} were never run for real.`,
     `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatScore(listToday(evidence, "unscored"))} agree.`,
   ].join("\n\n");
 }
@@ -126,7 +129,7 @@ function renderExplained(groups: readonly ExplainedCells[], evidence: readonly E
 
 function renderHeadline(evidence: readonly Evidence[]): string {
   const calibrated = listCalibrated(evidence);
-  return `We committed the drill's predictions for five setups with new timeouts, and then ran them on real Patroni, OpenSearch, etcd, MongoDB and Redis clusters: **${formatScore(listPredicted(evidence))} held.** The drill also agrees with ${formatScore(calibrated)} cases at settings to which it was fitted, including ${listToday(evidence, "busy").length} cases from a busy machine. In those cases, ${describeMisses(calibrated)} are optimistic.`;
+  return `We committed the drill's predictions for five setups with new timeouts, and then ran them on real Patroni, OpenSearch, etcd, MongoDB and Redis clusters: **${formatScore(listPredicted(evidence))} held.** The drill also agrees with ${formatScore(calibrated)} cases at settings to which it was fitted, including ${listToday(evidence, "busy").length} cases from a busy machine. Over both groups, ${describeMisses(listScored(evidence))} are optimistic.`;
 }
 
 /** The generated sections of each page, by its path from the repository's root. */

@@ -78,6 +78,10 @@ async function main(args: readonly string[]): Promise<number> {
   if (request.record !== undefined) checkNewFile("record", request.record, batches);
   checkNamespaces();
   exitWithParent();
+  process.once("SIGINT", () => {
+    report("Interrupted. Repeat the command, without --fresh, to continue with the unfinished runs.");
+    process.exit(130);
+  });
   const prepared = batches.map((batch) => ({ batch, versions: readVersions(batch) }));
 
   const comparisons = [];

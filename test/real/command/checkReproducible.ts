@@ -50,7 +50,7 @@ export function checkReproducible({ name, setup, tested }: DrillColumn): RealDat
   const preset = findAppliedPreset(setup);
   const database = Object.values(REAL_DATABASES).find(({ presets }) => preset && presets.includes(preset.name));
   if (preset === undefined || database === undefined)
-    throw refuse(`no real database can run this setup. Start from --preset ${formatList(REAL_PRESETS, "or")}.`);
+    throw refuse(`there is no real server for this setup. Start from --preset ${formatList(REAL_PRESETS, "or")}.`);
   const config = configOfSetup(tested);
   if (config.shards !== undefined && !database.canShard)
     throw refuse("the rig cannot shard this database. Remove the shards, or use --preset opensearch.");

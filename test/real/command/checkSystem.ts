@@ -7,7 +7,8 @@ import { NAMESPACE_FLAGS } from "../rig/launchTrial.ts";
 import { AS_NOBODY } from "../rig/machine.ts";
 import { findProgram, searchPath } from "../rig/programs.ts";
 
-const INSTALL_ADVICE = "Run test/real/install-servers.sh, and then set the PATH as it says.";
+const INSTALL_ADVICE =
+  "Run test/real/install-servers.sh, which installs only what is missing, and then the export line that it prints.";
 const TOOLS = ["unshare", "nsenter", "mount", "ip", "bridge"];
 
 /** Does once what every run does. */

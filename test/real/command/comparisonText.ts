@@ -17,17 +17,25 @@ export interface Comparison {
   readonly omitted: readonly string[];
 }
 
+const RULE = "To agree, both sides need the same recovery, both or neither a loss, and times within 3 s or 25%.";
+
 function listRemarks({ recording, scores, omitted }: Comparison): readonly string[] {
   const notes = recording.cells.flatMap((cell) =>
     cell.runs.flatMap(({ note }) => (note ? `${nameCell(cell)}: ${note}` : [])),
   );
   const { controlWaitSeconds } = recording;
+  const faults = new Set(
+    recording.cells.flatMap(({ runs }) =>
+      runs.flatMap(({ faultSeconds }) => (faultSeconds ? `${faultSeconds} s` : [])),
+    ),
+  );
   return [
-    ...(scores.length > 0 ? [`${formatTotal(scores)}.`] : []),
+    ...(scores.length > 0 ? [`${formatTotal(scores)}.`, RULE] : []),
+    ...(faults.size > 0 ? [`Faults were repaired after ${formatList([...faults], "or")}.`] : []),
     ...(controlWaitSeconds === undefined
       ? []
       : [
-          `In the control run, without a fault, no write waited longer than ${Math.ceil(1_000 * controlWaitSeconds)} ms.`,
+          `In the latest control run, without a fault, no write waited longer than ${Math.ceil(1_000 * controlWaitSeconds)} ms.`,
         ]),
     ...new Set(notes),
     ...omitted,

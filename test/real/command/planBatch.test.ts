@@ -85,8 +85,8 @@ describe("the real runs of a drill", () => {
   });
 
   it.each([
-    ["--preset qdrant", "no real database can run this setup"],
-    ["--set cluster.replicas=3", "no real database can run this setup"],
+    ["--preset qdrant", "no real server"],
+    ["--set cluster.replicas=3", "no real server"],
     ["--preset patroni --set cluster.controller.promotionTime=5s", "cannot reproduce cluster.controller.promotionTime"],
     ["--preset etcd --set network.loss=0.1", "cannot reproduce network.loss"],
     ["--preset etcd --set cluster.mode=async", "cannot reproduce cluster.mode"],

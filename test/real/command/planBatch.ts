@@ -65,6 +65,7 @@ function planTask(task: FailureTask, database: RealDatabase): PlannedRun {
 }
 
 function explainImpossible({ id }: DrillCell, { tested }: DrillColumn, database: RealDatabase): string | undefined {
+  if (id === "zone-outage") return "the rig has no zones";
   const isShared = database.isControllerBuiltIn && listMemberMachines(configOfSetup(tested)).length > 0;
   return id === "controller-down" && isShared ? "the controller is part of the data servers’ processes" : undefined;
 }
@@ -77,7 +78,8 @@ export function planBatch(column: DrillColumn, failures: readonly FailureId[], r
   const omitted: string[] = [];
   const cells = column.cells.filter((cell) => {
     if (cell.id === "none" || (failures.length > 0 && !failures.includes(cell.id))) return false;
-    const reason = cell.status === "notApplicable" ? cell.reason : explainImpossible(cell, column, database);
+    const reason =
+      explainImpossible(cell, column, database) ?? (cell.status === "notApplicable" ? cell.reason : undefined);
     if (reason !== undefined && failures.length > 0)
       throw new InputError(`--failure ${cell.id}: does not apply to ${column.name} (${reason}). Leave it out.`);
     if (reason !== undefined && cell.status !== "notApplicable") omitted.push(`${cell.id} was not run: ${reason}.`);

@@ -1,6 +1,7 @@
 // Prints a line for each run that ends, with the time that the batch still needs.
 import { relative } from "node:path";
 import { plural } from "../../../src/base/formatText.ts";
+import { toSeconds } from "../../../src/base/units.ts";
 import { summarizeReal } from "../scoring/cellFigures.ts";
 import { readVerdict } from "../scoring/predictCell.ts";
 import { nameCell } from "../scoring/recording.ts";
@@ -26,7 +27,7 @@ function nameRun({ cell, seed }: PlannedRun): string {
   return cell.failure === "none" ? "control run" : `${nameCell(cell)}, run ${seed}`;
 }
 
-function describeEnd(event: Exclude<BatchEvent, { kind: "round" | "began" }>): string {
+function describeEnd(event: Exclude<BatchEvent, { kind: "round" | "began" | "extended" }>): string {
   if (event.kind === "finished") return formatFigures(summarizeReal([readVerdict(event.result)]));
   if (event.kind === "refused") return `refused, because the machine is overloaded: ${event.problem}`;
   return `FAILED. ${event.problem} The logs are in ${relative(process.cwd(), event.logFolder)}`;
@@ -36,9 +37,10 @@ export function createProgress(print: (line: string) => void): (event: BatchEven
   /** The unfinished runs, each with the time in milliseconds at which it began. */
   let open = new Map<PlannedRun, number | undefined>();
   let [total, jobs] = [0, 1];
+  const extraSeconds = new Map<PlannedRun, number>();
   const describeRest = (): string => {
     const remaining = [...open].map(([run, beganAt = performance.now()]) =>
-      Math.max(1, run.expectedSeconds - (performance.now() - beganAt) / 1_000),
+      Math.max(1, run.expectedSeconds + (extraSeconds.get(run) ?? 0) - (performance.now() - beganAt) / 1_000),
     );
     return open.size === 0 ? "" : ` (${formatTimeLeft(estimateSecondsLeft(remaining, jobs))})`;
   };
@@ -46,11 +48,17 @@ export function createProgress(print: (line: string) => void): (event: BatchEven
     if (event.kind === "round") {
       [open, total, jobs] = [new Map(event.runs.map((run) => [run, undefined])), event.runs.length, event.jobs];
       return print(
-        `Starting ${plural(total, "run")}, including the control run, up to ${jobs} at once${describeRest()}`,
+        `Starting ${plural(total, "run")}, including the control run, ${jobs === 1 ? "one at a time" : `up to ${jobs} at once`}${describeRest()}`,
       );
     }
     const { run } = event;
     if (event.kind === "began") return void open.set(run, performance.now());
+    if (event.kind === "extended") {
+      extraSeconds.set(run, toSeconds(event.faultLength) - toSeconds(run.plan.faultLength));
+      open.set(run, undefined);
+      const check = `Checking that with a fault of ${toSeconds(event.faultLength)} s`;
+      return print(`${nameRun(run)}: writes resumed only after the repair. ${check}${describeRest()}`);
+    }
     open.delete(run);
     const endsRound = run.cell.failure === "none" && event.kind !== "finished";
     print(`[${total - open.size}/${total}] ${nameRun(run)}: ${describeEnd(event)}${endsRound ? "" : describeRest()}`);

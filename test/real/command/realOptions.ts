@@ -55,7 +55,7 @@ export const REAL_HELP = formatHelpPage({
   more: [
     ...layOutLabelled([
       ["Presets", [REAL_PRESETS.join(", ")]],
-      ["Failures", [FAILURE_IDS.join(", ")]],
+      ["Failures", [FAILURE_IDS.filter((id) => id !== "zone-outage").join(", ")]],
     ]),
     "",
     "Exit codes",
@@ -64,7 +64,7 @@ export const REAL_HELP = formatHelpPage({
     "  2  invalid input, or a server is missing",
     "  3  --max-lost or --max-outage was exceeded",
     "",
-    "See docs/guides/real-drill.md.",
+    "npm run drill -- --help lists each database's settings. See also docs/guides/real-drill.md.",
   ].join("\n"),
 });
 

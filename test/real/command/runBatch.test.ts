@@ -130,13 +130,16 @@ describe("a batch", () => {
 
   it("tries a longer fault before it believes that only the repair helps", async () => {
     const isShort = (plan: RunPlan) => plan.faultLength === column.faultLength;
-    const { results } = await run((plan) =>
+    const { results, output } = await run((plan) =>
       !isControl(plan) && (isShort(plan) || pauses(plan)) ? { recovery: "afterRepair" } : {},
     );
     expect(results.slice(0, 2)).toMatchObject([
       { recovery: "alone", notes: [expect.stringContaining("extended to 30 s")] },
-      { recovery: "afterRepair", faultLength: column.faultLength },
+      { recovery: "afterRepair", faultLength: column.faultLength, notes: [expect.stringContaining("30 s either")] },
     ]);
+    expect(output).toContain(
+      "leader-pause, run 1: writes resumed only after the repair. Checking that with a fault of 30 s",
+    );
   });
 
   it("estimates the time left from the runs that can overlap", () => {
@@ -152,11 +155,12 @@ describe("the comparison", async () => {
 
   it("has both results and a verdict in each row", () => {
     const text = formatComparisons([comparison], "text");
-    expect(text).toMatch(/leader-crash +pause, 1\.\d s \(.*\) +pause, 1\.5 s +agrees/);
+    expect(text).toMatch(/leader-crash +pause, 1\.\d s \(.*\), none lost +pause, 1\.5 s, none lost +agrees/);
     expect(text).toMatch(
       /leader-pause .* pause, 9\.0 s, 7 lost +optimistic loss, optimistic time, false promise of no loss/,
     );
     expect(text).toContain("2 of 3 agree");
+    expect(text).toContain("Faults were repaired after 10 s.");
     expect(text).not.toContain("\x1b");
   });
 

@@ -1,6 +1,6 @@
 // Carries out a batch's runs, as many at once as the machine allows, and keeps only those of a machine that kept up.
 import { errorMessage, formatList } from "../../../src/base/formatText.ts";
-import { later, seconds, toSeconds } from "../../../src/base/units.ts";
+import { later, type Micros, seconds, toSeconds } from "../../../src/base/units.ts";
 import type { Launch } from "../rig/launchTrial.ts";
 import type { RunPlan, RunResult } from "../rig/layout.ts";
 import type { Batch, PlannedRun } from "./planBatch.ts";
@@ -12,6 +12,7 @@ const MAX_SINGLE_ROUNDS = 2;
 export type BatchEvent =
   | { readonly kind: "round"; readonly runs: readonly PlannedRun[]; readonly jobs: number }
   | { readonly kind: "began"; readonly run: PlannedRun }
+  | { readonly kind: "extended"; readonly run: PlannedRun; readonly faultLength: Micros }
   | { readonly kind: "finished"; readonly run: PlannedRun; readonly result: FinishedRun }
   | { readonly kind: "refused"; readonly run: PlannedRun; readonly problem: string }
   | { readonly kind: "failed"; readonly run: PlannedRun; readonly problem: string; readonly logFolder: string };
@@ -61,10 +62,12 @@ async function runRound(
   const measure = async (run: PlannedRun): Promise<FinishedRun> => {
     const result = await runPlan(run, run === control ? controlPlan : run.plan);
     if (result.recovery !== "afterRepair" || result.overload.length > 0 || run.longer === undefined) return result;
+    onEvent({ kind: "extended", run, faultLength: run.longer.faultLength });
     const longer = await runPlan(run, run.longer);
     const note = `Recovery was slow, so the fault was extended to ${toSeconds(longer.faultLength)} s.`;
     if (longer.recovery === "alone") return { ...longer, notes: [...longer.notes, note] };
-    return { ...result, overload: longer.overload };
+    const confirmation = `Writes did not resume during a fault of ${toSeconds(longer.faultLength)} s either.`;
+    return { ...result, notes: [...result.notes, confirmation], overload: longer.overload };
   };
 
   /** Resolves to whether the run has a result. */

@@ -18,7 +18,7 @@ const PROMISE_TEXT: Readonly<Record<FalsePromise, string>> = {
 };
 
 /** Such as "pause, 11.0 s (10.2–11.8), 3 lost". */
-export function formatFigures(figures: CellFigures, showsSearches = false): string {
+export function formatFigures(figures: CellFigures, { showsNoLoss = false, showsSearches = false } = {}): string {
   const { outageSeconds, outageRange, lostInTime, lostLate, failedSearches = 0 } = figures;
   const outcome = findOutcome(figures);
   const [min, max] = [outageRange.min.toFixed(1), outageRange.max.toFixed(1)];
@@ -27,6 +27,7 @@ export function formatFigures(figures: CellFigures, showsSearches = false): stri
     outcome === "never" ? OUTCOME_TEXT.never : `${OUTCOME_TEXT[outcome]}, ${length}`,
     ...(lostInTime > 0 ? [`${lostInTime} lost`] : []),
     ...(lostLate > 0 ? [`${lostLate} lost after the timeout`] : []),
+    ...(showsNoLoss && lostInTime + lostLate === 0 ? ["none lost"] : []),
     ...(showsSearches ? [plural(failedSearches, "failed search", "failed searches")] : []),
   ].join(", ");
 }
@@ -43,7 +44,7 @@ export function formatVerdict({ misses, falsePromises }: CellScore): string {
 export function listScoreRows(scores: readonly CellScore[]): readonly (readonly string[])[] {
   const rows = scores.map((score) => {
     const figures = [score.predicted, score.real].map((one) =>
-      formatFigures(one, score.real.failedSearches !== undefined),
+      formatFigures(one, { showsNoLoss: true, showsSearches: score.real.failedSearches !== undefined }),
     );
     return [nameCell(score.cell), ...figures, formatVerdict(score)];
   });
