@@ -76,7 +76,7 @@ export const POSTGRESQL: Database = {
       title: "PostgreSQL with Patroni",
       summary: "Two replicas with asynchronous replication. The leader holds a lease in etcd.",
       selectedBy: { synchronous_mode: false },
-      realScore: { predicted: [2, 3], calibrated: [28, 32] },
+      realScore: { predicted: [2, 3], calibrated: [36, 42] },
       cluster: { mode: "async", ...PATRONI.cluster },
       differences: [
         ...PATRONI.differences,

@@ -53,6 +53,12 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     ],
   },
   {
+    title: "Patroni's own steps vary",
+    explanation:
+      "Without etcd, this primary began to demote itself on time, but took writes for another 10 s. The switchover was below the 1 s that counts as a pause.",
+    cells: ["patroni-three-replicas: controller-down", "patroni-three-replicas: rolling-restart"],
+  },
+  {
     title: "An isolated Patroni leader can be slow to return",
     explanation:
       "With two machines that also run etcd, writes resumed 24 to 28 s after the partition had healed. In the run that was examined, the leader was still completing its demotion.",
