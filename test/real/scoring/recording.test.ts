@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { listRecordingNames, parseRecording, readRecording } from "./recording.ts";
+import { listRecordingNames, nameCell, parseRecording, readRecording } from "./recording.ts";
 
 describe("the recordings", () => {
   it.each(listRecordingNames())("%s is valid and has each cell once", (name) => {
-    const keys = readRecording(name).cells.map(({ failure, ledController }) => `${failure} ${ledController}`);
+    const keys = readRecording(name).cells.map(nameCell);
     expect(keys).toEqual([...new Set(keys)]);
   });
 
