@@ -7,7 +7,7 @@ import { PRESETS } from "../../src/data/databases/presets.ts";
 import { formatAssignments } from "../../src/data/databases/settings/settingTable.ts";
 import { type Evidence, type EvidenceKind, listCalibrated, listPredicted, toScore } from "../real/scoring/evidence.ts";
 import { type ExplainedCells, FITTED_CELLS, KNOWN_MISSES } from "../real/scoring/knownMisses.ts";
-import type { CellScore } from "../real/scoring/scoreRecording.ts";
+import { type CellScore, countAgreements, countOptimistic } from "../real/scoring/scoreRecording.ts";
 import { formatFigures, formatVerdict } from "../real/scoring/scoreText.ts";
 import { findTolerance } from "../real/scoring/scoringRule.ts";
 import { formatTable } from "./markdownTable.ts";
@@ -25,9 +25,7 @@ function listScored(evidence: readonly Evidence[]): readonly CellScore[] {
 }
 
 function describeMisses(scores: readonly CellScore[]): string {
-  const missed = scores.filter(({ misses }) => misses.length > 0);
-  const optimistic = missed.filter(({ misses }) => misses.some(({ direction }) => direction === "optimistic"));
-  return `${optimistic.length} of the ${missed.length} misses`;
+  return `${countOptimistic(scores)} of the ${scores.length - countAgreements(scores)} misses`;
 }
 
 function renderScores(evidence: readonly Evidence[]): string {

@@ -56,7 +56,7 @@ async function compare(
     report(`Keeping ${plural(kept, "finished run")} of an earlier call. Use --fresh to run everything again.`);
   const host = { store, launch: launchTrial, onEvent: createProgress(report) };
   if (!(await runBatch(batch, request.jobs ?? batch.database.jobs, host)))
-    report("This machine is overloaded even by one run at a time. Stop other work on it, or use a smaller cluster.");
+    report("This machine is overloaded even with one run at a time. Stop other work on it, or use a smaller cluster.");
   const recording = buildRecording(batch, store, versions);
   const scores = scoreRecording({ name: recording.about, ...recording }, request.seeds);
   return { recording, scores, omitted: batch.omitted, missingRuns: countMissing() };

@@ -19,11 +19,15 @@ const MACHINE_FAULTS: readonly FailureId[] = [
   "leader-restart",
 ];
 
+/** The same cluster, with a member of the controller even on the machine that `oddMembers` would leave out. */
+export function withEveryEligibleMember(config: RunConfig): RunConfig {
+  const { controller } = config.cluster;
+  return { ...config, cluster: { ...config.cluster, controller: controller && { ...controller, oddMembers: false } } };
+}
+
 /** The data machines that can lead the controller. Of an even number, any may be the one that has no member. */
 function listPossibleLeaders(config: RunConfig): readonly string[] {
-  const { controller } = config.cluster;
-  const cluster = { ...config.cluster, controller: controller && { ...controller, oddMembers: false } };
-  return listMemberMachines({ ...config, cluster }).map((id) => nameMember(config, id));
+  return listMemberMachines(withEveryEligibleMember(config)).map((id) => nameMember(config, id));
 }
 
 /** The machines at which a task aims if it can. */

@@ -19,7 +19,7 @@ export interface RealDatabase {
   readonly canShard?: true;
   /** The most runs at once, if the control run permits. */
   readonly jobs: number;
-  /** Only for the estimate of the time left. */
+  /** A cluster's usual time to start. It sets the control run's length and the estimate of the time left. */
   readonly startSeconds: number;
   readonly load: () => Promise<{ createAdapter(layout: Layout): Adapter }>;
 }

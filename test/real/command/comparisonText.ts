@@ -17,7 +17,8 @@ export interface Comparison {
   readonly omitted: readonly string[];
 }
 
-const RULE = "To agree, both sides need the same recovery, both or neither a loss, and times within 3 s or 25%.";
+const RULE =
+  "Two results agree if they recover in the same way, both or neither lose writes, and their times are within 3 s or 25%.";
 
 function listRemarks({ recording, scores, omitted }: Comparison): readonly string[] {
   const notes = recording.cells.flatMap((cell) =>

@@ -19,10 +19,6 @@ const FOLDERS = { predict: PREDICTIONS_FOLDER, record: RECORDINGS_FOLDER };
 export type Versions = Pick<Recording, "servers" | "client">;
 export type NewRecording = Omit<Recording, "name">;
 
-function round(value: number, digits: number): number {
-  return Number(value.toFixed(digits));
-}
-
 function listCells({ runs }: Batch): readonly CellKey[] {
   return groupBy(runs, ({ cell }) => nameCell(cell)).map(([{ cell }]) => cell);
 }
@@ -44,7 +40,7 @@ function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {
   };
 }
 
-/** It has the runs that have a result. */
+/** Runs without a result are left out. */
 export function buildRecording(batch: Batch, store: RunStore, versions: Versions): NewRecording {
   const finished = batch.runs.flatMap((run) => {
     const result = store.read(run);
@@ -53,7 +49,7 @@ export function buildRecording(batch: Batch, store: RunStore, versions: Versions
   const control = store.read(batch.control);
   const loads = [control ?? [], finished.map(({ result }) => result)]
     .flat()
-    .map(({ loadAverage }) => round(loadAverage, 1));
+    .map(({ loadAverage }) => Number(loadAverage.toFixed(1)));
   return {
     about: batch.column.name,
     scored: true,
@@ -94,7 +90,7 @@ export function checkNewFile(flag: keyof typeof FOLDERS, name: string, batches: 
   if (problem !== undefined) throw refuse(problem);
 }
 
-/** Why the batch would be no fair test of the prediction. */
+/** Why the batch would not be a fair test of the prediction. */
 export function explainMismatch({ setup, cells }: Prediction, batch: Batch): string | undefined {
   if (!deepEqual([setup, cells.map(nameCell)], [batch.column.setup, listCells(batch).map(nameCell)]))
     return "the prediction of this name has another setup or other failures. Use the arguments that made it.";
@@ -106,7 +102,7 @@ export function explainMismatch({ setup, cells }: Prediction, batch: Batch): str
 export function checkUnseen(name: string, { runs }: Batch, folder: string): void {
   if (runs.some((run) => wasAttempted(folder, run)))
     throw new InputError(
-      `--predict ${name}: this setup has already run for real, so that would be no prediction. Choose other settings.`,
+      `--predict ${name}: this setup has already run for real, so its results can no longer be predicted. Choose other settings.`,
     );
 }
 

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/assert.ts";
 import { isReplica, replicaIds } from "../../../src/base/ids.ts";
 import { listRows, readSettings, type SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import { configOfSetup, nameMember } from "../../../src/data/drill/clusterSetup.ts";
+import { withEveryEligibleMember } from "../../../src/data/drill/controllerVariants.ts";
 import { chooseSettlingTime } from "../../../src/data/drill/drillTiming.ts";
 import type { FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import { listInitialRoles } from "../../../src/data/drill/faultTargets.ts";
@@ -47,10 +48,8 @@ function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDat
   const shards = listShardMachines(config);
   const leader = shards[0]?.[0];
   const members = replicaIds(memberCount(config)).map((id) => dataHost(id, nameMember(config, id)));
-  // All of the real nodes are eligible. That one of an even number does not vote is for the database to decide.
-  const { controller } = config.cluster;
-  const cluster = { ...config.cluster, controller: controller && { ...controller, oddMembers: false } };
-  const placed = listControllerMembers({ ...config, cluster }).map(({ address }, at) =>
+  // With an even number of nodes, the real database decides which node does not vote.
+  const placed = listControllerMembers(withEveryEligibleMember(config)).map(({ address }, at) =>
     isReplica(address) ? dataHost(address, nameMember(config, address)) : ownHost(at),
   );
   return {

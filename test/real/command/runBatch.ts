@@ -1,4 +1,4 @@
-// Carries out a batch's runs, as many at once as the machine allows, and keeps only those of a machine that kept up.
+// Carries out a batch's runs, as many at once as the machine allows, and discards any result of an overloaded machine.
 import { errorMessage, formatList } from "../../../src/base/formatText.ts";
 import { later, type Micros, seconds, toSeconds } from "../../../src/base/units.ts";
 import type { Launch } from "../rig/launchTrial.ts";

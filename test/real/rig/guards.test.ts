@@ -27,7 +27,7 @@ describe("a run", () => {
 
   it("says what it waited for, and why that failed", async () => {
     await expect(waitFor("a leader", 0.01, () => Promise.reject(new Error("refused")))).rejects.toThrow(
-      /in vain for a leader\. The last error was: refused/,
+      /Timed out after 0\.01 s while waiting for a leader\. The last error was: refused/,
     );
   });
 });

@@ -24,5 +24,5 @@ export async function waitFor<Value>(
       lastProblem = ` The last error was: ${errorMessage(error)}`;
     }
   }
-  throw new WaitError(`Waited ${limitSeconds} s in vain for ${what}.${lastProblem}`);
+  throw new WaitError(`Timed out after ${limitSeconds} s while waiting for ${what}.${lastProblem}`);
 }

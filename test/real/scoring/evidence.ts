@@ -30,7 +30,7 @@ export interface Evidence {
   readonly isFitted: boolean;
 }
 
-export function identifyCell({ name }: Pick<Recording, "name">, cell: CellKey): string {
+function identifyCell({ name }: Pick<Recording, "name">, cell: CellKey): string {
   return `${name}: ${nameCell(cell)}`;
 }
 

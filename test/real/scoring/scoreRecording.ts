@@ -37,3 +37,8 @@ export function scoreRecording(
 export function countAgreements(scores: readonly CellScore[]): number {
   return scores.filter(({ misses }) => misses.length === 0).length;
 }
+
+/** A miss in both directions counts as optimistic. */
+export function countOptimistic(scores: readonly CellScore[]): number {
+  return scores.filter(({ misses }) => misses.some(({ direction }) => direction === "optimistic")).length;
+}

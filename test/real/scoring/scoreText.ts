@@ -2,7 +2,7 @@
 import { plural } from "../../../src/base/formatText.ts";
 import type { CellFigures } from "./cellFigures.ts";
 import { nameCell } from "./recording.ts";
-import { type CellScore, countAgreements } from "./scoreRecording.ts";
+import { type CellScore, countAgreements, countOptimistic } from "./scoreRecording.ts";
 import { type FalsePromise, findOutcome, type Outcome } from "./scoringRule.ts";
 
 const OUTCOME_TEXT: Readonly<Record<Outcome, string>> = {
@@ -56,10 +56,9 @@ export function alignRows(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => `  ${row.map((text, at) => text.padEnd(widthOf(at))).join("   ")}`.trimEnd()).join("\n");
 }
 
-/** A miss in both directions counts as optimistic. */
 export function formatTotal(scores: readonly CellScore[]): string {
   const agreements = countAgreements(scores);
-  const optimistic = scores.filter(({ misses }) => misses.some(({ direction }) => direction === "optimistic")).length;
+  const optimistic = countOptimistic(scores);
   const pessimistic = scores.length - agreements - optimistic;
   const promises = scores.filter(({ falsePromises }) => falsePromises.length > 0).length;
   return `${agreements} of ${scores.length} agree (optimistic: ${optimistic}, pessimistic: ${pessimistic}, false promises: ${promises})`;
