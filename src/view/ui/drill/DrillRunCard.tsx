@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { isDrillRunChanged, showDrill } from "../../controllers/drillNavigation.ts";
 import { Button } from "../controls/Button.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
-import "./drill.css";
+import "./drillRun.css";
 
 export default function DrillRunCard(): ReactNode {
   const services = useServices();

@@ -2,11 +2,11 @@
 import { Check, Download, Play, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { type Micros, toSeconds } from "../../../base/units.ts";
-import { describeCell, describeTrial } from "../../../data/drill/drillText.ts";
+import { describeCell } from "../../../data/drill/drillText.ts";
 import type { CellResult, DrillCell, DrillColumn } from "../../../data/drill/drillTypes.ts";
 import { FAILURE_TITLES } from "../../../data/drill/failures.ts";
 import { useServices } from "../hooks/appContext.ts";
-import { watchTrial } from "./watchTrial.ts";
+import { watchCell } from "./watchTrial.ts";
 
 interface ResultCellProps {
   readonly id: string;
@@ -46,8 +46,7 @@ export function ResultCell({ id, cell, column, longestFault, isRunning, isWatcha
   if (cell.status === "notApplicable") return <td className="drill-plain small faint">{main}</td>;
   const { result } = cell;
   const isPartial = cell.status === "partial";
-  const watch = (): void =>
-    void watchTrial(services, { id, scenario: result.worst.scenario, result: describeTrial(result.worst) });
+  const watch = (): void => void watchCell(services, { id, column, trial: result.worst });
   return (
     <td data-lost={lost === undefined ? undefined : ""}>
       <button type="button" id={id} className="drill-cell" data-partial={isPartial ? "" : undefined} onClick={watch}>

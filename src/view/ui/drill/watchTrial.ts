@@ -1,7 +1,8 @@
 /** Opens one of the drill's runs on the stage, or downloads it if the stage cannot show its cluster. */
 
 import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
+import { describeTrial } from "../../../data/drill/drillText.ts";
+import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../data/drill/drillTypes.ts";
 import type { ScenarioFile } from "../../../data/scenarios/schema.ts";
 import { findOwnRun, isDrillShown } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
@@ -18,6 +19,13 @@ export interface WatchRequest {
   readonly scenario: ScenarioFile;
   /** The run's figures as a sentence. */
   readonly result: string;
+}
+
+export interface CellWatchRequest {
+  /** The id of the pressed button, which gets the focus on return. */
+  readonly id: string;
+  readonly column: DrillColumn;
+  readonly trial: FailureTrial;
 }
 
 export function fitsStage(setup: ClusterSetup): boolean {
@@ -55,4 +63,9 @@ export async function watchTrial(services: AppServices, request: WatchRequest): 
     .notifyToStay(
       `This cluster is too large for the stage, so its run was downloaded. Run it with: replicascope sim ${name}`,
     );
+}
+
+/** Opens one run of a cell of the table. */
+export async function watchCell(services: AppServices, { id, trial }: CellWatchRequest): Promise<void> {
+  await watchTrial(services, { id, scenario: trial.scenario, result: describeTrial(trial) });
 }
