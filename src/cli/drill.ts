@@ -12,7 +12,7 @@ import { formatDrillSummary } from "./drill/drillSummary.ts";
 import { type DrillOutcome, executeDrill } from "./drill/executeDrill.ts";
 import type { DrillReport } from "./drill/reportTypes.ts";
 import { runCommand, warn } from "./exit.ts";
-import { withProcessPool } from "./processPool.ts";
+import { type ProcessPool, withProcessPool } from "./processPool.ts";
 import { removeControlCharacters } from "./textLayout.ts";
 
 /** Gives each warning once, with the names of its clusters unless it concerns all of them. */
@@ -32,8 +32,8 @@ function showProgress(text: string): void {
 
 async function runOnAllCores(plan: DrillTable, request: DrillRequest): Promise<DrillOutcome> {
   try {
-    return await withProcessPool((pool) => {
-      const runner: TrialRunner = { capacity: pool.capacity, run: (task) => pool.run({ kind: "drill", task }) };
+    return await withProcessPool((pool: ProcessPool<"drill">) => {
+      const runner: TrialRunner = { run: (task, signal) => pool.run({ kind: "drill", task }, signal) };
       return executeDrill(plan, request, runner, showProgress);
     });
   } finally {

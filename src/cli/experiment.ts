@@ -5,7 +5,7 @@ import { getPartRange, mergeParts, serialisePart } from "./experimentParts.ts";
 import { formatExperimentResults, splitByCase } from "./experimentResults.ts";
 import type { ExperimentReporter, Trial } from "./experiments/experiment.ts";
 import { getExperiment } from "./experiments/registry.ts";
-import { withProcessPool } from "./processPool.ts";
+import { type ProcessPool, withProcessPool } from "./processPool.ts";
 import { type ExperimentSpec, splitIntoBatches } from "./trialMessages.ts";
 
 /** At this size, the messaging overhead is already negligible. */
@@ -22,7 +22,7 @@ function runTrials(order: ExperimentSpec, from: number, to: number): Promise<rea
   const all = to - from;
   let finished = 0;
   const countTenths = (): number => Math.floor((10 * finished) / all);
-  return withProcessPool(async (pool) => {
+  return withProcessPool(async (pool: ProcessPool<"experiment">) => {
     const batches = splitIntoBatches(order, from, to, chooseBatchSize(all, pool.capacity)).map(async (batch) => {
       const trials = await pool.run({ kind: "experiment", batch });
       const before = countTenths();

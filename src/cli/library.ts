@@ -1,12 +1,12 @@
 /** The public JavaScript API for Node and browsers: `import { drill, parseScenario, run } from "replicascope"`. */
 import { formatList } from "../base/formatText.ts";
 import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, planDrill } from "../data/drill/drillPlan.ts";
-import type { TrialRunner } from "../data/drill/drillTypes.ts";
 import { runTrial } from "../data/drill/runTrial.ts";
 import { durationTextProblem, parseDuration } from "../data/scenarios/duration.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
 import { parseScenarioText } from "../data/scenarios/scenarioText.ts";
 import { installFastestKernel } from "../host/kernel.ts";
+import { createInThreadPool } from "../host/workerPool.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";
 import { buildDrillReport } from "./drill/drillReport.ts";
 import { executeDrill } from "./drill/executeDrill.ts";
@@ -105,8 +105,6 @@ function warnAboutUnknownOptions(options: DrillOptions, known: readonly string[]
     );
 }
 
-const IN_THIS_THREAD: TrialRunner = { capacity: 1, run: async (task) => runTrial(task) };
-
 /**
  * Runs the standard failures against the cluster of each scenario, in the calling thread. The result is the object that
  * `replicascope drill --json` prints. Rejects with a `ScenarioError` if anything is wrong.
@@ -128,5 +126,6 @@ export async function drill(
   const ignored = warnAboutUnknownOptions(options, Object.keys(choices));
   const warned = clusters.map((cluster) => ({ ...cluster, warnings: [...ignored, ...cluster.warnings] }));
   installFastestKernel();
-  return buildDrillReport(await executeDrill(planDrill(warned, choices.seeds), choices, IN_THIS_THREAD));
+  const runner = createInThreadPool(runTrial);
+  return buildDrillReport(await executeDrill(planDrill(warned, choices.seeds), choices, runner));
 }

@@ -1,18 +1,14 @@
-/** Runs the trials of experiments and drills in one child process per core, handing each process one job at a time. */
+/** Runs the trials of experiments and drills in one child process per core. */
 import { type ChildProcess, fork } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { extname, join } from "node:path";
+import { type PoolWorker, WorkerPool } from "../host/workerPool.ts";
 import type { Job, JobReply, JobResults } from "./trialMessages.ts";
 
 // In the package, the bundled script of the child process is in the same folder as this one.
 const CHILD_SCRIPT = join(import.meta.dirname, `trialProcess${extname(import.meta.filename)}`);
 
-export interface ProcessPool {
-  /** The number of jobs that run at once. Further jobs wait, and start in the order in which they arrived. */
-  readonly capacity: number;
-  /** A failed job does not give its process back, so its error must end the work. */
-  run<Given extends Job>(job: Given): Promise<JobResults[Given["kind"]]>;
-}
+export type ProcessPool<Kind extends Job["kind"]> = WorkerPool<Job & { readonly kind: Kind }, JobResults[Kind]>;
 
 function runInChild<Result>(child: ChildProcess, job: Job): Promise<Result> {
   return new Promise((resolve, reject) => {
@@ -28,42 +24,23 @@ function runInChild<Result>(child: ChildProcess, job: Job): Promise<Result> {
   });
 }
 
+function startChild<Result>(): PoolWorker<Job, Result> {
+  // The pipe tells a child process when this one is gone.
+  const child = fork(CHILD_SCRIPT, [], { stdio: ["pipe", "ignore", "inherit", "ipc"] });
+  return { run: (job) => runInChild(child, job), isAlive: () => child.connected, end: () => child.kill("SIGKILL") };
+}
+
 /**
  * Gives `work` a pool whose processes start on demand. When `work` ends or fails, the processes are killed and the
- * waiting jobs are dropped. If this process dies instead, its children notice and exit.
+ * waiting jobs are rejected. If this process dies instead, its children notice and exit.
  */
-export async function withProcessPool<Result>(work: (pool: ProcessPool) => Promise<Result>): Promise<Result> {
-  const capacity = availableParallelism();
-  const children: ChildProcess[] = [];
-  const idle: ChildProcess[] = [];
-  const waiting: ((child: ChildProcess) => void)[] = [];
-  let isClosed = false;
-
-  const acquire = (): ChildProcess | Promise<ChildProcess> => {
-    if (isClosed) throw new Error("the process pool is closed");
-    const free = idle.pop();
-    if (free !== undefined) return free;
-    if (children.length === capacity) return new Promise((resolve) => waiting.push(resolve));
-    // The pipe tells a child process when this one is gone.
-    const child = fork(CHILD_SCRIPT, [], { stdio: ["pipe", "ignore", "inherit", "ipc"] });
-    children.push(child);
-    return child;
-  };
-
-  const run: ProcessPool["run"] = async (job) => {
-    const child = await acquire();
-    const result = await runInChild<JobResults[(typeof job)["kind"]]>(child, job);
-    const next = waiting.shift();
-    if (next === undefined) idle.push(child);
-    else next(child);
-    return result;
-  };
-
+export async function withProcessPool<Kind extends Job["kind"], Result>(
+  work: (pool: ProcessPool<Kind>) => Promise<Result>,
+): Promise<Result> {
+  const pool = new WorkerPool<Job & { readonly kind: Kind }, JobResults[Kind]>(availableParallelism(), startChild);
   try {
-    return await work({ capacity, run });
+    return await work(pool);
   } finally {
-    isClosed = true;
-    waiting.length = 0;
-    for (const child of children) child.kill("SIGKILL");
+    pool.close();
   }
 }

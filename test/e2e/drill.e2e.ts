@@ -54,7 +54,7 @@ test("a newcomer tests a sharded cluster, watches a zone outage and copies the t
 
 test("a link gives the figures and runs that Node computes, and survives Back and a reload", async ({ page }) => {
   await page.goto(`./#${drillLinkFragment([{ ...ASYNC, search: { includesDiskLoss: false } }])}`);
-  const { columns } = await runDrill(planDrill([ASYNC]), { capacity: 1, run: async (task) => runTrial(task) });
+  const { columns } = await runDrill(planDrill([ASYNC]), { run: async (task) => runTrial(task) });
   await expect(page.getByText("The drill is complete")).toBeAttached();
   for (const column of columns) {
     for (const text of describeColumn(column, columns).assumptions) await expect(table(page)).toContainText(text);

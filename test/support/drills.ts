@@ -1,25 +1,34 @@
 /** Runs drills in the test's thread. */
 import { checkSetup } from "../../src/data/drill/clusterSetup.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
-import type { CellResult, ClusterSetup, DrillTable, TrialRunner } from "../../src/data/drill/drillTypes.ts";
+import type {
+  CellResult,
+  ClusterSetup,
+  DrillTable,
+  TrialResult,
+  TrialRunner,
+  TrialTask,
+} from "../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../src/data/drill/failures.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
 import { nameClusters } from "../../src/data/drill/setupText.ts";
+import { createInThreadPool, WorkerPool } from "../../src/host/workerPool.ts";
 
-export const inlineRunner: TrialRunner = { capacity: 1, run: async (task) => runTrial(task) };
+export const inlineRunner: TrialRunner = createInThreadPool(runTrial);
 
-/** Finishes the newest of its trials first, as far as the drill lets it. */
+/** Has `capacity` workers, and finishes the newest of their trials first. */
 export function createReversingRunner(capacity: number): TrialRunner {
-  const waiting: (() => void)[] = [];
-  return {
-    capacity,
+  const running: (() => void)[] = [];
+  return new WorkerPool<TrialTask, TrialResult>(capacity, () => ({
     run: (task) =>
       new Promise((resolve) => {
-        waiting.push(() => resolve(runTrial(task)));
-        setImmediate(() => waiting.pop()?.());
+        running.push(() => resolve(runTrial(task)));
+        setImmediate(() => running.pop()?.());
       }),
-  };
+    isAlive: () => true,
+    end: () => undefined,
+  }));
 }
 
 export function planSetups(setups: readonly ClusterSetup[], seeds = 1): DrillTable {

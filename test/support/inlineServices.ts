@@ -1,8 +1,9 @@
 /** Same-thread versions of the services that the app runs in workers. */
 
 import { datasetByName } from "../../src/data/dataset.ts";
-import type { OpenTrialPool } from "../../src/data/drill/drillTypes.ts";
+import type { OpenTrialPool, TrialResult, TrialTask } from "../../src/data/drill/drillTypes.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
+import { WorkerPool } from "../../src/host/workerPool.ts";
 import { computeExerciseOutcome } from "../../src/model/history/exerciseOutcome.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
 import type { MeasureExercises } from "../../src/model/protocol/classExercise.ts";
@@ -29,20 +30,21 @@ export const judgePuzzleInline: JudgePuzzle = async (inputs, rules) =>
   evaluatePuzzle(inputs, datasetByName(inputs.config.workload.dataset), rules);
 
 /** Yields before each trial, so that a page can render and a test can cancel. */
-export const openInlineTrialPool: OpenTrialPool = () => {
-  let isClosed = false;
-  return {
-    capacity: 1,
-    run: async (task) => {
-      await new Promise((resolve) => setTimeout(resolve));
-      if (isClosed) throw new Error("The drill was cancelled.");
-      return runTrial(task);
-    },
-    close: () => {
-      isClosed = true;
-    },
-  };
-};
+export const openInlineTrialPool: OpenTrialPool = () =>
+  new WorkerPool<TrialTask, TrialResult>(1, () => {
+    let isAlive = true;
+    return {
+      run: async (task) => {
+        await new Promise((resolve) => setTimeout(resolve));
+        if (!isAlive) throw new Error("The worker was ended.");
+        return runTrial(task);
+      },
+      isAlive: () => isAlive,
+      end: () => {
+        isAlive = false;
+      },
+    };
+  });
 
 export const inlineServices = {
   openTrialPool: openInlineTrialPool,

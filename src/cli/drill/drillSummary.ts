@@ -7,9 +7,10 @@ import {
   listColumnSentences,
 } from "../../data/drill/drillAssumptions.ts";
 import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
-import { describeCell, describeLossSearch, formatCell } from "../../data/drill/drillText.ts";
+import { describeCell, formatCell } from "../../data/drill/drillText.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../data/drill/failures.ts";
+import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
 import { removeControlCharacters, TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 

@@ -4,9 +4,10 @@ import { escapeMarkdown, formatMarkdownCode } from "../markdown.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { DIFFERENCES_TITLE, describeColumn, describeMethod, listColumnSentences } from "./drillAssumptions.ts";
 import { summarizeDrill } from "./drillHeadline.ts";
-import { describeCell, describeLossSearch } from "./drillText.ts";
+import { describeCell } from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
+import { describeLossSearch } from "./lossSearchText.ts";
 import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
 
 interface MarkdownOptions {

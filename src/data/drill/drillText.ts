@@ -11,17 +11,8 @@ import { formatLatencyMs } from "../metricText.ts";
 import { roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { chooseAbsenceWithinLag, chooseBothDownTime, chooseQuickRestartTime } from "./drillTiming.ts";
-import type {
-  CellResult,
-  DrillCell,
-  DrillColumn,
-  FailureTrial,
-  LossSearch,
-  Range,
-  TrialFigures,
-} from "./drillTypes.ts";
+import type { CellResult, DrillCell, DrillColumn, FailureTrial, Range, TrialFigures } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
-import { MAX_LOSS_STEPS } from "./lossSearch.ts";
 import { presetOfSetup } from "./setupChanges.ts";
 
 export interface CellText {
@@ -205,24 +196,4 @@ export function describeTrial(trial: FailureTrial): string {
       ? ""
       : ` The outage and the searches leave out the ${trial.zone === undefined ? "isolated" : "failed zone’s"} ${formatList(isolatedClients)}.`;
   return `In this run, ${formatList(parts)}.${without}${trial.isFinished ? "" : ` ${trial.warning}`}`;
-}
-
-export function describeLossSearch(search: LossSearch): string {
-  const sequences = plural(search.sequences, "sequence");
-  const scope = search.includesDiskLoss ? "with disk loss" : "without disk loss";
-  switch (search.status) {
-    case "searching":
-      return `Searching… ${sequences} tried`;
-    case "exhausted":
-      return `Nothing found in ${sequences} of up to ${MAX_LOSS_STEPS} steps, ${scope}`;
-    case "limited":
-      return `Nothing found before the search reached its limit of ${sequences}, ${scope}`;
-    case "found": {
-      const { faults, lostWrites, lostAfterTimeout } = search.trial;
-      const late = lostAfterTimeout === lostWrites ? " (loses only writes acknowledged late)" : "";
-      return faults.length === 0
-        ? "Writes are lost without any fault"
-        : `${plural(faults.length, "step")}: ${faults.join(", then ")}${late}`;
-    }
-  }
 }

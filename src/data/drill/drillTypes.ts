@@ -1,5 +1,7 @@
 /** The inputs and results of the failover drill. All of them are plain data, so they can cross threads and processes. */
 import type { Micros } from "../../base/units.ts";
+import type { LossGroup } from "../../model/protocol/causes.ts";
+import type { Outage } from "../../model/report/causeMeter.ts";
 import type { ScenarioFile } from "../scenarios/schema.ts";
 import type { FailureId } from "./failures.ts";
 
@@ -65,6 +67,10 @@ export interface FailureTrial {
   /** False if every wait was ordinary latency, so that the timeline shows no outage either. */
   readonly hasOutage: boolean;
   readonly recovery: Recovery;
+  /** The wait that `writeOutageSeconds` measures. Absent without an outage. */
+  readonly outage?: Outage;
+  /** The lost writes by their cause, the largest group first. */
+  readonly losses: readonly LossGroup[];
   /** The names of the clients that the figures leave out, such as `c1`. */
   readonly isolatedClients: readonly string[];
   /** Only for the failure `none`. The latency is the median, and null if no write was acknowledged. Answers are those to reads and searches. */
@@ -112,12 +118,14 @@ export type TrialResult = FailureTrial | SequenceTrial;
 
 /** Runs trials in workers, in processes or in this thread. */
 export interface TrialRunner {
-  /** The drill never has more than this many trials in progress. */
-  readonly capacity: number;
-  run(task: TrialTask): Promise<TrialResult>;
+  /**
+   * Accepts any number of tasks at once. Tasks with the same signal start in order, and different signals take turns.
+   * Aborting a signal rejects its unfinished tasks.
+   */
+  run(task: TrialTask, signal?: AbortSignal): Promise<TrialResult>;
 }
 
-/** Workers that run trials. They queue any tasks beyond their capacity, so a table and searches can share them. */
+/** Workers that run trials. */
 export interface TrialPool extends TrialRunner {
   /** Ends the workers at once, and rejects all unfinished trials. */
   close(): void;

@@ -3,7 +3,7 @@ import { assert } from "../../base/assert.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup, DrillColumn, LossSearch, LossStep, SequenceTrial, TrialRunner } from "./drillTypes.ts";
 import { listNextSteps } from "./lossSteps.ts";
-import { runTasks } from "./runTasks.ts";
+import { runBatch } from "./runBatch.ts";
 
 export const MAX_LOSS_STEPS = 3;
 export const MAX_LOSS_SEQUENCES = 2_000;
@@ -17,22 +17,27 @@ async function runUntilLoss(
   runner: TrialRunner,
   onTrial: () => void,
 ): Promise<readonly SequenceTrial[]> {
+  const arrived = new Map<number, SequenceTrial>();
   const trials: SequenceTrial[] = [];
-  await runTasks(
+  await runBatch(
     sequences.map((steps) => ({ kind: "sequence", setup, steps })),
     runner,
     (trial, position) => {
       assert(trial.kind === "sequence", "a sequence's task gave another kind of result");
-      trials[position] = trial;
-      onTrial();
-      return trial.lostWrites > 0 ? "stop" : "continue";
+      arrived.set(position, trial);
+      // A loss ends the search only once every earlier sequence is known to lose nothing.
+      for (let next = arrived.get(trials.length); next !== undefined; next = arrived.get(trials.length)) {
+        trials.push(next);
+        if (next.lostWrites > 0) return "stop";
+        onTrial();
+      }
+      return "continue";
     },
   );
-  const loss = trials.findIndex(({ lostWrites }) => lostWrites > 0);
-  return loss < 0 ? trials : trials.slice(0, loss + 1);
+  return trials;
 }
 
-/** The result does not depend on the runner's capacity, or on the order in which trials finish. */
+/** The result does not depend on the number of workers, or on the order in which trials finish. */
 export async function findShortestLoss(
   { tested }: Pick<DrillColumn, "tested">,
   includesDiskLoss: boolean,

@@ -4,7 +4,7 @@ import { summarizeCell } from "./cellResult.ts";
 import { listCellTasks } from "./drillPlan.ts";
 import type { DrillCell, DrillTable, FailureTask, FailureTrial, TrialRunner } from "./drillTypes.ts";
 import { FAILURE_IDS } from "./failures.ts";
-import { runTasks } from "./runTasks.ts";
+import { runBatch } from "./runBatch.ts";
 
 interface PlannedRun {
   readonly task: FailureTask;
@@ -54,7 +54,7 @@ function recordRun(table: DrillTable, planned: PlannedCell): DrillTable {
 
 /**
  * Runs a table from `planDrill`. Every cell gets its first seed before any cell gets a second one. Rejects as soon as
- * the runner does, so closing a pool cancels the drill.
+ * a trial does, and aborts the other trials.
  */
 export async function runDrill(
   plan: DrillTable,
@@ -66,7 +66,7 @@ export async function runDrill(
     cells.flatMap((cell) => (cell.bySeed[seed] ?? []).map((run) => ({ cell, run }))),
   );
   let table = plan;
-  await runTasks(
+  await runBatch(
     queue.map(({ run }) => run.task),
     runner,
     (trial, position) => {

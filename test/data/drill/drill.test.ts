@@ -7,12 +7,13 @@ import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
 import { planDrill } from "../../../src/data/drill/drillPlan.ts";
 import { describeCell, formatCell } from "../../../src/data/drill/drillText.ts";
-import type { ClusterSetup, DrillTable, TrialRunner, TrialTask } from "../../../src/data/drill/drillTypes.ts";
+import type { ClusterSetup, DrillTable, TrialTask } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { readFigures } from "../../../src/data/drill/judgeRequests.ts";
 import { runDrill } from "../../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../../src/data/drill/runTrial.ts";
 import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
+import { createInThreadPool } from "../../../src/host/workerPool.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { createReversingRunner, drillSetup, inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
 
@@ -137,7 +138,7 @@ describe("a column", () => {
         if (task.setup.workload === plan.columns[at]?.tested.workload) tasks.push(task);
         return sample;
       };
-      const table = await runDrill(plan, { capacity: 1, run });
+      const table = await runDrill(plan, { run });
       expect(tasks.length).toBeGreaterThan(5);
       return { tasks, report: buildDrillReport({ table, searches: [] }).clusters[at] };
     };
@@ -279,14 +280,11 @@ describe("the drill", () => {
 
   it("starts no further trial after one has failed", async () => {
     let started = 0;
-    const runner: TrialRunner = {
-      capacity: 2,
-      run: async (task) => {
-        started += 1;
-        if (started === 1) throw new Error("The worker is gone.");
-        return runTrial(task);
-      },
-    };
+    const runner = createInThreadPool((task: TrialTask) => {
+      started += 1;
+      if (started === 2) throw new Error("The worker is gone.");
+      return runTrial(task);
+    });
     await expect(runDrill(planSetups([{}]), runner)).rejects.toThrow("The worker is gone.");
     await new Promise((resolve) => setImmediate(resolve));
     expect(started).toBe(2);

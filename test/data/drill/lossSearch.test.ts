@@ -1,10 +1,12 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
-import { describeLossSearch } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import { findShortestLoss } from "../../../src/data/drill/lossSearch.ts";
+import { describeLossSearch } from "../../../src/data/drill/lossSearchText.ts";
+import { runTrial } from "../../../src/data/drill/runTrial.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
+import { createInThreadPool } from "../../../src/host/workerPool.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { createReversingRunner, inlineRunner, planSetups } from "../../support/drills.ts";
 
@@ -50,6 +52,14 @@ describe("the search for the shortest way to lose a write", () => {
     expect(describeLossSearch(search)).toBe(
       "Nothing found before the search reached its limit of 8 sequences, without disk loss",
     );
+  });
+
+  it("runs no sequence after the first loss in this thread", async () => {
+    const run = vi.fn(runTrial);
+    const search = await findShortestLoss(columnOf({ cluster: { mode: "async" } }), false, createInThreadPool(run));
+    expect(search.status).toBe("found");
+    // The first run has no faults.
+    expect(run).toHaveBeenCalledTimes(search.sequences + 1);
   });
 
   it("does not depend on the order of replies", async () => {

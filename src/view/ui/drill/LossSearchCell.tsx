@@ -1,8 +1,8 @@
 /** One cluster's search for the shortest sequence of faults that loses a write. */
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { plural } from "../../../base/formatText.ts";
-import { describeLossSearch } from "../../../data/drill/drillText.ts";
 import type { DrillColumn, LossSearch } from "../../../data/drill/drillTypes.ts";
+import { describeLossSearch } from "../../../data/drill/lossSearchText.ts";
 import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { useServices } from "../hooks/appContext.ts";

@@ -4,54 +4,16 @@ import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../src/data/drill/drillLink.ts";
-import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../src/data/drill/drillTypes.ts";
-import { runTrial } from "../../../../src/data/drill/runTrial.ts";
 import { showDrill } from "../../../../src/view/controllers/drillNavigation.ts";
 import { queueRunChange } from "../../../../src/view/controllers/runChangeQueue.ts";
 import { restartRun, restartWithConfig, startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
 import { loadShownDrill } from "../../../../src/view/storage/shownDrill.ts";
 import { actionById } from "../../../../src/view/ui/actions/actions.ts";
 import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
+import { createWorkers } from "../../../support/drillWorkers.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 
 const ASYNC: LinkedCluster = { name: "Async", setup: { cluster: { mode: "async" } } };
-
-const results = new Map<string, TrialResult>();
-
-/** One real run stands for all seeds and sizes, which keeps the tests quick. */
-function computeTrial(task: TrialTask): TrialResult {
-  const simple = task.kind === "failure" ? { ...task, seed: 1, setup: ASYNC.setup } : task;
-  const key = JSON.stringify(task.kind === "failure" ? task.failure : task);
-  const result = results.get(key) ?? runTrial(simple);
-  results.set(key, result);
-  return task.kind === "failure" && result.kind === "failure" && task.setup.shards !== undefined
-    ? { ...result, scenario: { ...result.scenario, ...task.setup } }
-    : result;
-}
-
-/** Workers that finish `allowed` trials and then wait. */
-function createWorkers(allowed: number) {
-  const workers = { allowed, openPools: 0, finished: [] as string[], failure: undefined as string | undefined };
-  const open: OpenTrialPool = () => {
-    let isClosed = false;
-    workers.openPools += 1;
-    return {
-      capacity: 1,
-      run: async (task) => {
-        do await new Promise((resolve) => setTimeout(resolve));
-        while (!isClosed && workers.finished.length >= workers.allowed && workers.failure === undefined);
-        if (isClosed || workers.failure !== undefined) throw new Error(workers.failure ?? "Closed.");
-        workers.finished.push(JSON.stringify(task));
-        return computeTrial(task);
-      },
-      close: () => {
-        isClosed = true;
-        workers.openPools -= 1;
-      },
-    };
-  };
-  return { workers, open };
-}
 
 async function renderDrill(clusters: readonly LinkedCluster[] | undefined, allowed = Number.POSITIVE_INFINITY) {
   const { workers, open } = createWorkers(allowed);
