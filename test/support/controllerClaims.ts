@@ -1,7 +1,7 @@
 // Judges the stories of a cluster with a controller by the model's state, and by what the run does afterwards.
 
 import { present } from "../../src/base/assert.ts";
-import { type Address, CONTROLLER, type ReplicaId, replicaId } from "../../src/base/ids.ts";
+import { type Address, CONTROLLER, nameOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import type { ClusterState } from "../../src/model/cluster/state.ts";
@@ -59,6 +59,16 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
     ["cut off from the controller|controller is cut off", () => group === undefined || group.leader !== undefined],
     ["r\\d+ does not accept writes yet", (ids) => ids.every((id) => member(id).status.takeover !== undefined)],
     ["Writes continue|Every write waits|immediately", () => member(assignment.leader).status.takeover === undefined],
+    [
+      "Writes continue",
+      () => 2 * state.clients.filter(({ id }) => !isCut(id, assignment.leader)).length > state.clients.length,
+    ],
+    [
+      "Only (c\\d(?: and c\\d)?) can write",
+      (_, [, who]) =>
+        state.clients.flatMap(({ id }) => (isCut(id, assignment.leader) ? [] : nameOf(id))).join(" and ") === who,
+    ],
+    ["are at risk", () => isCut(assignment.leader, CONTROLLER) || group?.election !== undefined],
     ["clients stay with r\\d+", ([id]) => state.clients.some(({ believedLeader }) => believedLeader === id)],
     ["sticky|reconnect", () => options.client === "sticky"],
     ["failsafe", () => options.failsafe === true],

@@ -1,5 +1,7 @@
 /** Checks the sentences about failed requests against the run's trace and faults. */
+import type { ClientId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
+import { monitorOf } from "../../src/model/observers/monitor.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events.ts";
 import { compareVersions } from "../../src/model/protocol/item.ts";
 import { REQUEST_KINDS, type RequestKind } from "../../src/model/protocol/requests.ts";
@@ -42,7 +44,18 @@ function countLateLosses({ events, doomed, saved, run }: ClusterOracle): number 
 
 const hasFailure = ({ events }: ClusterOracle) => events.some((event) => getFailedKind(event) !== undefined);
 
+/** True if most clients have had a failed write since their last timely success, in one of these clusters or shards. */
+export function areMostClientsStalled(shards: readonly ClusterOracle[]): boolean {
+  const clients = shards[0]?.clients ?? [];
+  const isStalledIn = ({ run }: ClusterOracle, client: ClientId): boolean =>
+    monitorOf(run.state).requests.writes.some(
+      (one) => one.client === client && (one.lastFailedAt ?? -1) > (one.lastSucceededAt ?? -1),
+    );
+  return 2 * clients.filter((client) => shards.some((shard) => isStalledIn(shard, client))).length > clients.length;
+}
+
 export const FAILING_CLIENT_CLAIMS: readonly NarrationClaim[] = [
+  [/^(?:Most clients are|The client is) stalled$/, (t) => areMostClientsStalled([t])],
   [/^(?:Some )?(?:writes|reads|searches|, | and )+ are failing$/i, (t, { input }) => areFailing(t, input)],
   [/^What restores service$|^Try other settings, or undo the last change$|^They get no answer within /, hasFailure],
   [/^Too few replicas are available for a write quorum$/, (t) => !t.someoneSaves],

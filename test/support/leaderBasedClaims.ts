@@ -1,5 +1,6 @@
 /** Pairs each narration sentence for a leader-based cluster with a check that it is true. */
 
+import { nameOf } from "../../src/base/ids.ts";
 import { modelUsedBy } from "../../src/model/client/workload.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseReplicaIds } from "./clusterOracle.ts";
 import { FAILING_CLIENT_CLAIMS } from "./failingClientClaims.ts";
@@ -319,7 +320,14 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
     new RegExp(`^${NAMES} (?:is|are|rejects?) (?:down|paused|isolated|corrupted|writes)`),
     (t, { input }) => matchesReportedFaults(t, input, withLeader(t)),
   ],
-  [/^Writes continue$/, (t) => t.clients.some((id) => t.shopCanSave(id))],
+  [/^Writes continue$/, (t) => 2 * t.clients.filter((id) => t.shopCanSave(id)).length > t.clients.length],
+  [
+    /^Only (?:(\d) clients|(c\d(?: and c\d)?)) can write$/,
+    (t, [, many, who]) => {
+      const able = t.clients.filter((id) => t.shopCanSave(id));
+      return who === undefined ? able.length === Number(many) : able.map(nameOf).join(" and ") === who;
+    },
+  ],
   [/^No client can write$/, (t) => t.clients.every((id) => !t.shopCanSave(id))],
   [/^(r\d) is the new leader$/, (t, [, who = ""]) => newest(t, who) && t.hasReplacedTheDead(parseFirstReplicaId(who))],
   [

@@ -323,6 +323,13 @@ export interface IndexBuildProgress extends IndexProgress {
   readonly canCancel: boolean;
 }
 
+/** Acknowledged writes that are not doomed yet, but that a failover would lose. */
+export interface StrandedWrites {
+  readonly count: number;
+  /** The replicas that have some of them. All are down, paused or cut off. */
+  readonly holders: readonly ReplicaId[];
+}
+
 export interface Frame {
   /** Id of the open run. If it changes, everything kept from earlier frames is outdated. */
   readonly runId: number;
@@ -358,6 +365,8 @@ export interface Frame {
   readonly requests: RequestsFrame;
   /** Number of acknowledged writes that will be lost, because the leader with the highest term lacks them. */
   readonly doomedWrites: number;
+  /** Absent if there are none. */
+  readonly stranded?: StrandedWrites | undefined;
   /** Number of answers to clients by their quality; undefined if no observer measures it. */
   readonly customers: SearchQualityCounts | undefined;
   readonly receipts: readonly Receipt[];
@@ -429,6 +438,7 @@ export interface ShardFrame {
   readonly savedLately: number;
   /** Number of acknowledged writes of this shard that will be lost, as in {@link Frame}. */
   readonly doomedWrites: number;
+  readonly stranded?: StrandedWrites | undefined;
   /** The verdicts of all properties violated in this shard, whether or not they were guaranteed. */
   readonly broken: readonly Verdict[];
 }

@@ -8,7 +8,7 @@ import { silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
 import type { Wait } from "../store/countdowns.ts";
 import { formatNames, formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { isReachableByClient, isResponsive } from "./clusterHealth.ts";
+import { isResponsive } from "./clusterHealth.ts";
 import { createSkipButton } from "./controllerButtons.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
 import { createHealButton } from "./storyButtons.ts";
@@ -99,13 +99,6 @@ export function describeCountdown(context: ControllerContext, countdown: Countdo
     case "demotion":
       return `${who} has heard of its successor, but takes ${formatShortDuration(options.demoteAfter)} to step down.`;
   }
-}
-
-/** For a leader that can acknowledge writes. */
-export function describeWrites({ health, facts }: ControllerContext, leader: ReplicaSummary): string {
-  return facts.clients.length === 0 || isReachableByClient(health, leader)
-    ? "Writes continue."
-    : "No client can write.";
 }
 
 export function suggestSkipping({ facts }: ControllerContext, countdown: Wait, question: string): StorySuggestion {

@@ -45,13 +45,18 @@ export interface RunSummary extends Omit<GuaranteeSummary, "state"> {
   readonly state: GuaranteeSummary["state"] | "failed";
 }
 
-/** The toolbar's chip, which is the only score on a small screen. It is never green once requests have failed. */
+/** The toolbar's chip, which is the only score on a small screen. It is never green once requests have failed, or while writes are stranded. */
 export function summarizeRun(
   facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
   failed: FailedRequests,
   isLossPending = false,
+  stranded = 0,
 ): RunSummary {
   const summary = summarizeGuarantees(facts, isLossPending);
+  if (stranded > 0 && (summary.state === "intact" || summary.state === "counted")) {
+    const sentence = `${plural(stranded, "write")} at risk`;
+    return { state: "failed", note: "", sentence, short: `${formatCount(stranded)} at risk` };
+  }
   const total = failed.writes + failed.reads + failed.searches;
   if (summary.state === "intact" && total > 0) {
     const failures = listFailures(failed);

@@ -8,7 +8,6 @@ import { canAcknowledgeWrites, findReachableReplicas, isReachableByClient, isRes
 import {
   type ControllerContext,
   describeCountdown,
-  describeWrites,
   findCountdown,
   findReconnectButton,
   isInContact,
@@ -21,7 +20,9 @@ import { describeWaitingWrites } from "./inSyncStories.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import { createHealButton, createKillButton } from "./storyButtons.ts";
+import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
+import { describeWrites, describeWritesAtRisk, isWritingAtRisk, listClientsReaching } from "./writeAccessText.ts";
 
 function describeLostContact({ controller }: ControllerContext, { replicaId }: ReplicaSummary): string {
   const condition = conditionOf(controller);
@@ -83,10 +84,20 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
       reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : `${nameOf(about)} cannot change the in-sync set without the controller.`}`,
     };
   const outlook = next ?? explainUnsupervisedWrites(context, leader);
+  const writers = listClientsReaching(health, leader);
+  if (writers.length > 0 && isWritingAtRisk(health, leader))
+    return {
+      about,
+      explains: "someFailures",
+      sentence: describeWritesAtRisk(writers, health.facts.clients.length),
+      ...outlook,
+      reason: next && !group?.election ? `${fault} ${next.reason}` : fault,
+    };
+  const effect = describeWrites(context, leader);
   return {
     about,
-    explains: isReachableByClient(health, leader) ? "someFailures" : "writeOutage",
-    sentence: `${fault} ${describeWrites(context, leader)}`,
+    explains: writers.length > 0 ? "someFailures" : "writeOutage",
+    sentence: pickFittingHeadline(`${fault} ${effect}`, effect),
     ...outlook,
     reason: shortfall === undefined ? outlook.reason : `${shortfall} ${outlook.reason}`,
   };

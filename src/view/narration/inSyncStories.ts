@@ -12,7 +12,6 @@ import {
   type ControllerContext,
   describeCountdown,
   describeInSyncSet,
-  describeWrites,
   findAppointment,
   findCountdown,
   isInContact,
@@ -36,6 +35,7 @@ import {
 } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 import { groupUnavailable, suggestForUnavailable } from "./unavailableReplicaStories.ts";
+import { describeWrites } from "./writeAccessText.ts";
 
 /** The awaited replicas that cannot store a write. */
 function findMissing({ health }: ControllerContext, leader: ReplicaSummary): readonly ReplicaId[] {

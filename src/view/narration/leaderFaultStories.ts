@@ -36,6 +36,7 @@ import {
 } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
+import { describeWrites } from "./writeAccessText.ts";
 
 /** Says how many replicas a write needs and how many `leader` can reach. */
 export function explainMissingQuorum(health: ClusterHealth, leader: ReplicaSummary): string {
@@ -284,7 +285,7 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
   const reason = explainMissingQuorum(health, stale);
   const { clients, cuts } = context.facts;
   const told = clients.every(({ clientId }) => isConnected(cuts, clientId, leader.replicaId))
-    ? { sentence: `${now} is now the leader. Writes continue.`, reason: `${sentence} ${reason}` }
+    ? { sentence: `${now} is now the leader. ${describeWrites(context, leader)}`, reason: `${sentence} ${reason}` }
     : { sentence, reason };
   return (
     narrateStaleAnswer(context, stale) ?? { explains: "someFailures", ...told, ...suggestForIsolated(context, stale) }

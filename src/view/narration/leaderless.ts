@@ -50,6 +50,7 @@ import {
 } from "./storyPhrases.ts";
 import type { Story, StoryButton, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
+import { describeStalledClients, WRITES_CONTINUE } from "./writeAccessText.ts";
 import { withLateLosses } from "./writeOutcomeText.ts";
 
 const LESSON_SUGGESTION: StorySuggestion = {
@@ -136,10 +137,11 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
     };
   }
   const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
+  const effect = describeStalledClients(facts) ?? WRITES_CONTINUE;
   const moved = outlooks.filter(({ asksElsewhere }) => asksElsewhere);
   return {
     explains: "someFailures",
-    sentence: pickFittingHeadline(`${words}. Writes continue.`, `${many}. Writes continue.`),
+    sentence: pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect),
     reason:
       moved.length > 0
         ? `${formatClientsByReplica(moved, facts.clients)} now ${moved.length === 1 ? "uses" : "use"} another replica.`

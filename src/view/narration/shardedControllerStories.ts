@@ -18,6 +18,7 @@ import {
   keepsLeader,
   type ShardedStoryContext,
 } from "./shardAvailability.ts";
+import { describeLimitedAccess } from "./shardedPartitionStories.ts";
 import { createShowShardButton, pickBestRecoveryButton } from "./shardedStoryButtons.ts";
 import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
@@ -171,21 +172,23 @@ export function narrateControllerOutage(context: ShardedStoryContext): Story | u
   const { sharded, cutOff, dead } = context;
   const { fault, group, disconnected = [] } = summarizeController(sharded) ?? {};
   const unheard = disconnected.find((id) => !cutOff.includes(id) && !dead.some((one) => one.id === id));
+  const limited = describeLimitedAccess(context);
+  const effect = limited ?? "All shards are available.";
   const told =
     fault !== undefined
       ? {
           sentence: pickFittingHeadline(
-            `The controller ${describeControllerFault(fault)}. All shards are available.`,
+            `The controller ${describeControllerFault(fault)}. ${effect}`,
             `The controller ${describeControllerFault(fault)}.`,
           ),
           reason:
             group && fault === "noMajority"
-              ? `${explainLostMajority(group)} All shards are available, but none can fail over.`
+              ? `${explainLostMajority(group)} ${limited ? "No shard" : "All shards are available, but none"} can fail over.`
               : "Writes do not pass through it, but no shard can get a new leader or change its in-sync set.",
         }
       : unheard && {
           sentence: `${machineName(unheard)} is disconnected from the controller.`,
-          reason: "All shards are available. The controller cannot tell a broken link from a failed machine.",
+          reason: `${effect} The controller cannot tell a broken link from a failed machine.`,
         };
   return (
     told && {

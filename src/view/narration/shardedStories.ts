@@ -44,6 +44,7 @@ import {
   suggestControllerRecovery,
   withNextTimeout,
 } from "./shardedControllerStories.ts";
+import { describeLimitedAccess, narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { describeUnderReplication } from "./shardRepairText.ts";
 import { createCommandButton, createKillButton, createRealTimeButton, PLAY_BUTTON } from "./storyButtons.ts";
@@ -163,9 +164,10 @@ function narrateUnavailableMachines(context: ShardedStoryContext, away: string):
   const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
   const isAway = ({ machine }: ShardReplicaFrame) => machine !== undefined && missing.has(machine);
   const hit = sharded.shards.filter(({ copies }) => copies.some(isAway)).length;
+  const limited = describeLimitedAccess(context);
   const sentence = pickFittingHeadline(
-    `${away}. All shards are available.`,
-    `All shards are available without ${plural(missing.size, "machine")}.`,
+    `${away}. ${limited ?? "All shards are available."}`,
+    limited ?? `All shards are available without ${plural(missing.size, "machine")}.`,
   );
   const bare = sharded.shards.flatMap(({ copies }, shard) =>
     copies.every((copy) => isAway(copy) || copy.machine === undefined) ? [shardName(shard)] : [],
@@ -294,8 +296,8 @@ function narrateMachines(context: ShardedStoryContext): Story {
       sharded.restarts,
     );
   if (sharded.restarts !== undefined) return narrateShardedRestart(context, sharded.restarts);
-  const aboutController = narrateDeposedLeader(context) ?? narrateControllerOutage(context);
-  if (aboutController !== undefined) return aboutController;
+  const urgent = narrateDeposedLeader(context) ?? narrateIsolatedLeaders(context) ?? narrateControllerOutage(context);
+  if (urgent !== undefined) return urgent;
   const away = describeUnavailableMachines(context);
   return away === ""
     ? (narrateRestartOutcome(context) ??

@@ -19,6 +19,7 @@ import {
   spellNumber,
 } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
+import { describeStalledClients } from "./writeAccessText.ts";
 
 type Link = readonly [Address, Address];
 
@@ -90,7 +91,7 @@ function narrateSlowReplicas(
   }
   const shops = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
   return {
-    sentence: `${who}. Writes continue without ${slow.length === 1 ? "it" : "them"}.`,
+    sentence: `${who}. ${describeStalledClients(facts) ?? `Writes continue without ${slow.length === 1 ? "it" : "them"}.`}`,
     reason:
       shops.length === 0
         ? hasController(health.config)

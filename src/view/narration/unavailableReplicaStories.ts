@@ -40,6 +40,7 @@ import {
 } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
+import { describeWrites, WRITES_CONTINUE } from "./writeAccessText.ts";
 
 interface UnavailableReplicas {
   readonly dead: readonly ReplicaSummary[];
@@ -165,7 +166,7 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   if (old !== undefined) return old;
   const chosen = narrateFailover(context, leader);
   const isReached = context.facts.clients.length === 0 || isReachableByClient(health, leader);
-  const effect = isReached ? "Writes continue." : "No client can write.";
+  const effect = describeWrites(context, leader);
   const goesOn = pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect);
   const told: Story = chosen ?? {
     explains: isReached ? "someFailures" : "writeOutage",
@@ -187,7 +188,9 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   const lastWords = `${formatReplicaNames(health.alive)} remain. One more failure would stop writes.`;
   return {
     ...told,
-    ...(isLast && isReached && chosen === undefined ? { sentence: pickFittingHeadline(lastWords, goesOn) } : {}),
+    ...(isLast && effect === WRITES_CONTINUE && chosen === undefined
+      ? { sentence: pickFittingHeadline(lastWords, goesOn) }
+      : {}),
     more: createRestartButton(about),
     about,
     question: `What if ${nameOf(about)} never comes back?`,

@@ -132,6 +132,7 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
     counters: keepIfEqual(before.counters, all?.counters ?? counters),
     requests: keepIfEqual(before.requests, (all && sharded?.requests) ?? frame.requests),
     doomedWrites: all?.doomedWrites ?? doomedWrites,
+    stranded: keepIfEqual(before.stranded, (all ?? frame).stranded),
     verdicts: keepIfEqual(before.verdicts, all?.verdicts ?? verdicts),
     cuts: keepIfEqual(before.cuts, all?.cuts ?? cuts),
   };

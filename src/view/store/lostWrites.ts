@@ -17,6 +17,14 @@ export function countLostWrites({ counters, doomedWrites }: Pick<RunState, "coun
   return { total: Math.max(0, acknowledgedWritesLost - writesRecovered) + doomedWrites, doomed: doomedWrites };
 }
 
+/** The count that the screen shows as "at risk": pending losses and stranded writes. 0 once some write is lost for good. */
+export function countWritesAtRisk(
+  facts: Pick<RunState, "counters" | "doomedWrites" | "replicas" | "stranded">,
+): number {
+  const { total } = countLostWrites(facts);
+  return total === 0 || areLossesPending(facts) ? total + (facts.stranded?.count ?? 0) : 0;
+}
+
 /**
  * True while the screen calls the losses "at risk": all of them are doomed, or are still in the log of an old leader
  * that has not heard of its successor and so has rolled nothing back.

@@ -27,6 +27,7 @@ import type {
   RunLoadProgress,
   SearchQualityCounts,
   ShardedClusterFrame,
+  StrandedWrites,
   WriteSample,
 } from "../../model/protocol/frame.ts";
 import type { Version } from "../../model/protocol/item.ts";
@@ -187,6 +188,8 @@ export interface RunState {
   readonly requests: RequestsFrame | undefined;
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;
+  /** In the shard overview, the total of all shards, without holders. */
+  readonly stranded: StrandedWrites | undefined;
   /** Counts of good, outdated and missing answers to clients' searches; undefined when they are not counted. */
   readonly customers: SearchQualityCounts | undefined;
   readonly furthest: PeakMetrics;
@@ -252,6 +255,7 @@ export function createEmptyRunState(): RunState {
     counters: undefined,
     requests: undefined,
     doomedWrites: 0,
+    stranded: undefined,
     customers: undefined,
     furthest: { stale: 0, empty: 0, failedWrites: 0, lag: 0 },
     virtualNow: ZERO,

@@ -30,7 +30,7 @@ export function aggregateShards(
   frame: Pick<Frame, "counters" | "runId" | "virtualNow" | "travelled">,
   sharded: ShardedClusterFrame,
   before: Pick<RunState, "runId" | "travelled" | "allShards">,
-): Pick<Frame, "counters" | "doomedWrites" | "verdicts" | "cuts"> & Pick<RunState, "allShards"> {
+): Pick<Frame, "counters" | "doomedWrites" | "stranded" | "verdicts" | "cuts"> & Pick<RunState, "allShards"> {
   const { counters, virtualNow, travelled } = frame;
   const sum = (of: (counters: Counters) => number) =>
     sharded.shards.reduce((total, shard) => total + of(shard.counters), 0);
@@ -45,6 +45,7 @@ export function aggregateShards(
       return { ...span, machine: machineAt(sharded.arrived, { shard, copy }, from, now) };
     }),
   );
+  const stranded = sharded.shards.reduce((total, shard) => total + (shard.stranded?.count ?? 0), 0);
   return {
     counters: {
       ...counters,
@@ -53,6 +54,7 @@ export function aggregateShards(
       eventsProcessed: sum(({ eventsProcessed }) => eventsProcessed),
     },
     doomedWrites: sharded.shards.reduce((total, { doomedWrites }) => total + doomedWrites, 0),
+    stranded: stranded === 0 ? undefined : { count: stranded, holders: [] },
     verdicts: sharded.verdicts,
     cuts: sharded.cuts,
     allShards: { worst: findWorstShards(sharded), ...(known ?? { leaders, marks: marksOf(sharded) }) },

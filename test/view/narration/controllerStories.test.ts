@@ -256,7 +256,7 @@ describe("stories with a controller", () => {
     for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.step));
     expect(stories.map(formatStory)).toMatchInlineSnapshot(`
       [
-        "r1 is cut off from the controller. Writes continue. | r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
+        "Only c1 can write, and its writes are at risk. | r1 is cut off from the controller. r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
         "Writes have stopped: r1's lease has run out. | The controller gives up on r1 after 30 s of silence. | Can another replica take over? | Skip ahead 10 s",
         "The new leader r2 is missing 64 acknowledged writes. | r2 was appointed from outside the in-sync set (an unclean election). Only r1 has the missing data. | Can r1 bring them back? | Heal the network",
         "64 acknowledged writes were lost. | r2 was appointed from outside the in-sync set (an unclean election). | Show me | What if writes waited for every replica? | Switch to synchronous",

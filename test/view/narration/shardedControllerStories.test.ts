@@ -54,6 +54,8 @@ describe("shards with a controller", () => {
     expect(story.note).toBe("The controller waits for a timeout before it declares m1 down.");
     if (story.step?.action.kind !== "skip") throw new Error("The story offers no skip.");
     run.runUntil(findSkipTarget(config, story.step.action.countdown));
+    expect(look(run).story.sentence).toMatch(/Most clients are stalled/);
+    runAfter(run, 10);
     expect(look(run).story.sentence).toMatch(/All shards are available/);
   });
 

@@ -12,6 +12,7 @@ import type { Story } from "../../../src/view/narration/storyTypes.ts";
 import { aggregateShards } from "../../../src/view/store/shardTotals.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { ClusterOracle, parseNumberWord } from "../../support/clusterOracle.ts";
+import { areMostClientsStalled } from "../../support/failingClientClaims.ts";
 import { findStyleProblems } from "../../support/narrationChecker.ts";
 import {
   captureShardedFrame,
@@ -93,7 +94,17 @@ const CLAIMS: readonly Claim[] = [
   [/^No shard can accept writes$/, (t) => t.stuck.length === t.shards.length],
   [/^Shards? ([A-F, and]+) cannot accept writes$/, (t, [names = ""]) => String(shardsIn(names)) === String(t.stuck)],
   [/^(\d) shards cannot accept writes$/, (t, [many]) => t.stuck.length === Number(many)],
-  [/^All shards are available(?: without (\d) machines?)?$/, (t) => t.stuck.length === 0],
+  [/^All shards are available(?: without (\d) machines?)?$/, (t) => t.stuck.length + countPartlyReachable(t) === 0],
+  [/^Some clients cannot write$/, (t) => countPartlyReachable(t) > 0],
+  [/^Most clients are stalled$/, (t) => areMostClientsStalled(t.shards)],
+  [
+    /^(?:Only .* can write|New writes) to (?:shard ([A-F])|(\d) shards)(?:, and (?:its|their) writes)? are at risk$/,
+    (t, [name, many = "1"]) => {
+      const risky = t.shards.map((truth) => truth.hasCut && truth.someoneSaves && truth.required < truth.majority);
+      return name === undefined ? risky.filter(Boolean).length >= Number(many) : risky[shardNamed(name)] === true;
+    },
+  ],
+  [/^No replica that could take over receives these writes$/, (t) => t.shards.some(({ hasCut }) => hasCut)],
   [
     /^(?:One other shard is|(\w+) other shards are) still available$/,
     (t, [many = "one"]) => t.shards.length - t.stuck.length === parseNumberWord(many) && countPartlyReachable(t) === 0,

@@ -5,7 +5,7 @@ import { nameOf } from "../../../base/ids.ts";
 import { describeFailedWrites } from "../../narration/counterText.ts";
 import { countFailedSearches, countFailedWrites } from "../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../store/format.ts";
-import { areLossesPending, countLostWrites } from "../../store/lostWrites.ts";
+import { countLostWrites, countWritesAtRisk } from "../../store/lostWrites.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -107,13 +107,15 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
 /** Clicking this counter opens the list of guarantees. */
 function LostCounter() {
   const lost = useView((state) => countLostWrites(state).total);
-  const isPending = useView(areLossesPending);
+  const atRisk = useView(countWritesAtRisk);
   // The shard overview does not know which replicas hold the writes.
   const holders = useView((state) =>
     isShardOverview(state)
       ? "some replicas"
       : formatList(
-          state.replicas.flatMap(({ replicaId, doomedCount }) => (doomedCount > 0 ? [nameOf(replicaId)] : [])),
+          state.replicas.flatMap(({ replicaId, doomedCount }) =>
+            doomedCount > 0 || state.stranded?.holders.includes(replicaId) ? [nameOf(replicaId)] : [],
+          ),
         ),
   );
   const openDialog = useView((state) => state.openDialog);
@@ -121,8 +123,9 @@ function LostCounter() {
   const late = useView(({ requests, counters }) =>
     counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0,
   );
-  const isWhole = lost === 0;
-  const isOpen = isPending && holders !== "";
+  const isOpen = atRisk > 0 && holders !== "";
+  const count = isOpen ? atRisk : lost;
+  const isWhole = count === 0;
   const [name, note] = isWhole
     ? ["nothing lost"]
     : isOpen
@@ -131,7 +134,7 @@ function LostCounter() {
           "lost",
           late > 0 ? `(${formatCount(late)} acknowledged late)` : `acknowledged ${lost === 1 ? "write" : "writes"}`,
         ];
-  const label = isWhole ? "Nothing lost" : `${formatCount(lost)} ${name} ${note}`;
+  const label = isWhole ? "Nothing lost" : `${formatCount(count)} ${name} ${note}`;
   return (
     <button
       type="button"
@@ -141,7 +144,7 @@ function LostCounter() {
     >
       <span className="counters-value row bold unbroken">
         {isWhole ? <Check aria-hidden="true" /> : isOpen ? null : <X aria-hidden="true" />}
-        {isWhole ? null : formatCount(lost)}
+        {isWhole ? null : formatCount(count)}
       </span>{" "}
       <span className="counters-name strong">{name}</span>
       {note === undefined ? null : <span className="counters-note small faint"> {note}</span>}
@@ -164,7 +167,7 @@ function keepCountersInside(cell: HTMLElement): () => void {
 
 /** The counters at the upper right of the stage. `isWrong` adds a mark that the search result beside them is wrong. */
 export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean }) {
-  const isWhole = useView((state) => countLostWrites(state).total === 0);
+  const isWhole = useView((state) => countLostWrites(state).total + countWritesAtRisk(state) === 0);
   const hasRestoreCounter = useView(
     ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
   );

@@ -9,7 +9,7 @@ import { useView } from "../hooks/appContext.ts";
 
 /**
  * Repeats the chip's colour as an icon: a tick if all is well, a cross for lost writes or violated guarantees, a
- * warning sign for failed requests, and a dash for anomalies that the settings allow.
+ * warning sign for failed requests or writes at risk, and a dash for anomalies that the settings allow.
  */
 function VerdictIcon({ state }: Pick<RunSummary, "state">) {
   if (state === "intact") return <Check size={16} aria-hidden="true" />;
@@ -24,11 +24,12 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const facts = useView(useShallow(({ counters, verdicts, doomedWrites }) => ({ counters, verdicts, doomedWrites })));
   const openDialog = useView((view) => view.openDialog);
   const shards = useView((view) => view.allShards?.worst ?? NONE);
-  // Failed requests could give away the answer to a lesson's question.
+  // Failed requests and stranded writes could give away the answer to a lesson's question.
   const failed = useView(
     useShallow((view) => (hasOpenQuestion(view) ? NO_FAILED_REQUESTS : countFailedRequests(view))),
   );
-  const { state, note, sentence: what, short } = summarizeRun(facts, failed, useView(areLossesPending));
+  const stranded = useView((view) => (hasOpenQuestion(view) ? 0 : (view.stranded?.count ?? 0)));
+  const { state, note, sentence: what, short } = summarizeRun(facts, failed, useView(areLossesPending), stranded);
   const where =
     shards.length > 2
       ? `${shards.length} shards`
