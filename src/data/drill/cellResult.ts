@@ -21,8 +21,10 @@ const SEVERITY: readonly ((trial: FailureTrial) => number)[] = [
   ({ figures }) => figures.writeOutageSeconds,
 ];
 
-function compareSeverity(a: FailureTrial, b: FailureTrial): number {
-  return SEVERITY.map((measure) => measure(b) - measure(a)).find((gap) => gap !== 0) ?? 0;
+function pickWorst(trials: readonly FailureTrial[], measures: typeof SEVERITY): FailureTrial {
+  const compare = (a: FailureTrial, b: FailureTrial): number =>
+    measures.map((measure) => measure(b) - measure(a)).find((gap) => gap !== 0) ?? 0;
+  return present(trials.toSorted(compare)[0], "a run of the cell");
 }
 
 type RunsBySeed = readonly (readonly FailureTrial[])[];
@@ -50,7 +52,8 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     isFinished: trials.every(({ isFinished }) => isFinished),
     hasOutage: trials.some(({ hasOutage }) => hasOutage),
     recovery: WORST_RECOVERY_FIRST.find((one) => trials.some(({ recovery }) => recovery === one)) ?? "alone",
-    worst: present(trials.toSorted(compareSeverity)[0], "a run of the cell"),
+    worst: pickWorst(trials, SEVERITY),
+    slowest: pickWorst(trials, SEVERITY.slice(1)),
     ...(warning !== undefined && { warning }),
   };
 }

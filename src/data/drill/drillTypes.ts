@@ -52,6 +52,7 @@ export type Recovery = "alone" | "afterRepair" | "never";
 
 export interface FailureTrial {
   readonly kind: "failure";
+  readonly failure: FailureId;
   /** A complete scenario file that repeats this run. `view.at` is shortly before the fault, and `about` describes it. */
   readonly scenario: ScenarioFile;
   readonly zone?: string;
@@ -149,6 +150,8 @@ export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> 
   readonly recovery: Recovery;
   /** The run with the most lost writes, then the worst recovery, the longest outage and the most harm to searches. */
   readonly worst: FailureTrial;
+  /** The run with the worst recovery, and then the longest outage. It can be `worst`. */
+  readonly slowest: FailureTrial;
   /** The parts of this result in which the failed machine led the controller, and in which it did not. */
   readonly byController?: { readonly leading: CellResult; readonly other: CellResult };
   readonly warning?: string;

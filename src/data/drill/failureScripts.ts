@@ -5,7 +5,7 @@ import { formatList, plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import { type Micros, micros, seconds, toSeconds } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
-import { combineObservers } from "../../model/observers/combineObservers.ts";
+import { addObserver } from "../../model/observers/combineObservers.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
@@ -166,13 +166,11 @@ function isRestarting(run: Run): boolean {
 const restartAll: FailureScript = (script, { faultLength }) => {
   const { run, config } = script;
   let warning: string | undefined;
-  run.state.observer = combineObservers([
-    {
-      fact: ({ fact }) => {
-        if (fact.kind === "commandIgnored" && fact.command.kind === "restartAll") warning ??= fact.problem.message;
-      },
+  addObserver(run.state, {
+    fact: ({ fact }) => {
+      if (fact.kind === "commandIgnored" && fact.command.kind === "restartAll") warning ??= fact.problem.message;
     },
-  ]);
+  });
   script.act({ do: "restartAll" });
   // Each member may need a failover, and a timeout both before and after its restart.
   const limit = micros(

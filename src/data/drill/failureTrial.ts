@@ -1,10 +1,12 @@
 /** Runs one standard failure with one seed, and measures what the clients saw. */
 import { capitalize } from "../../base/formatText.ts";
+import { nameOf } from "../../base/ids.ts";
 import { later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import type { Report } from "../../model/protocol/report.ts";
+import { measureCauses } from "../../model/report/causeMeter.ts";
 import { type ClientReport, measureClients, readRequests } from "../../model/report/clientMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
 import { configOfSetup } from "./clusterSetup.ts";
@@ -43,6 +45,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
   const script = new ScriptedRun(setup, seed);
   const { run, config } = script;
   const finish = measure(run, failure === "none");
+  const explain = measureCauses(run);
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
@@ -61,8 +64,11 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
     : "";
   const conclude = (): FailureTrial => {
     const { report, baseline } = finish();
+    const verdict = judgeRequests(readRequests(run), report, fault, needsRepair);
+    const { outage, losses } = explain((client) => !isolatedClients.includes(nameOf(client)));
     return {
       kind: "failure",
+      failure,
       scenario: script.toScenario({ title: FAILURE_TITLES[failure], about: `${capitalize(about)}${note}`, view }),
       ...(zone !== undefined && { zone }),
       ...(absence !== undefined && { absence }),
@@ -70,7 +76,9 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
       faultLength,
       ...(repair.length > 0 && { repairAt }),
       isFinished: warning === undefined,
-      ...judgeRequests(readRequests(run), report, fault, needsRepair),
+      ...verdict,
+      ...(verdict.hasOutage && outage && { outage }),
+      losses,
       isolatedClients,
       ...(baseline && { baseline }),
       ...(warning !== undefined && { warning }),

@@ -90,12 +90,16 @@ export function findChanges(setup: ClusterSetup): SettingValues {
   return pickChanged(own, before);
 }
 
+/** An option's name without its sections, such as "failoverAfter". A database's setting stays as it is. */
+export function shortenOptionPath(path: string): string {
+  const sections = /^(cluster|shards|network|workload)\.(controller\.(?!region|members)|leaderless\.|rules\.)?/;
+  return currentSpelling(path.replace(sections, ""));
+}
+
 /** Such as "ttl=25, clientTimeout=10s". */
 export function formatChanges(values: SettingValues): string {
   const short = Object.entries(values).map(([name, value]) => [
-    currentSpelling(
-      name.replace(/^(cluster|shards|network|workload)\.(controller\.(?!region|members)|leaderless\.|rules\.)?/, ""),
-    ),
+    shortenOptionPath(name),
     `${value}`.length > MAX_VALUE_LENGTH ? "custom" : value,
   ]);
   return formatAssignments(Object.fromEntries(short));

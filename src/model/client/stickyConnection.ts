@@ -29,6 +29,9 @@ export function loseConnection(context: ClientStepContext, lost: ReplicaId): voi
 }
 
 /** The time of the next attempt to reconnect; undefined if the client can send now. */
-export function findReconnectTime({ state: { reconnect }, at }: ClientStepContext): Micros | undefined {
+export function findReconnectTime({
+  state: { reconnect },
+  at,
+}: Pick<ClientStepContext, "state" | "at">): Micros | undefined {
   return reconnect !== undefined && at < reconnect.at ? reconnect.at : undefined;
 }

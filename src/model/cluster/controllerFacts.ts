@@ -9,7 +9,7 @@ import { remainingReplicas } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
 import type { Member } from "./world.ts";
 
-function hasData({ disk }: Member): boolean {
+export function hasData({ disk }: Member): boolean {
   return disk.snapshot.lastIncludedIndex !== BLANK_SNAPSHOT_INDEX;
 }
 

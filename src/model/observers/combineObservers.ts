@@ -59,3 +59,8 @@ export function combineObservers(observers: readonly Observer[]): RunObserver {
     },
   };
 }
+
+/** Lets `added` observe a cluster too, after the observers that it already has. */
+export function addObserver(state: { observer: RunObserver | undefined }, ...added: readonly Observer[]): void {
+  state.observer = combineObservers([...(state.observer === undefined ? [] : [state.observer]), ...added]);
+}

@@ -76,7 +76,8 @@ function isAverted(cluster: ClusterView, { assignment }: HostedController, { kin
   return leads && allMembersOf(assignment.members).every((id) => reachable.includes(id));
 }
 
-function listHeldClients(cluster: ClusterView, leader: ReplicaId): readonly HeldClient[] {
+/** The sticky clients that would not get to `leader`. */
+export function listHeldClients(cluster: ClusterView, leader: ReplicaId | undefined): readonly HeldClient[] {
   const { clients, members, network, now } = cluster;
   const running = listRunningReplicas(cluster);
   return clients.flatMap(({ id: clientId, believedLeader, reconnect }): readonly HeldClient[] => {

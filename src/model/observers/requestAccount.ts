@@ -8,7 +8,8 @@
  */
 import { assertNever, present } from "../../base/assert.ts";
 import { type ClientId, clientIds, clientSlotOf } from "../../base/ids.ts";
-import { between, type Micros, millis, ZERO } from "../../base/units.ts";
+import { after, between, type Micros, micros, millis, ZERO } from "../../base/units.ts";
+import type { TimeSpan } from "../protocol/causes.ts";
 import type { WorkloadConfig } from "../protocol/config.ts";
 import type { RequestCounts } from "../protocol/report.ts";
 import { REQUEST_KINDS, type RequestEvent, type RequestKind } from "../protocol/requests.ts";
@@ -35,13 +36,17 @@ export interface Wait {
   failedAt: Micros | undefined;
 }
 
+interface EndedWait extends Readonly<Wait> {
+  readonly endedAt: Micros;
+}
+
 /** One client's requests of one kind, in one cluster or shard. */
 export interface RequestStream {
   readonly client: ClientId;
   readonly counts: { -readonly [Name in keyof RequestCounts]: number };
   wait: Wait | undefined;
-  /** The longest completed wait, in microseconds. */
-  longestWait: number;
+  /** The longest completed wait. */
+  longestWait: EndedWait | undefined;
   /** When the client last started a request, and how many requests from that instant are open. */
   newestStartedAt: Micros;
   newestOpen: number;
@@ -69,7 +74,7 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
       client,
       counts: createRequestCounts(),
       wait: undefined,
-      longestWait: 0,
+      longestWait: undefined,
       newestStartedAt: ZERO,
       newestOpen: 0,
       lastLatency: undefined,
@@ -89,6 +94,21 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
 /** The microseconds of a wait that count so far. */
 export function measureWait({ counted, activeSince }: Wait, now: Micros): number {
   return counted + (activeSince === undefined ? 0 : between(activeSince, now));
+}
+
+/** The longest wait so far. The current wait counts as ending `now`. */
+export function findLongestWait({ wait, longestWait: longest }: RequestStream, now: Micros): EndedWait | undefined {
+  if (wait === undefined || (longest && measureWait(longest, longest.endedAt) >= measureWait(wait, now)))
+    return longest;
+  return { ...wait, endedAt: now };
+}
+
+/** The times that count towards a wait. Only its last pause can be left out, so there are at most two. */
+export function listCountedSpans({ from, counted, activeSince, endedAt }: EndedWait): readonly TimeSpan[] {
+  return [
+    ...(counted > 0 ? [{ from, to: after(from, micros(counted)) }] : []),
+    ...(activeSince === undefined ? [] : [{ from: activeSince, to: endedAt }]),
+  ];
 }
 
 /** The start of the current stretch of waiting, if that stretch is more than ordinary latency. */
@@ -179,7 +199,7 @@ function endWait(account: RequestAccount, stream: RequestStream, event: RequestE
     if (event.kind === "writes") joinToLastFailure(account, event.client, notableSince);
     recordSpan(account, event, notableSince, at);
   }
-  if (stream.wait !== undefined) stream.longestWait = Math.max(stream.longestWait, measureWait(stream.wait, at));
+  stream.longestWait = findLongestWait(stream, at);
   stream.wait = undefined;
 }
 

@@ -12,6 +12,7 @@ import {
 } from "./outageHistory.ts";
 import {
   createRequestCounts,
+  findLongestWait,
   findNotableStretch,
   measureWait,
   type RequestAccount,
@@ -40,10 +41,10 @@ export function sumRequestCounts(streams: readonly RequestStream[]): RequestCoun
 
 /** In whole milliseconds, because a run over channels ends a microsecond later. */
 function measureLongestOutageSeconds(streams: readonly RequestStream[], now: Micros): number {
-  const longest = streams.reduce(
-    (most, { longestWait, wait }) => Math.max(most, longestWait, wait === undefined ? 0 : measureWait(wait, now)),
-    0,
-  );
+  const longest = streams.reduce((most, stream) => {
+    const wait = findLongestWait(stream, now);
+    return wait === undefined ? most : Math.max(most, measureWait(wait, wait.endedAt));
+  }, 0);
   return Math.round(toMillis(micros(longest))) / 1_000;
 }
 

@@ -1,0 +1,129 @@
+/** Says why a run had its outage and its loss, with the names of the database's own settings. */
+import { capitalize, formatCount, formatList, plural } from "../../base/formatText.ts";
+import { groupBy } from "../../base/groupBy.ts";
+import { between, toSeconds } from "../../base/units.ts";
+import type { LossGroup, OutagePhase, PhaseKind } from "../../model/protocol/causes.ts";
+import type { Preset } from "../databases/presets.ts";
+import { listRows, type OptionPath } from "../databases/settings/settingTable.ts";
+import { type CauseContext, LOSS_WORDING, PHASE_WORDING, type Reason } from "./causeWording.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import type { CellResult, DrillColumn, FailureTrial } from "./drillTypes.ts";
+import { presetOfSetup, shortenOptionPath } from "./setupChanges.ts";
+
+/** A phase enters the sentence if it takes this share of the outage. The bar shows the others. */
+const NOTABLE_SHARE = 0.25;
+
+/** An option that a cause blames, with the names under which the sentence mentions it. */
+export interface BlamedOption {
+  readonly of: "outage" | "loss";
+  readonly path: OptionPath;
+  /** Empty if the database has no setting for the option. */
+  readonly names: readonly string[];
+}
+
+export interface TrialExplanation {
+  /** One sentence for the outage and one for the loss; undefined if the run has neither. */
+  readonly cause: string | undefined;
+  readonly blamed: readonly BlamedOption[];
+  /** In order. Their seconds add up to the run's `writeOutageSeconds`. */
+  readonly phases: readonly (OutagePhase & { readonly seconds: number; readonly label: string })[];
+  readonly losses: readonly (LossGroup & { readonly label: string })[];
+}
+
+interface Sentence {
+  readonly text: string;
+  readonly blamed: readonly BlamedOption[];
+}
+
+function findBlamed(
+  of: BlamedOption["of"],
+  { options = [] }: Reason,
+  preset: Preset | undefined,
+): readonly BlamedOption[] {
+  const rows = listRows(...(preset?.database.settings.groups ?? []));
+  const named = options.map((path) => ({
+    of,
+    path,
+    names: preset
+      ? rows.filter((row) => row.options.includes(path)).map(({ name }) => name)
+      : [shortenOptionPath(path)],
+  }));
+  return [named.find(({ names }) => names.length > 0) ?? named[0] ?? []].flat();
+}
+
+function stateReason(of: BlamedOption["of"], reason: Reason, preset: Preset | undefined): Sentence {
+  const blamed = findBlamed(of, reason, preset);
+  const names = formatList(blamed.flatMap((option) => option.names));
+  return { text: names === "" ? reason.clause : `${reason.clause} (${names})`, blamed };
+}
+
+function join(parts: readonly Sentence[], joint: string): Sentence {
+  return { text: parts.map(({ text }) => text).join(joint), blamed: parts.flatMap(({ blamed }) => blamed) };
+}
+
+function measurePhases(phases: readonly OutagePhase[]): number {
+  return phases.reduce((sum, { from, to }) => sum + between(from, to), 0);
+}
+
+/** The phases of the kinds that take most of the outage, in order. */
+function groupMainPhases({ outage }: FailureTrial): ReturnType<typeof groupBy<OutagePhase>> {
+  const phases = outage?.phases ?? [];
+  const groups = groupBy(phases, ({ kind }) => kind);
+  const least = Math.min(NOTABLE_SHARE * measurePhases(phases), Math.max(...groups.map(measurePhases)));
+  return groups.filter((same) => measurePhases(same) >= least);
+}
+
+function explainOutage(trial: FailureTrial, context: CauseContext, preset: Preset | undefined): readonly Sentence[] {
+  const state = (kind: PhaseKind): Sentence => stateReason("outage", PHASE_WORDING[kind](context), preset);
+  const parts = groupMainPhases(trial).map(([{ kind, alongside }]) => join([kind, ...alongside].map(state), ", and "));
+  if (parts.length === 0) return [];
+  const { text, blamed } = join(parts, "; then ");
+  const isNoticed =
+    trial.outage?.phases.some(({ kind }) => kind === "disconnect") && context.failure === "leader-crash";
+  return [{ text: isNoticed ? `the closed connection gave the crash away at once, but ${text}` : text, blamed }];
+}
+
+function explainLoss(trial: FailureTrial, context: CauseContext, preset: Preset | undefined): readonly Sentence[] {
+  const { losses, figures } = trial;
+  if (losses.length === 0) return [];
+  const events = losses
+    .toSorted((a, b) => a.from - b.from)
+    .map(({ kind, writes }) => LOSS_WORDING[kind].clause(plural(writes, "write")));
+  const reasons = losses.flatMap(({ kind }) => LOSS_WORDING[kind].because?.(context) ?? []);
+  const stated = groupBy(reasons, ({ clause }) => clause).map(([reason]) => stateReason("loss", reason, preset));
+  const { text, blamed } = join(stated, " and ");
+  const late = figures.lostInTime === 0 ? "all" : formatCount(figures.lostAfterTimeout);
+  const timing =
+    figures.lostAfterTimeout === 0 ? "" : `; ${late} of these acknowledgements came after the client’s timeout`;
+  return [{ text: `${events.join(", and ")}${text === "" ? "" : `, because ${text}`}${timing}`, blamed }];
+}
+
+export function explainTrial(trial: FailureTrial, { setup, tested }: DrillColumn): TrialExplanation {
+  const preset = presetOfSetup(setup);
+  const controllerName = `the controller${preset?.controllerName ? ` (${preset.controllerName})` : ""}`;
+  const context = { ...configOfSetup(tested), failure: trial.failure, controllerName };
+  const sentences = [...explainOutage(trial, context, preset), ...explainLoss(trial, context, preset)];
+  return {
+    cause: sentences.map(({ text }) => `${capitalize(text)}.`).join(" ") || undefined,
+    blamed: sentences.flatMap(({ blamed }) => blamed),
+    phases: (trial.outage?.phases ?? []).map((phase) => ({
+      ...phase,
+      seconds: toSeconds(between(phase.from, phase.to)),
+      label: PHASE_WORDING[phase.kind](context).label,
+    })),
+    losses: trial.losses.map((loss) => ({ ...loss, label: LOSS_WORDING[loss.kind].label })),
+  };
+}
+
+/** The worst run, and the slowest run if the cell shows its outage and that outage has another cause. */
+export function listExplainedRuns({ worst, slowest }: CellResult): readonly FailureTrial[] {
+  const explained = groupMainPhases(worst).map(([{ kind }]) => kind);
+  const isNews = groupMainPhases(slowest).some(([{ kind }]) => !explained.includes(kind));
+  return isNews || slowest.recovery !== worst.recovery ? [worst, slowest] : [worst];
+}
+
+/** The cause of a cell's outage and loss; undefined if it has neither. */
+export function describeCause(result: CellResult, column: DrillColumn): string | undefined {
+  const causes = listExplainedRuns(result).flatMap((trial) => explainTrial(trial, column).cause ?? []);
+  return causes.join(" In another run: ") || undefined;
+}

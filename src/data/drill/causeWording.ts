@@ -1,0 +1,256 @@
+/** For each kind of phase and of loss: its words, and the options that govern it. */
+import { plural } from "../../base/formatText.ts";
+import { type Micros, toSeconds, ZERO } from "../../base/units.ts";
+import type { LossKind, PhaseKind } from "../../model/protocol/causes.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
+import { leaderTimeoutOf } from "../../model/protocol/controllerMembers.ts";
+import { replicasToAcknowledge, waitsForW } from "../../model/protocol/effectiveConfig.ts";
+import { mayDegrade } from "../../model/protocol/quorumRules.ts";
+import type { OptionPath } from "../databases/settings/settingTable.ts";
+import type { FailureId } from "./failures.ts";
+
+export interface CauseContext extends RunConfig {
+  readonly failure: FailureId;
+  /** Such as "the controller (etcd)". */
+  readonly controllerName: string;
+}
+
+export interface Reason {
+  /** A statement in the past tense, which starts in lower case. */
+  readonly clause: string;
+  /** Changing any of these changes the result. The first one that the database has a setting for is named. */
+  readonly options?: readonly OptionPath[];
+}
+
+export interface PhaseWording extends Reason {
+  /** Follows a duration, as in "29 s waiting for the failover timeout". */
+  readonly label: string;
+}
+
+const PLACEMENT: readonly OptionPath[] = ["cluster.controller.members"];
+
+function formatSetTime(duration: Micros | undefined = ZERO): string {
+  return `${toSeconds(duration)} s`;
+}
+
+function describeNoController({ cluster, failure, controllerName }: CauseContext, problem: string): Reason {
+  const effect = cluster.controller?.lease === undefined ? "nothing could fail over" : "no leader could hold the lease";
+  const options: Reason["options"] =
+    failure === "controller-down" ? ["cluster.controller.failsafe", "cluster.controller.lease"] : PLACEMENT;
+  return { clause: `${controllerName} ${problem}, so ${effect}`, options };
+}
+
+/** Why a killed process takes as long to replace as a frozen one. */
+function explainUnnoticedCrash({ cluster: { controller }, failure, controllerName }: CauseContext): string {
+  if (failure !== "leader-crash" && failure !== "follower-then-leader") return "";
+  if (controller?.lease !== undefined) return "a lease must run out even after a crash, so ";
+  return controller?.detectsDisconnect ? "" : `${controllerName} treats a crash like silence, so `;
+}
+
+function listQuorumOptions(cluster: ClusterConfig): readonly OptionPath[] {
+  return waitsForW(cluster) ? ["cluster.writeQuorum", "cluster.mode"] : ["cluster.mode"];
+}
+
+export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) => PhaseWording>> = {
+  controllerDown: (context) => ({ label: "without the controller", ...describeNoController(context, "was down") }),
+  noControllerMajority: (context) => ({
+    label: "without a majority of the controller",
+    ...describeNoController(context, "had no majority of its members left on the clients’ side"),
+  }),
+  noReplica: () => ({
+    label: "without any replica",
+    clause: "the clients could reach no running replica with the data",
+    options: ["cluster.replicas"],
+  }),
+  noMajority: () => ({
+    label: "without a majority",
+    clause: "the clients could reach no majority of the replicas, so no leader could be elected",
+    options: ["cluster.replicas"],
+  }),
+  notInSync: () => ({
+    label: "without a replica in sync",
+    clause: "no remaining replica was in sync, so none was allowed to take over",
+    options: ["cluster.controller.uncleanElection", "cluster.mode"],
+  }),
+  lagLimit: () => ({
+    label: "with every follower past the lag limit",
+    clause: "no remaining replica was allowed to take over, because each had missed too many writes",
+    options: ["cluster.controller.maxFailoverLag"],
+  }),
+  minInSync: ({ cluster }) => ({
+    label: "with too few replicas in sync",
+    clause: `fewer replicas were left than the ${cluster.controller?.minInSync} that must be in sync`,
+    options: ["cluster.controller.minInSync"],
+  }),
+  minFollowers: ({ cluster }) => ({
+    label: "with too few followers",
+    clause: `no leader could reach the ${plural(cluster.controller?.minFollowers ?? 0, "follower")} without which it refuses writes`,
+    options: ["cluster.controller.minFollowers"],
+  }),
+  writeQuorum: ({ cluster }) => ({
+    label: "with too few replicas for a write",
+    clause: `fewer replicas were left than the ${replicasToAcknowledge(cluster)} that a write waits for`,
+    options: listQuorumOptions(cluster),
+  }),
+  readQuorum: ({ cluster }) => ({
+    label: "with too few replicas for a read",
+    clause: `fewer replicas were left than the ${cluster.readQuorum} that are read before each write`,
+    options: ["cluster.readQuorum"],
+  }),
+  stickyClient: () => ({
+    label: "with the client stuck on the old leader",
+    clause: "the client stayed with its silent leader, and did not look for a new one",
+    options: ["cluster.controller.client"],
+  }),
+  controllerTimeout: ({ cluster: { controller }, controllerName }) => ({
+    label: "until the controller notices its own leader’s failure",
+    clause: `${controllerName} took ${formatSetTime(controller && leaderTimeoutOf(controller))} to notice that its own leader had failed`,
+    options: ["cluster.controller.leaderTimeout"],
+  }),
+  controllerElection: ({ controllerName }) => ({
+    label: "for the controller’s election",
+    clause: `${controllerName} had to elect a new leader of its own`,
+    options: ["cluster.controller.electionTime"],
+  }),
+  leaderTimeout: (context) => ({
+    label: "waiting for the failover timeout",
+    clause: `${explainUnnoticedCrash(context)}no follower could take over until the leader had been silent for ${formatSetTime(context.cluster.controller?.failoverAfter)}`,
+    options: ["cluster.controller.failoverAfter"],
+  }),
+  followerTimeout: ({ cluster: { controller } }) => ({
+    label: "waiting for a silent follower",
+    clause: `every write waited for a follower until that follower ${controller ? `had been silent for ${formatSetTime(controller.failoverAfter)}` : "timed out"}`,
+    options: [controller ? "cluster.controller.failoverAfter" : "cluster.electionTimeout"],
+  }),
+  followerLag: ({ cluster }) => ({
+    label: "waiting for a lagging follower",
+    clause: `every write waited for a follower until that follower was ${formatSetTime(cluster.controller?.maxLag)} behind`,
+    options: ["cluster.controller.maxLag"],
+  }),
+  replicaRestart: ({ failure }) => ({
+    label: "waiting for a restart",
+    clause: "writes waited for a replica that was back before any timeout ran out",
+    options: failure === "rolling-restart" ? ["cluster.restartTime"] : [],
+  }),
+  disconnect: ({ controllerName }) => ({
+    label: "to notice the closed connection",
+    clause: `${controllerName} had to hear of the closed connection`,
+  }),
+  appointment: ({ controllerName }) => ({
+    label: "to appoint a leader",
+    clause: `${controllerName} had to hear from the replicas before it appointed a leader`,
+  }),
+  inSyncChange: ({ cluster }) =>
+    cluster.controller?.inSyncChanges === "nextLoop"
+      ? {
+          label: "until the leader’s next loop",
+          clause: "the leader changed the followers that it waits for only in its next loop",
+          options: ["cluster.controller.pingInterval"],
+        }
+      : { label: "to change the in-sync set", clause: "the in-sync set had to change" },
+  election: ({ cluster: { electionTimeout } }) => ({
+    label: "for the election and its timeout",
+    clause: `the replicas elected a leader only after ${toSeconds(electionTimeout.min)} to ${formatSetTime(electionTimeout.max)} without one`,
+    options: ["cluster.electionTimeout"],
+  }),
+  promotion: ({ cluster }) => ({
+    label: "to promote the leader",
+    clause: `the leader refused writes during its promotion, which is assumed to take ${formatSetTime(cluster.controller?.promotionTime)}`,
+    options: ["cluster.controller.promotionTime"],
+  }),
+  predecessorWait: () => ({
+    label: "waiting for the old leader",
+    clause: "the new leader refused writes until its requests to the silent old leader had timed out",
+    options: ["cluster.predecessorTimeout"],
+  }),
+  handover: () => ({ label: "to hand over", clause: "the leader refused writes while it handed over to a follower" }),
+  reconnect: () => ({
+    label: "until the client reconnects",
+    clause: "the client paused between its attempts to reconnect",
+    options: ["cluster.controller.client"],
+  }),
+  findingLeader: () => ({ label: "to find the leader", clause: "the client had to find the new leader" }),
+  silentCoordinator: ({ workload }) => ({
+    label: "waiting for a silent replica",
+    clause: `the client waited ${formatSetTime(workload.clientTimeout)} for a silent replica before it tried another`,
+    options: ["workload.clientTimeout"],
+  }),
+  nextWrite: () => ({
+    label: "until the client’s next write",
+    clause: "the client noticed only with its next write that the cluster was ready",
+    options: ["workload.writesPerSecond"],
+  }),
+  writeInFlight: () => ({
+    label: "for the write itself",
+    clause: "a write was slow although its replicas were reachable",
+  }),
+  unknown: () => ({ label: "for an unknown reason", clause: "writes waited for a reason that the drill cannot tell" }),
+};
+
+/** Why the settings let a new leader lack an acknowledged write. */
+function explainUnsafeWrites({ cluster }: CauseContext): Reason {
+  if (cluster.replicaCount === 1) return { clause: "there is only one replica", options: ["cluster.replicas"] };
+  if (mayDegrade(cluster)) return { clause: "a leader may carry on alone", options: ["cluster.degrade"] };
+  const options = listQuorumOptions(cluster);
+  if (replicasToAcknowledge(cluster) === 1)
+    return {
+      clause: hasLeader(cluster) ? "writes do not wait for a follower" : "writes wait for only one replica",
+      options,
+    };
+  if (electsLeader(cluster) || !hasLeader(cluster)) return { clause: "writes wait for too few replicas", options };
+  return cluster.controller?.uncleanElection
+    ? { clause: "a replica that is not in sync may take over", options: ["cluster.controller.uncleanElection"] }
+    : { clause: "a leader may be alone in sync", options: ["cluster.controller.minInSync"] };
+}
+
+export interface LossWording {
+  /** Follows a number of writes. */
+  readonly label: string;
+  readonly clause: (writes: string) => string;
+  readonly because?: (context: CauseContext) => Reason;
+}
+
+export const LOSS_WORDING: Readonly<Record<LossKind, LossWording>> = {
+  isolatedLeader: {
+    label: "acknowledged in isolation",
+    clause: (writes) => `the isolated leader acknowledged ${writes} that its successor never received`,
+    because: explainUnsafeWrites,
+  },
+  replacedLeader: {
+    label: "acknowledged by a replaced leader",
+    clause: (writes) => `the old leader acknowledged ${writes} after it had been replaced`,
+    because: explainUnsafeWrites,
+  },
+  forcedHandover: {
+    label: "acknowledged during the handover",
+    clause: (writes) => `the old leader acknowledged ${writes} that the handover left behind`,
+    because: () => ({ clause: "a handover does not stop the leader first", options: ["cluster.controller.handover"] }),
+  },
+  successorWasDown: {
+    label: "acknowledged while the follower was down",
+    clause: (writes) => `the follower took over without ${writes} from the time when it was down`,
+    because: explainUnsafeWrites,
+  },
+  notYetCopied: {
+    label: "not yet copied",
+    clause: (writes) => `the leader had yet to copy ${writes} to its successor`,
+    because: explainUnsafeWrites,
+  },
+  emptyRestart: {
+    label: "kept only in memory",
+    clause: (writes) => `a restart erased ${writes}`,
+    because: () => ({ clause: "the replicas keep no log on disk", options: ["cluster.rules.persistLog"] }),
+  },
+  diskLost: {
+    label: "only on the lost disk",
+    clause: (writes) => `the lost disk took ${writes} with it`,
+    because: explainUnsafeWrites,
+  },
+  overwritten: {
+    label: "overwritten",
+    clause: (writes) => `older versions replaced ${writes}`,
+    because: () => ({ clause: "the latest timestamp wins", options: ["cluster.leaderless.conflictRule"] }),
+  },
+  unknown: { label: "lost for an unknown reason", clause: (writes) => `the drill cannot tell why it lost ${writes}` },
+};

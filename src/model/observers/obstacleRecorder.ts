@@ -1,0 +1,96 @@
+/** Records during a run what stands between each client and an acknowledged write, so that a wait can be split into phases. */
+import { present } from "../../base/assert.ts";
+import { deepEqual } from "../../base/equality.ts";
+import { type ClientId, clientSlotOf, type ReplicaId } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
+import type { LocalCluster } from "../cluster/run.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import type { OutagePhase, TimeSpan } from "../protocol/causes.ts";
+import type { ClusterEvent } from "../protocol/events.ts";
+import { combineObservers, type Observer } from "./combineObservers.ts";
+import { type ObstacleChange, splitWait, type WaitEnding } from "./outagePhases.ts";
+import { WriteAccess } from "./writeAccess.ts";
+import { findClientActivity, findClusterObstacles, isStuck, type Obstacle, type Reach } from "./writeObstacles.ts";
+
+/** A write makes two changes. Beyond this many for one client, the cause of a wait is unknown. */
+const MAX_CHANGES = 200_000;
+
+interface ClientRecord {
+  readonly changes: ObstacleChange[];
+  readonly endings: WaitEnding[];
+  /** As of the cluster's last change. */
+  obstacles: readonly Obstacle[];
+  reach: Reach;
+}
+
+/** Follows one cluster or shard from its current time on. */
+export class ObstacleRecorder {
+  readonly observer: Observer;
+  readonly #state: ClusterState;
+  readonly #access: WriteAccess;
+  readonly #records: readonly ClientRecord[];
+
+  constructor(cluster: LocalCluster) {
+    const { state } = cluster;
+    this.#state = state;
+    this.#records = state.clients.map(() => ({
+      changes: [],
+      endings: [],
+      obstacles: [],
+      reach: { serving: [], servingSince: state.now, answering: [] },
+    }));
+    this.#access = new WriteAccess(cluster, (at) => {
+      for (const { id } of state.clients) this.#review(id, at);
+    });
+    const own: Observer = { client: (id, { at }) => this.#record(id, at), fact: (event) => this.#noteEndings(event) };
+    this.observer = combineObservers([this.#access.observer, own]);
+  }
+
+  /** Divides a time in which `client` waited. */
+  split(client: ClientId, wait: TimeSpan): readonly OutagePhase[] {
+    this.#access.flush();
+    const { changes, endings } = this.#recordOf(client);
+    return splitWait(changes, endings, wait);
+  }
+
+  #recordOf(client: ClientId): ClientRecord {
+    return present(this.#records[clientSlotOf(client)], "the record of a client");
+  }
+
+  #noteEndings({ at, fact }: ClusterEvent): void {
+    const note = (replica: ReplicaId, kind: WaitEnding["kind"]): void => {
+      for (const { endings } of this.#records) endings.push({ at, replica, kind });
+    };
+    if (fact.kind === "declaredDown") note(fact.replicaId, fact.cause === "disconnect" ? "disconnect" : undefined);
+    if (fact.kind === "inSyncChanged") for (const id of fact.removed) note(id, "followerLag");
+  }
+
+  #review(client: ClientId, at: Micros): void {
+    const [state, access, record] = [this.#state, this.#access, this.#recordOf(client)];
+    const connected = state.members.filter(({ id }) => access.areConnected(client, id));
+    const reached = connected.filter((one) => access.isRunning(one));
+    const serving = reached.filter((one) => access.canServe(one)).map(({ id }) => id);
+    for (const { replica } of record.obstacles)
+      if (replica !== undefined && reached.some(({ id }) => id === replica))
+        record.endings.push({ at, replica, kind: "replicaRestart" });
+    record.reach = {
+      serving,
+      servingSince: serving.every((id) => record.reach.serving.includes(id)) ? record.reach.servingSince : at,
+      answering: connected.filter((one) => reached.includes(one) || (!one.alive && one.refuses)).map(({ id }) => id),
+    };
+    record.obstacles = serving.length > 0 ? [] : findClusterObstacles(state, access, reached);
+    this.#record(client, at);
+  }
+
+  #record(id: ClientId, at: Micros): void {
+    const state = this.#state;
+    const { changes, obstacles: ofCluster, reach } = this.#recordOf(id);
+    if (changes.length > MAX_CHANGES) return;
+    const client = present(state.clients[clientSlotOf(id)], "a client");
+    const obstacles: Obstacle[] = [...ofCluster];
+    if (isStuck(state, client, reach.serving)) obstacles.push({ kind: "stickyClient" });
+    else if (reach.serving.length > 0) obstacles.push({ kind: findClientActivity(state, client, reach, at) });
+    if (changes.length === MAX_CHANGES) changes.push({ at, obstacles: [] });
+    else if (!deepEqual(changes.at(-1)?.obstacles, obstacles)) changes.push({ at, obstacles });
+  }
+}

@@ -1,0 +1,201 @@
+/**
+ * Finds what keeps a client's writes from being acknowledged at this instant. Whether replicas suffice is always asked of
+ * the quorum rules, and the setting to blame is the one without which the rules give another answer.
+ */
+import type { ReplicaId } from "../../base/ids.ts";
+import { between, type Micros } from "../../base/units.ts";
+import { pickResponsiveReplica } from "../client/replicaBackoff.ts";
+import type { ClientState } from "../client/state.ts";
+import { findReconnectTime } from "../client/stickyConnection.ts";
+import { listDown } from "../cluster/controller.ts";
+import { hasData, readControllerFacts } from "../cluster/controllerFacts.ts";
+import { committedMembers } from "../cluster/membership.ts";
+import type { ClusterView } from "../cluster/observer.ts";
+import type { HostedController, Member } from "../cluster/world.ts";
+import type { PhaseKind } from "../protocol/causes.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../protocol/config.ts";
+import type { ControllerConfig, ControllerFacts } from "../protocol/controller.ts";
+import { electionTimeOf } from "../protocol/controllerMembers.ts";
+import { allowsUncleanElection } from "../protocol/effectiveConfig.ts";
+import { meetsQuorum, type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
+import { listHeldClients } from "./controllerFrame.ts";
+import type { WriteAccess } from "./writeAccess.ts";
+
+export interface Obstacle {
+  readonly kind: PhaseKind;
+  /** The replica whose absence has yet to be noticed. Only later events show whether a timeout ends this wait. */
+  readonly replica?: ReplicaId;
+  /** For `controllerTimeout`: when the members notice, so that their election starts without any event. */
+  readonly until?: Micros;
+}
+
+interface Situation {
+  readonly cluster: ClusterView;
+  readonly access: WriteAccess;
+  /** The running replicas that the client reaches. */
+  readonly reached: readonly Member[];
+  /** The one among them that is in office. */
+  readonly leader: Member | undefined;
+}
+
+function listIf(isPresent: boolean, kind: PhaseKind): readonly Obstacle[] {
+  return isPresent ? [{ kind }] : [];
+}
+
+function listLeaderObstacles({ access, leader }: Situation, takeover: PhaseKind): readonly Obstacle[] {
+  const { takesOver = false, handsOver = false } = (leader && access.leadershipOf(leader)) ?? {};
+  return [...listIf(takesOver, takeover), ...listIf(handsOver, "handover")];
+}
+
+function findLeaderlessObstacles({ cluster, access, reached }: Situation): readonly Obstacle[] {
+  const rules = quorumRulesOf(cluster.config.cluster, committedMembers(cluster));
+  const canStore = (one: Member): boolean => meetsQuorum(rules.writeQuorum(one.id, []), access.listStoring(one));
+  return [{ kind: reached.some(canStore) ? "readQuorum" : "writeQuorum" }];
+}
+
+function findElectionObstacles(situation: Situation): readonly Obstacle[] {
+  const { cluster, access, reached, leader } = situation;
+  const rules = quorumRulesOf(cluster.config.cluster, committedMembers(cluster));
+  if (leader !== undefined && rules.canAcknowledge(leader.id, access.listStoring(leader))) {
+    const own = listLeaderObstacles(situation, "predecessorWait");
+    // The rules predict that the leader will carry on alone, but it has yet to give up on its follower.
+    const replica = cluster.members.find(({ id }) => !access.listStoring(leader).includes(id))?.id;
+    return own.length > 0 || replica === undefined ? own : [{ kind: "followerTimeout", replica }];
+  }
+  const electable = reached.filter((one) => meetsQuorum(rules.electionQuorum(), access.listStoring(one)));
+  if (electable.length === 0) return [{ kind: "noMajority" }];
+  return [
+    { kind: electable.some((one) => rules.canFailOver(one.id, access.listStoring(one))) ? "election" : "writeQuorum" },
+  ];
+}
+
+/** Why the controller decides nothing for the replicas that the client reaches. */
+function findControllerOutage(
+  { status, placement }: HostedController,
+  config: ControllerConfig,
+  { connected, connectedAfterElection = connected }: ControllerFacts,
+  reached: readonly Member[],
+): readonly Obstacle[] {
+  if (status !== "up") return [{ kind: "controllerDown" }];
+  if (!reached.some(({ id }) => connectedAfterElection.includes(id)))
+    return [{ kind: placement === undefined ? "controllerDown" : "noControllerMajority" }];
+  const { election } = placement?.group ?? {};
+  return election ? [{ kind: "controllerTimeout", until: between(electionTimeOf(config), election.endsAt) }] : [];
+}
+
+/** The settings that forbid writes among the reached replicas, even if the controller does its part. */
+function findForbiddingSettings(
+  { cluster, access, reached, leader }: Situation,
+  config: ControllerConfig,
+  facts: ControllerFacts,
+): readonly Obstacle[] {
+  const connected = reached.map(({ id }) => id);
+  const allowsWrites = (options: Partial<ControllerConfig>, eligible: readonly ReplicaId[]): boolean => {
+    const supposed: ClusterConfig = { ...cluster.config.cluster, controller: { ...config, ...options } };
+    const controller = { assignment: facts.assignment, connected, eligible };
+    const rules: QuorumRules = quorumRulesOf(supposed, committedMembers(cluster), { controller });
+    return leader === undefined
+      ? reached.some((one) => rules.canFailOver(one.id, access.listStoring(one)))
+      : rules.canAcknowledge(leader.id, access.listStoring(leader));
+  };
+  const ineligible = allowsUncleanElection(cluster.config.cluster) ? "lagLimit" : "notInSync";
+  return [
+    ...listIf(
+      !allowsWrites({ minInSync: 1, minFollowers: 0 }, facts.eligible),
+      reached.some(hasData) ? ineligible : "noReplica",
+    ),
+    ...listIf(!allowsWrites({ minFollowers: 0 }, connected), "minInSync"),
+    ...listIf(!allowsWrites({ minInSync: 1 }, connected), "minFollowers"),
+  ];
+}
+
+/** What a working controller and its leader still have to do. */
+function findPendingSteps({ access, reached, leader }: Situation, controller: HostedController): readonly Obstacle[] {
+  const { assignment } = controller;
+  const present = leader === undefined ? reached.map(({ id }) => id) : access.listStoring(leader);
+  const isUnnoticed = (id: ReplicaId): boolean => !present.includes(id) && !listDown(controller).includes(id);
+  if (leader === undefined) {
+    // A replica outside the in-sync set is appointed only once the whole set counts as down.
+    const awaited = assignment.inSync.some((id) => present.includes(id)) ? [] : assignment.inSync;
+    const replica = [assignment.leader, ...awaited].find(isUnnoticed);
+    return [replica === undefined ? { kind: "appointment" } : { kind: "leaderTimeout", replica }];
+  }
+  const { awaited = [], takesOver, handsOver } = access.leadershipOf(leader) ?? {};
+  const replica = awaited.find(isUnnoticed);
+  if (replica !== undefined) return [{ kind: "followerTimeout", replica }];
+  return listIf(!(takesOver || handsOver) || awaited.some((id) => !present.includes(id)), "inSyncChange");
+}
+
+function findControllerObstacles(
+  given: Situation,
+  controller: HostedController,
+  config: ControllerConfig,
+  facts: ControllerFacts,
+): readonly Obstacle[] {
+  const { access, reached } = given;
+  const leader = reached.find((one) => one.id === facts.assignment.leader && access.leadershipOf(one) !== undefined);
+  const situation = { ...given, leader };
+  const own = listLeaderObstacles(situation, "promotion");
+  const forbidding = findForbiddingSettings(situation, config, facts);
+  const outage = findControllerOutage(controller, config, facts, reached);
+  // No timeout runs while the controller does not work, and what the settings forbid is not about to happen.
+  const pending = outage.length > 0 ? outage : findPendingSteps(situation, controller);
+  const isUnderWay = ({ kind }: Obstacle): boolean =>
+    forbidding.length === 0 || (kind !== "appointment" && kind !== "inSyncChange");
+  return [...forbidding, ...own, ...pending.filter(isUnderWay)];
+}
+
+/** For a client that reaches the running replicas `reached`, none of which can acknowledge a write. */
+export function findClusterObstacles(
+  cluster: ClusterView,
+  access: WriteAccess,
+  reached: readonly Member[],
+): readonly Obstacle[] {
+  const { controller, config } = cluster;
+  const facts = readControllerFacts(cluster);
+  if (reached.length === 0) return [{ kind: "noReplica" }];
+  const situation = { cluster, access, reached, leader: reached.find((one) => access.leadershipOf(one)) };
+  if (controller && facts && config.cluster.controller)
+    return findControllerObstacles(situation, controller, config.cluster.controller, facts);
+  return hasLeader(config.cluster) ? findElectionObstacles(situation) : findLeaderlessObstacles(situation);
+}
+
+/** True if a sticky client stays with a replica that is not among `serving`, and would stay after a failover too. */
+export function isStuck(
+  cluster: ClusterView,
+  { id, believedLeader }: ClientState,
+  serving: readonly ReplicaId[],
+): boolean {
+  if (cluster.config.cluster.controller?.client !== "sticky" || serving.includes(believedLeader)) return false;
+  return listHeldClients(cluster, undefined).some(({ clientId, isReconnecting }) => clientId === id && !isReconnecting);
+}
+
+/** The replicas that a client can ask. */
+export interface Reach {
+  /** They can acknowledge a write, and have been able to since `servingSince`. */
+  readonly serving: readonly ReplicaId[];
+  readonly servingSince: Micros;
+  /** They answer at once, if only with a refusal. */
+  readonly answering: readonly ReplicaId[];
+}
+
+/** What a client is doing, although the cluster would acknowledge its writes. */
+export function findClientActivity(
+  { config }: ClusterView,
+  client: ClientState,
+  { serving, servingSince, answering }: Reach,
+  at: Micros,
+): PhaseKind {
+  const writes = client.open.filter(({ ask }) => ask.kind === "write");
+  if (writes.some(({ awaiting, target, sentAt }) => awaiting && sentAt >= servingSince && serving.includes(target)))
+    return "writeInFlight";
+  if (!hasLeader(config.cluster))
+    return answering.includes(pickResponsiveReplica(client.known, client.believedLeader, at))
+      ? "nextWrite"
+      : "silentCoordinator";
+  if (findReconnectTime({ state: client, at }) !== undefined) return "reconnect";
+  return answering.includes(client.believedLeader) && writes.every(({ awaiting }) => awaiting)
+    ? "nextWrite"
+    : "findingLeader";
+}

@@ -1,0 +1,68 @@
+/** Why a client could not write, and why acknowledged writes were lost. The kinds are public: the drill's JSON has them. */
+import type { Micros } from "../../base/units.ts";
+
+export interface TimeSpan {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** The obstacles that no timeout ends. They last until something is repaired. */
+export const LASTING_OBSTACLES = [
+  "controllerDown",
+  "noControllerMajority",
+  "noReplica",
+  "noMajority",
+  "notInSync",
+  "lagLimit",
+  "minInSync",
+  "minFollowers",
+  "writeQuorum",
+  "readQuorum",
+  "stickyClient",
+] as const;
+
+/** What a client was waiting for. `docs/reference/report.md` explains each kind. */
+export type PhaseKind =
+  | (typeof LASTING_OBSTACLES)[number]
+  | "controllerTimeout"
+  | "controllerElection"
+  | "leaderTimeout"
+  | "followerTimeout"
+  | "followerLag"
+  | "replicaRestart"
+  | "disconnect"
+  | "appointment"
+  | "inSyncChange"
+  | "election"
+  | "promotion"
+  | "predecessorWait"
+  | "handover"
+  | "reconnect"
+  | "findingLeader"
+  | "silentCoordinator"
+  | "nextWrite"
+  | "writeInFlight"
+  | "unknown";
+
+export interface OutagePhase extends TimeSpan {
+  readonly kind: PhaseKind;
+  /** Other obstacles that lasted just as long, so that removing `kind` alone would have gained nothing. */
+  readonly alongside: readonly PhaseKind[];
+}
+
+export type LossKind =
+  | "isolatedLeader"
+  | "replacedLeader"
+  | "forcedHandover"
+  | "successorWasDown"
+  | "notYetCopied"
+  | "emptyRestart"
+  | "diskLost"
+  | "overwritten"
+  | "unknown";
+
+/** Lost writes that have the same cause. The span covers their acknowledgements. */
+export interface LossGroup extends TimeSpan {
+  readonly kind: LossKind;
+  readonly writes: number;
+}
