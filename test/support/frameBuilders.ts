@@ -215,7 +215,7 @@ export function aRequestStatus(parts: Partial<RequestStatus> = {}): RequestStatu
   const attempts = succeeded + succeededLate + failed + open;
   const counts = { requests: attempts + skipped, attempts, succeeded, succeededLate, failed, skipped, open };
   const times = { lastSucceededAt: undefined, lastFailedAt: undefined };
-  return { ...counts, ...times, failingClients: [], ...parts };
+  return { ...counts, ...times, failingClients: [], failuresByClient: {}, ...parts };
 }
 
 /** The requests that belong to {@link calmCounters}. */

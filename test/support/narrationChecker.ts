@@ -241,6 +241,9 @@ export function findButtonProblem(
       return state.watched === undefined ? `“${label}”, and no window is open` : undefined;
     case "showShard":
       return `“${label}”, and there are no shards`;
+    case "seek":
+    case "showDrill":
+      return `“${label}”, and the run is not from the drill`;
     case "open":
     case "restart":
     case "play":

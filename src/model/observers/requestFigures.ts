@@ -2,7 +2,7 @@
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import { earlier, later, type Micros, micros, seconds, toMillis } from "../../base/units.ts";
 import type { ClientFigures, Report, RequestCounts } from "../protocol/report.ts";
-import type { RequestKind, RequestStatus, RequestsFrame } from "../protocol/requests.ts";
+import { countUnsuccessful, type RequestKind, type RequestStatus, type RequestsFrame } from "../protocol/requests.ts";
 import {
   addOutageSpan,
   createOutageSpan,
@@ -100,8 +100,14 @@ function pickLatest(a: Micros | undefined, b: Micros | undefined): Micros | unde
 
 function describeStatus(streams: readonly RequestStream[], now: Micros): RequestStatus {
   const failing = streams.filter((stream) => isFailing(stream, now));
+  const failuresByClient: Record<string, number> = {};
+  for (const { client, counts } of streams) {
+    const failures = countUnsuccessful(counts);
+    if (failures > 0) failuresByClient[nameOf(client)] = (failuresByClient[nameOf(client)] ?? 0) + failures;
+  }
   return {
     failingClients: listClients(failing),
+    failuresByClient,
     lastSucceededAt: streams.map((stream) => stream.lastSucceededAt).reduce(pickLatest, undefined),
     lastFailedAt: streams.map((stream) => stream.lastFailedAt).reduce(pickLatest, undefined),
     ...sumRequestCounts(streams),

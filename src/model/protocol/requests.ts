@@ -38,6 +38,8 @@ export function countUnsuccessful({ failed, skipped, succeededLate }: RequestCou
 export interface RequestStatus extends RequestCounts {
   /** Clients that are still trying, and have had a failure since their last success in some shard. */
   readonly failingClients: readonly ClientId[];
+  /** {@link countUnsuccessful} for each client that has had a failure, by its name. */
+  readonly failuresByClient: Readonly<Record<string, number>>;
   readonly lastSucceededAt: Micros | undefined;
   readonly lastFailedAt: Micros | undefined;
 }

@@ -17,11 +17,6 @@ export function isWatchingDrillRun(state: DrillPlace): boolean {
   return !isDrillShown(state) && state.lesson?.drillResult !== undefined;
 }
 
-/** Every change to a run from the table, even a restart with other settings, leaves an undo step with its figures. */
-export function isDrillRunChanged({ lesson, undoRuns }: ViewState): boolean {
-  return lesson?.drillResult !== undefined && undoRuns.at(-1)?.lesson?.drillResult === lesson.drillResult;
-}
-
 /** The run behind the open run from the table. It may itself be a scenario or a lesson. */
 export function findOwnRun({ undoRuns, runBeforeDrill }: ViewState): SavedRun | undefined {
   return undoRuns.findLast(({ lesson }) => lesson?.drillResult === undefined) ?? runBeforeDrill;

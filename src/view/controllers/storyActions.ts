@@ -3,12 +3,13 @@
 import type { StoryAction } from "../narration/selectStory.ts";
 import { afterPreview } from "./closePreview.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
+import { showDrill } from "./drillNavigation.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import { replayFaultWithQuorum } from "./quorumReplay.ts";
 import { setReplicationMode } from "./replicationMode.ts";
 import { endScript, restartRun } from "./runLifecycle.ts";
 import { createVectorQuery } from "./searchQueries.ts";
-import { skipCountdown } from "./seek.ts";
+import { seekTo, skipCountdown } from "./seek.ts";
 import type { AppServices } from "./services.ts";
 import { showShard } from "./showShard.ts";
 import { canShowViolation, showViolation } from "./showViolation.ts";
@@ -64,6 +65,10 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       return await showShard(services, action.shard);
     case "skip":
       return await skipCountdown(services, action.countdown);
+    case "seek":
+      return await seekTo(services, action.at);
+    case "showDrill":
+      return await showDrill(services);
     case "endScript":
       return await endScript(services);
     case "restart":

@@ -44,6 +44,9 @@ export type StoryAction =
   | { readonly kind: "showShard"; readonly shard: number | undefined }
   /** Advances the run to just after the countdown ends. */
   | { readonly kind: "skip"; readonly countdown: Wait }
+  /** Moves the playhead to `at`, and pauses there. */
+  | { readonly kind: "seek"; readonly at: Micros }
+  | { readonly kind: "showDrill" }
   | { readonly kind: "endScript" }
   | { readonly kind: "restart" }
   /** Lets the run continue. `rate` is a new playback speed, where 1 is real speed. */

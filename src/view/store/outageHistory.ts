@@ -4,11 +4,18 @@ import type { Frame } from "../../model/protocol/frame.ts";
 import type { WriteOutage } from "../../model/protocol/requests.ts";
 import type { FrameBatch } from "./frameCollector.ts";
 
+export interface TimelineOutage extends WriteOutage {
+  /** Replaces the length in the label. Empty for a label without a length. */
+  readonly figure?: string;
+  /** True if this is the wait of one client, which other clients may have shared. */
+  readonly isOneWait?: boolean;
+}
+
 export interface OutageHistory {
   /** The outages of the cluster, or of the shard that is open. */
-  readonly overall: readonly WriteOutage[];
+  readonly overall: readonly TimelineOutage[];
   /** Empty except in the shard overview. */
-  readonly byShard: readonly (readonly WriteOutage[])[];
+  readonly byShard: readonly (readonly TimelineOutage[])[];
   /** The number of older outages that `overall` lacks. */
   readonly omitted: number;
   /** Set if the outages are not known all the way to the end of the run. */

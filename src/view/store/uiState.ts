@@ -12,6 +12,7 @@ import type { ShardedClusterSize } from "../../model/protocol/shardingCapacity.t
 import type { MachineId, MergedAnswer } from "../../model/protocol/shards.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
 import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
+import type { DrillResult } from "./drillResult.ts";
 import type { Lecture } from "./lectureState.ts";
 import type { LessonDraft } from "./lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
@@ -97,8 +98,8 @@ export interface LoadedScenario {
   readonly chapter?: GuidedLesson | undefined;
   /** The goal and the rules of a puzzle; absent for other scenarios. */
   readonly puzzle?: Puzzle | undefined;
-  /** The figures of a run that was opened from the failover drill, as a sentence; absent for other scenarios. */
-  readonly drillResult?: string | undefined;
+  /** Present only in a run that was opened from the failover drill. */
+  readonly drillResult?: DrillResult | undefined;
   /** The lesson that the user suspended to open this scenario, and the progress to resume from. */
   readonly within?: { readonly lesson: LoadedScenario; readonly left: LessonProgress } | undefined;
 }

@@ -15,6 +15,7 @@ import "./timeline/foot.css";
 import { isWatchingDrillRun } from "../controllers/drillNavigation.ts";
 import { isStorefrontOpen } from "../controllers/storefront.ts";
 import { isComputingRun } from "../narration/selectStory.ts";
+import { selectDrillResult } from "../store/drillResult.ts";
 import { isExploringLesson, isLessonOpen, selectMessageDiagramSpan } from "../store/lessonProgress.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -138,6 +139,7 @@ const RulesPicture = lazyComponent("The conflict resolution view", () => import(
 const CompareView = lazyComponent("Compare", () => import("./compare/CompareView.tsx"));
 const DrillView = lazyComponent("The failover drill", () => import("./drill/DrillView.tsx"));
 const DrillRunCard = lazyComponent("The drill’s result", () => import("./drill/DrillRunCard.tsx"));
+const DrillText = lazyComponent("The story", () => import("./drill/DrillNarration.tsx"), { isQuiet: true });
 
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {
@@ -167,9 +169,11 @@ function StageNarration() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
   const isShopOpen = useView(isStorefrontOpen);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
   if (isShopOpen && isSharded) return <ShardCustomer />;
   if (isTaught) return null;
   if (isShopOpen) return <CustomerText />;
+  if (followsDrill) return <DrillText />;
   return isSharded ? <ShardText /> : <StoryPanel />;
 }
 

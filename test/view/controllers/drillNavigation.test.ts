@@ -7,6 +7,7 @@ import { startLesson } from "../../../src/view/controllers/runLifecycle.ts";
 import { getStopTime, selectLessonProgress } from "../../../src/view/store/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../src/view/ui/lessons/builtInLessons.ts";
 import { playLesson } from "../../../src/view/ui/lessons/lessonPlayback.ts";
+import { aDrillResult } from "../../support/drillResults.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 it("keeps a lesson from running past its next scene", async () => {
@@ -18,7 +19,15 @@ it("keeps a lesson from running past its next scene", async () => {
   const stop = progress && getStopTime(progress);
   expect(stop).toBeDefined();
   const { inputs } = lesson;
-  await startLesson(page, { inputs, at: seconds(1), name: "", title: "", about: "", speed: 1, drillResult: "" });
+  await startLesson(page, {
+    inputs,
+    at: seconds(1),
+    name: "",
+    title: "",
+    about: "",
+    speed: 1,
+    drillResult: aDrillResult,
+  });
   await showDrill(page);
   await page.session.seek(seconds(60));
   expect((await page.session.inputs()).at).toBe(stop);

@@ -1,15 +1,19 @@
-/** The banner above a run that was opened from the drill's table: its failure, its figures and the way back. */
+/** The banner above a run that was opened from the drill's table: its failure, its figures, their cause and the way back. */
 import { ArrowLeft } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import { isDrillRunChanged, showDrill } from "../../controllers/drillNavigation.ts";
+import { showDrill } from "../../controllers/drillNavigation.ts";
+import { selectDrillResult } from "../../store/drillResult.ts";
+import { LARGE_VIEWPORT } from "../browser/breakpoints.ts";
 import { Button } from "../controls/Button.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import "./drillRun.css";
 
 export default function DrillRunCard(): ReactNode {
   const services = useServices();
   const lesson = useView((state) => state.lesson);
-  const isChanged = useView(isDrillRunChanged);
+  const result = useView(selectDrillResult);
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const heading = useRef<HTMLHeadingElement>(null);
   // The pressed cell is gone. On a heading, unlike on a button, Space still pauses the run.
   useEffect(() => heading.current?.focus(), []);
@@ -19,12 +23,20 @@ export default function DrillRunCard(): ReactNode {
       <h2 ref={heading} className="strong" tabIndex={-1}>
         {lesson.title}
       </h2>
-      <p className="small quiet">
-        <span className="drill-run-about">{lesson.about} </span>
-        <span className="strong ink">
-          {isChanged ? "The drill’s figures apply only to the run as it was opened." : lesson.drillResult}
-        </span>
-      </p>
+      {isLarge || result === undefined ? (
+        <p className="drill-run-text small quiet">
+          {isLarge ? lesson.about : null}{" "}
+          <span className="strong ink">
+            {result?.summary ?? "The drill’s figures apply only to the run as it was opened."}
+          </span>{" "}
+          {result?.cause}
+        </p>
+      ) : (
+        <details className="drill-run-text small quiet">
+          <summary className="strong ink">{result.headline}</summary>
+          {result.cause ?? lesson.about} {result.summary === result.headline ? null : result.summary}
+        </details>
+      )}
       <Button onClick={() => void showDrill(services)}>
         <ArrowLeft size={16} aria-hidden="true" />
         Back to the table

@@ -1,17 +1,19 @@
 /** Opens one of the drill's runs on the stage, or downloads it if the stage cannot show its cluster. */
 
 import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
-import { describeTrial } from "../../../data/drill/drillText.ts";
 import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../data/drill/drillTypes.ts";
 import type { ScenarioFile } from "../../../data/scenarios/schema.ts";
 import { findOwnRun, isDrillShown } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { queueRunChange } from "../../controllers/runChangeQueue.ts";
 import { replaceRun } from "../../controllers/runLifecycle.ts";
+import type { DrillResult } from "../../store/drillResult.ts";
 import { download } from "../controls/download.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { checkDisplayLimits, loadWordVectorsIfNeeded, parseScenarioRun } from "../share/scenarioFiles.ts";
+import { cellOutages } from "../timeline/outageBars.ts";
 import { getDrillSession } from "./drillSession.ts";
+import { createCellResult, createScenarioResult } from "./trialResult.ts";
 
 export interface WatchRequest {
   /** The id of the pressed button. */
@@ -32,10 +34,10 @@ export function fitsStage(setup: ClusterSetup): boolean {
   return checkDisplayLimits({ config: configOfSetup(setup) }) === undefined;
 }
 
-async function openOnStage(services: AppServices, text: string, { id, result }: WatchRequest): Promise<void> {
+async function openOnStage(services: AppServices, text: string, id: string, drillResult: DrillResult): Promise<void> {
   const { store } = services;
   const drill = getDrillSession(services);
-  await loadWordVectorsIfNeeded(text);
+  await Promise.all([loadWordVectorsIfNeeded(text), cellOutages.load()]);
   const run = parseScenarioRun(text, "Failover drill");
   if ("problem" in run) return store.getState().notify(run.problem);
   // The user's own run may still be opening behind the table, and replacing it now would cancel and lose it.
@@ -44,7 +46,7 @@ async function openOnStage(services: AppServices, text: string, { id, result }: 
   // A double click must not open the run twice.
   if (drill.watchedId === id) return;
   drill.watchedId = id;
-  const lesson = { ...run, drillResult: result };
+  const lesson = { ...run, drillResult };
   await replaceRun(services, { inputs: run.inputs, at: run.at, lesson, picture: "stage" }, "");
   const state = store.getState();
   if (state.lesson === lesson) {
@@ -53,10 +55,15 @@ async function openOnStage(services: AppServices, text: string, { id, result }: 
   } else if (drill.watchedId === id) drill.watchedId = undefined;
 }
 
-export async function watchTrial(services: AppServices, request: WatchRequest): Promise<void> {
-  const text = `${JSON.stringify(request.scenario, undefined, 2)}\n`;
-  if (fitsStage(request.scenario)) return await notifyOnError(services, () => openOnStage(services, text, request));
-  const name = `${request.id}.json`;
+async function openOrDownload(
+  services: AppServices,
+  id: string,
+  scenario: ScenarioFile,
+  result: DrillResult,
+): Promise<void> {
+  const text = `${JSON.stringify(scenario, undefined, 2)}\n`;
+  if (fitsStage(scenario)) return await notifyOnError(services, () => openOnStage(services, text, id, result));
+  const name = `${id}.json`;
   download(name, new Blob([text], { type: "application/json" }));
   services.store
     .getState()
@@ -65,7 +72,12 @@ export async function watchTrial(services: AppServices, request: WatchRequest): 
     );
 }
 
+/** Opens a run that belongs to no cell, such as the shortest way to lose a write. */
+export async function watchTrial(services: AppServices, { id, scenario, result }: WatchRequest): Promise<void> {
+  await openOrDownload(services, id, scenario, createScenarioResult(scenario, result));
+}
+
 /** Opens one run of a cell of the table. */
-export async function watchCell(services: AppServices, { id, trial }: CellWatchRequest): Promise<void> {
-  await watchTrial(services, { id, scenario: trial.scenario, result: describeTrial(trial) });
+export async function watchCell(services: AppServices, { id, column, trial }: CellWatchRequest): Promise<void> {
+  await openOrDownload(services, id, trial.scenario, createCellResult(trial, column));
 }

@@ -3,6 +3,7 @@ import { Check, X } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
 import { nameOf } from "../../../base/ids.ts";
 import { describeFailedWrites } from "../../narration/counterText.ts";
+import { countDrillFailures, selectDrillResult } from "../../store/drillResult.ts";
 import { countFailedSearches, countFailedWrites } from "../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../store/format.ts";
 import { countLostWrites, countWritesAtRisk } from "../../store/lostWrites.ts";
@@ -26,6 +27,8 @@ interface Counter {
   readonly detail?: (state: ViewState) => string | undefined;
   /** True if a count above zero is amber. */
   readonly isWarning?: boolean;
+  /** True if a run from the drill leaves its isolated clients out of this count, as the table does. */
+  readonly omitsIsolated?: boolean;
   /** The current count, or undefined to hide the counter. */
   readonly value: (state: ViewState) => number | undefined;
 }
@@ -43,12 +46,13 @@ const COUNTERS: readonly Counter[] = [
     name: "failed searches",
     singular: "failed search",
     meaning: "Searches that found nothing or timed out, or were not sent because too many requests were waiting.",
+    omitsIsolated: true,
     value: (state) => {
       const isShown =
         state.sharded === undefined
           ? selectVisibleMetrics(state).empty
           : isShardOverview(state) && state.furthest.empty > 0;
-      return isShown ? countFailedSearches(state) : undefined;
+      return isShown ? (countDrillFailures(state, "searches") ?? countFailedSearches(state)) : undefined;
     },
   },
   {
@@ -64,7 +68,9 @@ const COUNTERS: readonly Counter[] = [
     meaning: "Writes that were not acknowledged in time.",
     detail: describeFailedWrites,
     isWarning: true,
-    value: (state) => (state.furthest.failedWrites > 0 ? countFailedWrites(state) : undefined),
+    omitsIsolated: true,
+    value: (state) =>
+      state.furthest.failedWrites > 0 ? (countDrillFailures(state, "writes") ?? countFailedWrites(state)) : undefined,
   },
   {
     name: "recovered",
@@ -82,7 +88,14 @@ const COUNTERS: readonly Counter[] = [
 
 function CounterItem({ counter }: { readonly counter: Counter }) {
   const value = useView(counter.value);
-  const meaning = useView((state) => counter.detail?.(state) ?? counter.meaning);
+  const omitted = useView((state) =>
+    counter.omitsIsolated ? formatList(selectDrillResult(state)?.isolatedClients ?? []) : "",
+  );
+  const meaning = useView((state) =>
+    omitted === ""
+      ? (counter.detail?.(state) ?? counter.meaning)
+      : `${counter.meaning} The drill leaves out ${omitted}.`,
+  );
   if (value === undefined) return null;
   const name = value === 1 ? (counter.singular ?? counter.name) : counter.name;
   const note = value === 1 ? (counter.singularNote ?? counter.note) : counter.note;
@@ -124,7 +137,9 @@ function LostCounter() {
     counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0,
   );
   const isOpen = atRisk > 0 && holders !== "";
-  const count = isOpen ? atRisk : lost;
+  // The drill's table counts late acknowledgements separately.
+  const omitsLate = useView((state) => selectDrillResult(state) !== undefined) && late < lost;
+  const count = isOpen ? atRisk : lost - (omitsLate ? late : 0);
   const isWhole = count === 0;
   const [name, note] = isWhole
     ? ["nothing lost"]
@@ -132,7 +147,9 @@ function LostCounter() {
       ? ["at risk", `only on ${holders}`]
       : [
           "lost",
-          late > 0 ? `(${formatCount(late)} acknowledged late)` : `acknowledged ${lost === 1 ? "write" : "writes"}`,
+          late > 0
+            ? `(${omitsLate ? "plus " : ""}${formatCount(late)} acknowledged late)`
+            : `acknowledged ${lost === 1 ? "write" : "writes"}`,
         ];
   const label = isWhole ? "Nothing lost" : `${formatCount(count)} ${name} ${note}`;
   return (

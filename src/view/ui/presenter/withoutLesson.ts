@@ -1,5 +1,6 @@
 /** The narration and sandbox shortcuts for presenting a run that has no lesson. */
 import { summaryOfBuiltIn } from "../../../data/scenarios/builtInSummaries.ts";
+import { withDrillResult } from "../../narration/drillStory.ts";
 import { type Story, selectStory } from "../../narration/selectStory.ts";
 import { selectShardedStory } from "../../narration/shardedStories.ts";
 import { selectStoryHistory } from "../../narration/storyHistory.ts";
@@ -19,7 +20,7 @@ export function getPresentedStory(state: ViewState): Story {
   const story = selectShardedStory(state) ?? selectStory(state);
   const { lesson, travelled } = state;
   const summary = lesson && summaryOfBuiltIn(lesson.name);
-  if (lesson === undefined || summary === undefined) return story;
+  if (lesson === undefined || summary === undefined) return withDrillResult(story, state);
   const isCalm = story.step?.action.kind === "endScript" || selectStoryHistory(state).done.length === 0;
   if (isCalm && story.explains !== "allFailures") return { sentence: lesson.title, reason: summary };
   // Omit the story's question while a script is running, because the script answers it.

@@ -1,12 +1,13 @@
 /** Turns write outages into the bars of a timeline, with their labels and descriptions. */
 import { plural } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
-import type { WriteOutage } from "../../../model/protocol/requests.ts";
+import { lazyModule } from "../../../base/lazyModules.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { formatDuration } from "../../layout/timeFormat.ts";
+import { selectDrillResult } from "../../store/drillResult.ts";
 import { formatList, formatNames } from "../../store/format.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
-import { NO_OUTAGES, type OutageHistory } from "../../store/outageHistory.ts";
+import { NO_OUTAGES, type OutageHistory, type TimelineOutage } from "../../store/outageHistory.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 
 /** More clients or shards than this are counted instead of named. */
@@ -14,7 +15,7 @@ const MAX_NAMES = 4;
 /** The outages of more shards than this are described together. */
 const MAX_SHARD_LINES = 8;
 
-export interface OutageBar extends Pick<WriteOutage, "from" | "to"> {
+export interface OutageBar extends Pick<TimelineOutage, "from" | "to" | "figure"> {
   /** For example " for c1" or " in shard A". Empty if the outage affects everyone. */
   readonly scope: string;
 }
@@ -24,18 +25,25 @@ export interface OutageBars extends Pick<OutageHistory, "omitted" | "knownUntil"
   readonly byShard: readonly (readonly OutageBar[])[];
 }
 
+/** Loaded before a run from the drill opens. */
+export const cellOutages = lazyModule(() => import("./cellOutages.ts"));
+
 /** Many lessons ask whether writes continue, so outages stay hidden until the last question is answered. */
 export function selectVisibleOutages(state: ViewState): OutageHistory {
-  return hasOpenQuestion(state) ? NO_OUTAGES : state.outages;
+  if (hasOpenQuestion(state)) return NO_OUTAGES;
+  const result = state.preview === undefined ? selectDrillResult(state) : undefined;
+  return (result && cellOutages.loaded?.selectCellOutages(state, result)) ?? state.outages;
 }
 
-function nameClients({ clients }: WriteOutage, clientCount: number): string {
+function nameClients({ clients, isOneWait }: TimelineOutage, clientCount: number): string {
+  if (isOneWait) return ` seen by ${formatNames(clients)}`;
   if (clients.length >= clientCount) return "";
   return ` for ${clients.length > MAX_NAMES ? plural(clients.length, "client") : formatNames(clients)}`;
 }
 
-function nameShards({ from, to }: WriteOutage, byShard: OutageHistory["byShard"]): string {
-  const isPart = (part: WriteOutage) => part.from >= from && (to === undefined || part.from < to);
+function nameShards({ from, to, isOneWait }: TimelineOutage, byShard: OutageHistory["byShard"]): string {
+  const isPart = (part: TimelineOutage) =>
+    part.isOneWait === isOneWait && part.from >= from && (to === undefined || part.from < to);
   const names = byShard.flatMap((outages, shard) => (outages.some(isPart) ? shardName(shard) : []));
   if (names.length === 0) return "";
   if (names.length > MAX_NAMES) return ` across ${names.length} shards`;
@@ -43,9 +51,10 @@ function nameShards({ from, to }: WriteOutage, byShard: OutageHistory["byShard"]
 }
 
 export function buildOutageBars(history: OutageHistory, clientCount: number): OutageBars {
-  const toBar = (outage: WriteOutage, shards: string): OutageBar => ({
+  const toBar = (outage: TimelineOutage, shards: string): OutageBar => ({
     from: outage.from,
     to: outage.to,
+    ...(outage.figure !== undefined && { figure: outage.figure }),
     scope: `${nameClients(outage, clientCount)}${shards}`,
   });
   return {
@@ -56,9 +65,10 @@ export function buildOutageBars(history: OutageHistory, clientCount: number): Ou
 }
 
 /** A bar's labels, longest first. An ongoing outage is measured up to `end`. */
-export function listOutageLabels({ from, to, scope }: OutageBar, end: number): readonly [string, ...string[]] {
-  const duration = formatDuration((to ?? end) - from);
-  return [`write outage${scope}, ${duration}`, `outage${scope}, ${duration}`, "write outage", "outage"];
+export function listOutageLabels({ from, to, scope, figure }: OutageBar, end: number): readonly [string, ...string[]] {
+  const length = figure === "" ? "" : `, ${figure ?? formatDuration((to ?? end) - from)}`;
+  const brief = figure ? `outage${length}` : "write outage";
+  return [`write outage${scope}${length}`, `outage${scope}${length}`, brief, figure || "outage"];
 }
 
 export function findOutageAt(bars: readonly OutageBar[], at: number, end: number): OutageBar | undefined {
@@ -75,9 +85,9 @@ export function describeOutagesAt(
   const describe = (bars: readonly OutageBar[], subject: string) => {
     const bar = findOutageAt(bars, at, end);
     if (bar === undefined) return [];
-    const { from, to, scope } = bar;
+    const { from, to, scope, figure } = bar;
     const times = to === undefined ? `since ${formatClock(from)}` : `from ${formatClock(from)} to ${formatClock(to)}`;
-    return [`${subject}${scope} ${times} (${formatDuration((to ?? end) - from)})`];
+    return [`${subject}${scope} ${times} (${figure || formatDuration((to ?? end) - from)})`];
   };
   const lines = byShard.flatMap((bars, shard) => describe(bars, `Shard ${shardName(shard)}: write outage`));
   return lines.length === 0 || lines.length > MAX_SHARD_LINES ? describe(overall, "Write outage") : lines;

@@ -9,6 +9,7 @@ import { builtInToLoadedScenario } from "../../../../src/view/controllers/builtI
 import { leaveLessons, startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
 import { openRunContent, pauseAndCaptureRun } from "../../../../src/view/ui/share/runContent.ts";
 import { AUTOSAVE_INTERVAL_MS, RunSaver, type RunSaverPlatform } from "../../../../src/view/ui/share/runSaver.ts";
+import { aDrillResult } from "../../../support/drillResults.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
 
 let tabs = 0;
@@ -75,7 +76,15 @@ describe("RunSaver", () => {
     await saver.autosave();
     const own = await saver.read(saver.tab);
     const inputs = { ...own.inputs, commands: [] };
-    await startLesson(page, { inputs, at: seconds(1), name: "", title: "", about: "", speed: 1, drillResult: "" });
+    await startLesson(page, {
+      inputs,
+      at: seconds(1),
+      name: "",
+      title: "",
+      about: "",
+      speed: 1,
+      drillResult: aDrillResult,
+    });
     await pauseAndCaptureRun(page);
     await saver.autosave();
     expect(await saver.read(saver.tab)).toEqual(own);

@@ -1,0 +1,57 @@
+/** What the failover drill knows about a run that was opened from its table. */
+import type { ClientId } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
+import { countUnsuccessful, type RequestKind } from "../../model/protocol/requests.ts";
+import type { ViewState } from "./viewStore.ts";
+
+/** A time to which the large button advances. `label` is the button's text until then. */
+export interface DrillMoment {
+  readonly at: Micros;
+  readonly label: string;
+}
+
+/** The longest wait of one client, which is the cell's outage. */
+export interface CellOutage {
+  readonly client: ClientId;
+  readonly shard: number;
+  readonly from: Micros;
+  readonly to: Micros;
+  /** The length as the cell shows it, such as "19 s". */
+  readonly figure: string;
+  readonly phases: readonly { readonly to: Micros; readonly text: string }[];
+}
+
+export interface DrillResult {
+  /** The run's figures as a sentence. */
+  readonly summary: string;
+  readonly cause: string | undefined;
+  /** The figures in a few words, for the headline at the end. */
+  readonly headline: string;
+  readonly outage: CellOutage | undefined;
+  /** The names of the clients whose failed requests the drill leaves out. */
+  readonly isolatedClients: readonly string[];
+  /** In order. The last one is at `endsAt`. */
+  readonly moments: readonly DrillMoment[];
+  readonly endsAt: Micros;
+}
+
+/**
+ * The drill's result, for as long as it describes the run on the stage. Every change to the run, even a restart with
+ * other settings, leaves an undo step with the same result.
+ */
+export function selectDrillResult({
+  lesson,
+  undoRuns,
+}: Pick<ViewState, "lesson" | "undoRuns">): DrillResult | undefined {
+  const result = lesson?.drillResult;
+  return undoRuns.at(-1)?.lesson?.drillResult === result ? undefined : result;
+}
+
+/** The failed requests as the drill counts them; undefined unless its result applies. */
+export function countDrillFailures(state: ViewState, kind: RequestKind): number | undefined {
+  const status = state.requests?.[kind];
+  const leftOut = selectDrillResult(state)?.isolatedClients;
+  return (
+    status && leftOut?.reduce((rest, name) => rest - (status.failuresByClient[name] ?? 0), countUnsuccessful(status))
+  );
+}
