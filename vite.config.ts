@@ -7,6 +7,7 @@ import react from "@vitejs/plugin-react";
 import { playwright } from "@vitest/browser-playwright";
 import type { Plugin } from "vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
+import { buildIdPlugin } from "./src/build/buildId.ts";
 import { backdateBuildPlugin } from "./src/build/buildIfStale.ts";
 import { defineChunks } from "./src/build/codeSplitting.ts";
 import { customMediaPlugin } from "./src/build/customMedia.ts";
@@ -262,6 +263,7 @@ const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig
   base: "./",
   plugins: [
     react(),
+    buildIdPlugin,
     customMediaPlugin(CUSTOM_MEDIA_QUERIES),
     matches.plugin,
     ...(mode === "single"

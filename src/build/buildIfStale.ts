@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
 
-const BUILD_INPUTS = [
+export const BUILD_INPUTS: readonly string[] = [
   "src",
   "public",
   "index.html",

@@ -1,6 +1,7 @@
 /** Computes a drill's table, and then the searches for a lost write. The command and the library share it. */
 import type { DrillTable, LossSearch, TrialRunner } from "../../data/drill/drillTypes.ts";
 import { findShortestLoss } from "../../data/drill/lossSearch.ts";
+import { formatSearchProgress } from "../../data/drill/lossSearchText.ts";
 import { runDrill } from "../../data/drill/runDrill.ts";
 
 export interface SearchChoices {
@@ -27,8 +28,10 @@ export async function executeDrill(
   const searches: LossSearch[] = [];
   if (!findLoss && !diskLoss) return { table, searches };
   for (const [at, column] of table.columns.entries()) {
-    const report = ({ sequences }: LossSearch): void =>
-      onProgress?.(`searching cluster ${at + 1} of ${table.columns.length} for a lost write, sequence ${sequences}`);
+    const report = (search: LossSearch): void => {
+      if (search.status === "searching")
+        onProgress?.(`cluster ${at + 1}/${table.columns.length}: ${formatSearchProgress(search.level)}`);
+    };
     searches.push(await findShortestLoss(column, diskLoss, runner, report));
   }
   return { table, searches };

@@ -6,10 +6,11 @@ import { eraOfModel } from "../scenarios/legacyDefaults.ts";
 import { checkScenario, type ScenarioResult } from "../scenarios/scenario.ts";
 import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/scenarioProblem.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../scenarios/schema.ts";
-import { flag, integerWithin, listSchema, nonEmptyString, strictRecord } from "../scenarios/validators.ts";
+import { flag, integerWithin, listSchema, nonEmptyString, oneOf, strictRecord } from "../scenarios/validators.ts";
 import { setupOfScenario } from "./clusterSetup.ts";
 import { MAX_DRILL_CLUSTERS } from "./drillPlan.ts";
 import type { DrillCluster } from "./drillTypes.ts";
+import { FAILURE_IDS, type FailureId } from "./failures.ts";
 
 /** Version of the documents that are written; newer ones are refused. */
 const DOCUMENT_VERSION = 1;
@@ -19,6 +20,8 @@ const MAX_NAME_LENGTH = 100;
 export interface LinkedCluster extends DrillCluster {
   /** Present if the search for a lost write was requested for this cluster. */
   readonly search?: { readonly includesDiskLoss: boolean } | undefined;
+  /** The row of the selected cell, if that cell is in this column. */
+  readonly selected?: FailureId | undefined;
 }
 
 /** The scenario's own schema checks the sections. */
@@ -28,6 +31,7 @@ const cluster = strictRecord({
   name: nonEmptyString.check(z.maxLength(MAX_NAME_LENGTH, `must have at most ${MAX_NAME_LENGTH} characters`)),
   setup: strictRecord({ cluster: section, shards: section, network: section, workload: section }),
   search: z.optional(strictRecord({ includesDiskLoss: flag })),
+  selected: z.optional(oneOf(FAILURE_IDS)),
 });
 
 const document = strictRecord({
@@ -43,7 +47,12 @@ const versions = z.object({ version: z.number(), model: z.number() });
 
 /** The fragment, without "#", of a link to the drill of these clusters. */
 export function drillLinkFragment(clusters: readonly LinkedCluster[]): string {
-  const entries = clusters.map(({ name, setup, search }) => ({ name, setup: setupOfScenario(setup), search }));
+  const entries = clusters.map(({ name, setup, search, selected }) => ({
+    name,
+    setup: setupOfScenario(setup),
+    search,
+    selected,
+  }));
   return packFragment("drill", JSON.stringify({ version: DOCUMENT_VERSION, model: MODEL_VERSION, clusters: entries }));
 }
 
@@ -63,6 +72,8 @@ function parseDocument(json: unknown): ScenarioResult<readonly LinkedCluster[]> 
   for (const [index, entry] of checked.data.clusters.entries()) {
     const file = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...entry.setup }, era);
     if (!file.ok) return cannotOpen(`clusters[${index}].setup.${file.problem}`);
+    if (entry.selected !== undefined && clusters.some(({ selected }) => selected !== undefined))
+      return cannotOpen(`clusters[${index}].selected: only one cluster can have a selected cell`);
     clusters.push({ ...entry, setup: setupOfScenario(file.value) });
   }
   return { ok: true, value: clusters };

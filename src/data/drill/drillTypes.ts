@@ -184,6 +184,17 @@ export interface DrillTable {
   readonly totalRuns: number;
 }
 
+/** The search's progress through the sequences of one length. */
+export interface SearchLevel {
+  /** 0 for the run without faults, with which the search starts. */
+  readonly steps: number;
+  /** The sequences that lost no write, counted from the level's first one without gaps. */
+  readonly tried: number;
+  readonly total: number;
+  /** Less than `total` if the search's limit falls within this level. */
+  readonly allowed: number;
+}
+
 /**
  * The state of the search for the shortest sequence of faults that loses a write. It is "exhausted" if no sequence of up
  * to `MAX_LOSS_STEPS` lost a write, and "limited" if it stopped at `MAX_LOSS_SEQUENCES`.
@@ -193,7 +204,9 @@ export type LossSearch = {
   readonly sequences: number;
   readonly includesDiskLoss: boolean;
 } & (
-  | { readonly status: "searching" | "exhausted" | "limited" }
+  | { readonly status: "searching"; readonly level: SearchLevel }
+  | { readonly status: "limited"; readonly level: SearchLevel }
+  | { readonly status: "exhausted" }
   | { readonly status: "found"; readonly trial: SequenceTrial }
 );
 

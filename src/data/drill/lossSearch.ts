@@ -10,12 +10,17 @@ export const MAX_LOSS_SEQUENCES = 2_000;
 
 type Sequence = readonly LossStep[];
 
+/** The state of a search before its first run. */
+export function createLossSearch(includesDiskLoss: boolean): LossSearch {
+  return { status: "searching", sequences: 0, includesDiskLoss, level: { steps: 0, tried: 0, total: 1, allowed: 1 } };
+}
+
 /** Runs the sequences until one loses a write. The results have no gaps, and end with the first loss in the list. */
 async function runUntilLoss(
   setup: ClusterSetup,
   sequences: readonly Sequence[],
   runner: TrialRunner,
-  onTrial: () => void,
+  onTrial?: (tried: number) => void,
 ): Promise<readonly SequenceTrial[]> {
   const arrived = new Map<number, SequenceTrial>();
   const trials: SequenceTrial[] = [];
@@ -29,7 +34,7 @@ async function runUntilLoss(
       for (let next = arrived.get(trials.length); next !== undefined; next = arrived.get(trials.length)) {
         trials.push(next);
         if (next.lostWrites > 0) return "stop";
-        onTrial();
+        onTrial?.(trials.length);
       }
       return "continue";
     },
@@ -48,18 +53,19 @@ export async function findShortestLoss(
   const config = configOfSetup(tested);
   // The run without faults only finds the members' roles, so it is not counted.
   let level: readonly Sequence[] = [[]];
-  let sequences = -1;
+  let sequences = 0;
   for (let length = 0; level.length > 0; length += 1) {
-    const allowed = level.slice(0, maxSequences - sequences);
-    let tried = sequences;
-    const trials = await runUntilLoss(tested, allowed, runner, () => {
-      tried += 1;
-      onProgress?.({ status: "searching", sequences: tried, includesDiskLoss });
-    });
-    sequences += trials.length;
+    const allowed = length === 0 ? level : level.slice(0, maxSequences - sequences);
+    const size = { steps: length, total: level.length, allowed: allowed.length };
+    const report = (tried: number): void =>
+      onProgress?.({ status: "searching", sequences: sequences + tried, includesDiskLoss, level: { ...size, tried } });
+    report(0);
+    const trials = await runUntilLoss(tested, allowed, runner, length === 0 ? undefined : report);
+    if (length > 0) sequences += trials.length;
     const trial = trials.at(-1);
     if (trial !== undefined && trial.lostWrites > 0) return { status: "found", trial, sequences, includesDiskLoss };
-    if (allowed.length < level.length) return { status: "limited", sequences, includesDiskLoss };
+    if (allowed.length < level.length)
+      return { status: "limited", sequences, includesDiskLoss, level: { ...size, tried: trials.length } };
     if (length === MAX_LOSS_STEPS) break;
     // Every run ends with a repair, so healing as the last step would only repeat a shorter sequence.
     const isUseful = ({ kind }: LossStep): boolean => kind !== "heal" || length + 1 < MAX_LOSS_STEPS;

@@ -8,7 +8,7 @@ import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 const CLUSTERS: readonly LinkedCluster[] = [
   { name: "Today", setup: { cluster: { preset: "patroni" } }, search: { includesDiskLoss: true } },
   { name: '<b>"Größer"</b> | 🙂', setup: { cluster: { replicas: 2 }, shards: { count: 3, machines: 4 } } },
-  { name: "Defaults", setup: {}, search: { includesDiskLoss: false } },
+  { name: "Defaults", setup: {}, search: { includesDiskLoss: false }, selected: "leader-crash" },
 ];
 const FRAGMENT = drillLinkFragment(CLUSTERS);
 
@@ -21,7 +21,7 @@ function linkWith(fields: object): string {
   return packFragment("drill", JSON.stringify({ version: 1, model: MODEL_VERSION, clusters: CLUSTERS, ...fields }));
 }
 
-it("keeps the names, setups and requested searches", () => {
+it("keeps the names, setups, requested searches and selected cell", () => {
   expect(FRAGMENT).toMatch(/^drill=1\.[\w-]+$/);
   expect(readDrillLink(FRAGMENT)).toEqual({ ok: true, value: CLUSTERS });
 });
@@ -59,6 +59,8 @@ it.each([
   ["no clusters", linkWith({ clusters: [] }), "at least 1 entry"],
   ["four clusters", linkWith({ clusters: [...CLUSTERS, CLUSTERS[0]] }), "at most 3 entries"],
   ["a long name", linkWith({ clusters: [{ name: "x".repeat(101), setup: {} }] }), "clusters[0].name"],
+  ["an unknown failure", linkWith({ clusters: [{ name: "A", setup: {}, selected: "x" }] }), "clusters[0].selected"],
+  ["two selected cells", linkWith({ clusters: [CLUSTERS[2], CLUSTERS[2]] }), "clusters[1].selected: only one"],
   ["actions", linkWith({ clusters: [{ name: "A", setup: { actions: [] } }] }), "unknown option"],
   [
     "an impossible cluster",

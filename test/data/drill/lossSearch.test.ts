@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
-import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
-import { findShortestLoss } from "../../../src/data/drill/lossSearch.ts";
+import type { ClusterSetup, LossSearch } from "../../../src/data/drill/drillTypes.ts";
+import { createLossSearch, findShortestLoss } from "../../../src/data/drill/lossSearch.ts";
 import { describeLossSearch } from "../../../src/data/drill/lossSearchText.ts";
 import { runTrial } from "../../../src/data/drill/runTrial.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
@@ -49,9 +49,20 @@ describe("the search for the shortest way to lose a write", () => {
 
   it("says when its limit ended the search", async () => {
     const search = await findShortestLoss(columnOf({}), false, inlineRunner, undefined, 8);
-    expect(describeLossSearch(search)).toBe(
-      "Nothing found before the search reached its limit of 8 sequences, without disk loss",
+    expect(describeLossSearch(search)).toMatch(
+      /^Nothing found in 5 sequences of 1 step or in 3 of \d+ sequences of 2 steps, without disk loss. The search stopped at its limit of 8 sequences$/,
     );
+  });
+
+  it("reports each level from its start, and counts its sequences without gaps", async () => {
+    const states: LossSearch[] = [];
+    await findShortestLoss(columnOf({}), false, createReversingRunner(3), (state) => states.push(state), 7);
+    expect(states[0]).toEqual(createLossSearch(false));
+    expect(states.map((state) => "level" in state && [state.level.steps, state.level.tried, state.sequences])).toEqual([
+      [0, 0, 0],
+      ...[0, 1, 2, 3, 4, 5].map((tried) => [1, tried, tried]),
+      ...[0, 1, 2].map((tried) => [2, tried, 5 + tried]),
+    ]);
   });
 
   it("runs no sequence after the first loss in this thread", async () => {

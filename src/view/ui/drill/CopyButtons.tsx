@@ -4,6 +4,8 @@ import { type ReactNode, useState } from "react";
 import type { DrillTable } from "../../../data/drill/drillTypes.ts";
 import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
+import { useServices } from "../hooks/appContext.ts";
+import { getDrillSession } from "./drillSession.ts";
 import type { Searches } from "./drillState.ts";
 import { buildDrillMarkdown, buildDrillUrl } from "./shareDrill.ts";
 
@@ -25,11 +27,12 @@ function selectText(field: HTMLTextAreaElement | null): void {
 }
 
 export function CopyButtons({ table, searches }: CopyButtonsProps): ReactNode {
+  const drill = getDrillSession(useServices());
   /** Confirmed until the pointer or the focus leaves the button. */
   const [copied, setCopied] = useState<Format>();
   const [refused, setRefused] = useState<{ readonly noun: string; readonly text: string }>();
   const copy = async (format: Format): Promise<void> => {
-    const text = format.build(table, searches);
+    const text = format.build(table, searches, drill.store.getState().selected);
     try {
       await copyToClipboard(text);
       setCopied(format);

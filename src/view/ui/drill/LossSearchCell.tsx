@@ -2,7 +2,7 @@
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { plural } from "../../../base/formatText.ts";
 import type { DrillColumn, LossSearch } from "../../../data/drill/drillTypes.ts";
-import { describeLossSearch } from "../../../data/drill/lossSearchText.ts";
+import { describeCancelledSearch, describeLossSearch } from "../../../data/drill/lossSearchText.ts";
 import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { useServices } from "../hooks/appContext.ts";
@@ -20,7 +20,7 @@ interface LossSearchCellProps {
 
 function describeWork(work: Work<LossSearch>): string {
   if (work.status === "failed") return `The search failed: ${work.error}`;
-  if (work.status === "cancelled") return `Cancelled after ${plural(work.value.sequences, "sequence")}.`;
+  if (work.status === "cancelled" && work.value.status === "searching") return describeCancelledSearch(work.value);
   return describeLossSearch(work.value);
 }
 

@@ -3,25 +3,27 @@ import { createStore } from "zustand/vanilla";
 import type { LinkedCluster } from "../../../data/drill/drillLink.ts";
 import { planDrill } from "../../../data/drill/drillPlan.ts";
 import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../../data/drill/drillTypes.ts";
-import { findShortestLoss } from "../../../data/drill/lossSearch.ts";
+import { createLossSearch, findShortestLoss } from "../../../data/drill/lossSearch.ts";
 import { runDrill } from "../../../data/drill/runDrill.ts";
+import { createTrialStorage } from "../../storage/trialStorage.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { CachedTrials } from "./cachedTrials.ts";
+import { followSelection, validateSelection } from "./cellSelection.ts";
 import { Computations } from "./computations.ts";
-import { type DrillState, searchKey } from "./drillState.ts";
+import { type DrillState, type SelectedCell, searchKey } from "./drillState.ts";
 import { trackShownDrill } from "./trackShownDrill.ts";
 
 /** The id of the table's computation. A search's id is its `searchKey`. */
 const TABLE_ID = "table";
 
 export class DrillSession {
-  readonly store = createStore<DrillState>(() => ({ table: undefined, searches: new Map() }));
+  readonly store = createStore<DrillState>(() => ({ table: undefined, searches: new Map(), selected: undefined }));
   /** The id of the button whose run the user is watching. It gets the focus when the table returns. */
   watchedId: string | undefined;
   readonly #computations: Computations;
 
   constructor({ openTrialPool }: Pick<AppServices, "openTrialPool">) {
-    this.#computations = new Computations(new CachedTrials(openTrialPool));
+    this.#computations = new Computations(new CachedTrials(openTrialPool, createTrialStorage()));
   }
 
   /** Replaces the columns. Clusters that stay keep their results and searches. */
@@ -33,11 +35,18 @@ export class DrillSession {
   }
 
   openLinked(clusters: readonly LinkedCluster[]): void {
+    this.select(undefined);
     this.setClusters(clusters);
     for (const [index, column] of (this.store.getState().table?.value.columns ?? []).entries()) {
-      const search = clusters[index]?.search;
+      const { search, selected } = clusters[index] ?? {};
+      if (selected !== undefined) this.select({ column: index, failure: selected });
       if (search !== undefined) this.search(column, search.includesDiskLoss);
     }
+  }
+
+  /** A cell that the table lacks, or whose failure does not apply, clears the selection. */
+  select(cell: SelectedCell | undefined): void {
+    this.store.setState(({ table }) => ({ selected: validateSelection(cell, table?.value.columns ?? []) }));
   }
 
   cancelTable(): void {
@@ -53,7 +62,7 @@ export class DrillSession {
   search(column: DrillColumn, includesDiskLoss: boolean): void {
     const key = searchKey(column);
     this.#computations.start<LossSearch>(key, {
-      initial: { status: "searching", sequences: 0, includesDiskLoss },
+      initial: createLossSearch(includesDiskLoss),
       compute: (runner, onProgress) => findShortestLoss(column, includesDiskLoss, runner, onProgress),
       publish: (work) => this.store.setState(({ searches }) => ({ searches: new Map(searches).set(key, work) })),
     });
@@ -82,7 +91,11 @@ export class DrillSession {
     this.#computations.start(TABLE_ID, {
       initial,
       compute: (runner, onProgress) => runDrill(plan, runner, onProgress),
-      publish: (table) => this.store.setState({ table }),
+      publish: (table) =>
+        this.store.setState(({ table: before, selected }) => ({
+          table,
+          selected: followSelection(selected, before?.value.columns ?? [], table.value.columns),
+        })),
     });
   }
 }

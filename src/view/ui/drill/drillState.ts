@@ -1,5 +1,6 @@
 /** What the page knows about its drill: the table and the searches, each with the status of its computation. */
 import type { DrillColumn, DrillTable, LossSearch } from "../../../data/drill/drillTypes.ts";
+import type { FailureId } from "../../../data/drill/failures.ts";
 
 /** A computation and its result so far. */
 export type Work<Value> = { readonly value: Value } & (
@@ -10,10 +11,18 @@ export type Work<Value> = { readonly value: Value } & (
 /** By `searchKey`, so that a search stays with its cluster when other columns change. */
 export type Searches = ReadonlyMap<string, Work<LossSearch>>;
 
+export interface SelectedCell {
+  /** An index into the table's columns. */
+  readonly column: number;
+  readonly failure: FailureId;
+}
+
 export interface DrillState {
   /** Undefined until the user has described a cluster. */
   readonly table: Work<DrillTable> | undefined;
   readonly searches: Searches;
+  /** Always a cell of `table` whose failure applies. The cell may have no result yet. */
+  readonly selected: SelectedCell | undefined;
   /** The stage's setup as JSON, when the user last accepted or declined to test it. */
   readonly answeredStageSetup?: string;
 }

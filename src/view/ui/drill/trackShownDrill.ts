@@ -16,9 +16,9 @@ function isDrillOpen(state: ViewState): boolean {
 /** Both stores last as long as the page, so the subscriptions never end. */
 export function trackShownDrill(viewStore: ViewStore, drillStore: StoreApi<DrillState>): void {
   const save = (): void => {
-    const { table, searches } = drillStore.getState();
+    const { table, searches, selected } = drillStore.getState();
     const isOpen = table !== undefined && isDrillOpen(viewStore.getState());
-    saveShownDrill(isOpen ? buildDrillFragment(table.value, searches) : undefined);
+    saveShownDrill(isOpen ? buildDrillFragment(table.value, searches, selected) : undefined);
   };
   drillStore.subscribe(save);
   viewStore.subscribe((now, before) => {

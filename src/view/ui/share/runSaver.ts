@@ -13,6 +13,7 @@ import { requestPersistentStorage } from "../../storage/persistence.ts";
 import { RunStorage } from "../../storage/runStorage.ts";
 import type { StoredRun, StoredRunKind, StoredRunSummary } from "../../storage/storedRun.ts";
 import { claimTabId, createRandomId, createTabIdStorage, storeTabId, type TabPlatform } from "../../storage/tabId.ts";
+import { dropStoredTrials } from "../../storage/trialDatabase.ts";
 import { isLessonLoading } from "../../store/lectureState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../hooks/appContext.ts";
@@ -100,7 +101,7 @@ export class RunSaver {
 
   /** With `resume`, the tab continues its previous autosave. Otherwise it starts a new one. */
   static async open(services: AppServices, resume: boolean, platform = createBrowserPlatform()): Promise<RunSaver> {
-    const runs = await RunStorage.open(undefined, dropOldestVectors);
+    const runs = await RunStorage.open(undefined, async () => (await dropStoredTrials()) || dropOldestVectors());
     return new RunSaver(services, platform, runs, await claimTabId(platform, resume));
   }
 

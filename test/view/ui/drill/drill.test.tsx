@@ -245,7 +245,7 @@ it("searches for a lost write, can cancel the search, and puts it in the link", 
   await complete();
   workers.allowed = 0;
   await user.click(button(/^Find it/));
-  expect(screen.getByText(/^Searching… 0 sequences tried/)).toBeVisible();
+  expect(screen.getByText(/^Starting with a run without faults/)).toBeVisible();
   expect(button(/^Cancel the search/)).toHaveFocus();
   await user.keyboard("{Enter}");
   expect(workers.openPools).toBe(0);
