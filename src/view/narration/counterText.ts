@@ -50,10 +50,10 @@ export function summarizeRun(
   facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
   failed: FailedRequests,
   isLossPending = false,
-  stranded = 0,
+  stranded?: number,
 ): RunSummary {
   const summary = summarizeGuarantees(facts, isLossPending);
-  if (stranded > 0 && (summary.state === "intact" || summary.state === "counted")) {
+  if (stranded !== undefined && (summary.state === "intact" || summary.state === "counted")) {
     const sentence = `${plural(stranded, "write")} at risk`;
     return { state: "failed", note: "", sentence, short: `${formatCount(stranded)} at risk` };
   }

@@ -20,6 +20,7 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   return {
     sentence: story.sentence,
     reason: phase?.text ?? story.reason,
+    ...(story.warnsOfLoss && { warnsOfLoss: true }),
     ...link,
     step: { label: next.label, action: { kind: "seek", at: next.at } },
   };

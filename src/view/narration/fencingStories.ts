@@ -89,6 +89,7 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
     return {
       about,
       explains: "someFailures",
+      warnsOfLoss: true,
       sentence: describeWritesAtRisk(writers, health.facts.clients.length),
       ...outlook,
       reason: next && !group?.election ? `${fault} ${next.reason}` : fault,

@@ -40,6 +40,7 @@ export function narrateIsolatedLeaders(context: ShardedStoryContext): Story | un
   const away = describeUnavailableMachines(context);
   return {
     explains: "allFailures",
+    warnsOfLoss: true,
     sentence: pickFittingHeadline(
       describeWritesAtRisk(first.writers, facts.clients.length, place),
       `New writes${place} are at risk.`,

@@ -86,6 +86,8 @@ export interface Story {
   /** True when the logs on the stage show what the sentence says. Their cells then show term numbers. */
   readonly readsLogs?: true;
   readonly trace?: StoryTrace;
+  /** True if the sentence says that writes are at risk. The counters are then amber even before the first such write. */
+  readonly warnsOfLoss?: true;
   /** A line under the button: a side effect, or the reason why nothing needs to be done. */
   readonly note?: string;
   /** A link after the note: another way to continue. */

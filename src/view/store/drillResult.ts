@@ -1,7 +1,8 @@
 /** What the failover drill knows about a run that was opened from its table. */
 import type { ClientId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { countUnsuccessful, type RequestKind } from "../../model/protocol/requests.ts";
+import { countUnsuccessful, type RequestStatus } from "../../model/protocol/requests.ts";
+import type { FailedRequests } from "./failedRequests.ts";
 import type { ViewState } from "./viewStore.ts";
 
 /** A time to which the large button advances. `label` is the button's text until then. */
@@ -48,10 +49,11 @@ export function selectDrillResult({
 }
 
 /** The failed requests as the drill counts them; undefined unless its result applies. */
-export function countDrillFailures(state: ViewState, kind: RequestKind): number | undefined {
-  const status = state.requests?.[kind];
+export function countDrillFailures(state: ViewState): FailedRequests | undefined {
+  const { requests } = state;
   const leftOut = selectDrillResult(state)?.isolatedClients;
-  return (
-    status && leftOut?.reduce((rest, name) => rest - (status.failuresByClient[name] ?? 0), countUnsuccessful(status))
-  );
+  if (requests === undefined || leftOut === undefined) return undefined;
+  const count = (status: RequestStatus): number =>
+    leftOut.reduce((rest, name) => rest - (status.failuresByClient[name] ?? 0), countUnsuccessful(status));
+  return { writes: count(requests.writes), reads: count(requests.reads), searches: count(requests.searches) };
 }

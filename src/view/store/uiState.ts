@@ -191,6 +191,7 @@ export interface ShownStory {
   readonly sentence: string;
   readonly reason: string;
   readonly question?: string | undefined;
+  readonly warnsOfLoss?: true | undefined;
 }
 
 /** Real time in milliseconds after which a notice disappears. */

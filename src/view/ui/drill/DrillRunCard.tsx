@@ -33,7 +33,7 @@ export default function DrillRunCard(): ReactNode {
         </p>
       ) : (
         <details className="drill-run-text small quiet">
-          <summary className="strong ink">{result.headline}</summary>
+          <summary className="strong ink">Result: {result.headline}</summary>
           {result.cause ?? lesson.about} {result.summary === result.headline ? null : result.summary}
         </details>
       )}

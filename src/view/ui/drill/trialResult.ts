@@ -1,6 +1,6 @@
 /** Turns one of the drill's trials into what the stage needs to agree with the table. */
 import { present } from "../../../base/assert.ts";
-import { plural } from "../../../base/formatText.ts";
+import { formatCount, plural } from "../../../base/formatText.ts";
 import { clientIds, nameOf } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import { explainTrial, type TrialExplanation } from "../../../data/drill/causeText.ts";
@@ -14,24 +14,41 @@ import { formatDuration } from "../../layout/timeFormat.ts";
 import type { CellOutage, DrillResult } from "../../store/drillResult.ts";
 import { listMoments } from "./drillMoments.ts";
 
+type Phases = TrialExplanation["phases"];
+
 function findEnd({ until }: ScenarioFile): Micros {
   return parseDuration(present(until, "the end of a drill's run"));
 }
 
 function describeOutage({ recovery, hasOutage, isFinished, figures }: FailureTrial): string {
-  if (recovery === "never") return "Writes did not resume.";
-  if (recovery === "afterRepair") return "Writes stopped until the repair.";
-  if (hasOutage) return `Writes stopped for up to ${formatOutage(figures.writeOutageSeconds)} s.`;
-  return isFinished ? "There was no outage." : "The test did not finish.";
+  if (recovery === "never") return "Writes did not resume";
+  if (recovery === "afterRepair") return "Writes stopped until the repair";
+  if (hasOutage) return `Writes stopped for up to ${formatOutage(figures.writeOutageSeconds)} s`;
+  return isFinished ? "There was no outage" : "The test did not finish";
 }
 
-function describeLosses({ figures: { lostInTime, lostAfterTimeout } }: FailureTrial): string {
-  if (lostInTime > 0) return `${plural(lostInTime, "write was", "writes were")} lost.`;
-  if (lostAfterTimeout > 0) return `${plural(lostAfterTimeout, "late write was", "late writes were")} lost.`;
-  return "Nothing was lost.";
+function describeFigures(trial: FailureTrial): string {
+  const { lostInTime, lostAfterTimeout } = trial.figures;
+  const outage = describeOutage(trial);
+  if (lostInTime + lostAfterTimeout === 0) return `${outage}. Nothing was lost.`;
+  if (lostInTime === 0) return `${outage}. Late writes lost: ${formatCount(lostAfterTimeout)}.`;
+  return trial.hasOutage
+    ? `${outage}, and ${plural(lostInTime, "was", "were")} lost.`
+    : `${outage}, but ${plural(lostInTime, "write was", "writes were")} lost.`;
 }
 
-function findCellOutage(trial: FailureTrial, { phases }: TrialExplanation): CellOutage | undefined {
+/** A pause between two of the client's writes splits a phase in two, although the same obstacle remains. */
+function joinSplitPhases(phases: Phases): Phases {
+  const joined: Phases[number][] = [];
+  for (const phase of phases) {
+    const last = joined.at(-1);
+    if (last?.kind !== phase.kind) joined.push(phase);
+    else joined[joined.length - 1] = { ...last, to: phase.to, seconds: last.seconds + phase.seconds };
+  }
+  return joined;
+}
+
+function findCellOutage(trial: FailureTrial, phases: Phases): CellOutage | undefined {
   const { outage, figures, scenario } = trial;
   const [first, last] = [phases[0], phases.at(-1)];
   const { workload, shards } = configOfSetup(scenario);
@@ -55,14 +72,15 @@ function findCellOutage(trial: FailureTrial, { phases }: TrialExplanation): Cell
 export function createCellResult(trial: FailureTrial, column: DrillColumn): DrillResult {
   const { scenario, isolatedClients, recovery } = trial;
   const explanation = explainTrial(trial, column);
+  const phases = joinSplitPhases(explanation.phases);
   const endsAt = findEnd(scenario);
   return {
     summary: describeTrial(trial),
     cause: explanation.cause,
-    headline: `${describeOutage(trial)} ${describeLosses(trial)}`,
-    outage: findCellOutage(trial, explanation),
+    headline: describeFigures(trial),
+    outage: findCellOutage(trial, phases),
     isolatedClients,
-    moments: listMoments(scenario, endsAt, explanation.phases, recovery === "never"),
+    moments: listMoments(scenario, endsAt, phases, recovery === "never"),
     endsAt,
   };
 }

@@ -6,12 +6,12 @@ import type { ShownStory, ViewState } from "../../store/viewStore.ts";
 import { useServices } from "./appContext.ts";
 
 /** Records this story in the view store while the component is mounted. */
-export function usePublishStory({ sentence, reason, question }: ShownStory): void {
+export function usePublishStory({ sentence, reason, question, warnsOfLoss }: ShownStory): void {
   const { store } = useServices();
   useEffect(() => {
-    store.setState({ shownStory: { sentence, reason, question } });
+    store.setState({ shownStory: { sentence, reason, question, warnsOfLoss } });
     return () => store.setState({ shownStory: undefined });
-  }, [store, sentence, reason, question]);
+  }, [store, sentence, reason, question, warnsOfLoss]);
 }
 
 /**

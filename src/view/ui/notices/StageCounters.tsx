@@ -52,7 +52,7 @@ const COUNTERS: readonly Counter[] = [
         state.sharded === undefined
           ? selectVisibleMetrics(state).empty
           : isShardOverview(state) && state.furthest.empty > 0;
-      return isShown ? (countDrillFailures(state, "searches") ?? countFailedSearches(state)) : undefined;
+      return isShown ? (countDrillFailures(state)?.searches ?? countFailedSearches(state)) : undefined;
     },
   },
   {
@@ -70,7 +70,7 @@ const COUNTERS: readonly Counter[] = [
     isWarning: true,
     omitsIsolated: true,
     value: (state) =>
-      state.furthest.failedWrites > 0 ? (countDrillFailures(state, "writes") ?? countFailedWrites(state)) : undefined,
+      state.furthest.failedWrites > 0 ? (countDrillFailures(state)?.writes ?? countFailedWrites(state)) : undefined,
   },
   {
     name: "recovered",
@@ -136,15 +136,16 @@ function LostCounter() {
   const late = useView(({ requests, counters }) =>
     counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0,
   );
-  const isOpen = atRisk > 0 && holders !== "";
+  const isWarned = useView(({ shownStory }) => shownStory?.warnsOfLoss === true);
+  const isOpen = atRisk > 0 ? holders !== "" : isWarned && lost === 0;
   // The drill's table counts late acknowledgements separately.
   const omitsLate = useView((state) => selectDrillResult(state) !== undefined) && late < lost;
   const count = isOpen ? atRisk : lost - (omitsLate ? late : 0);
-  const isWhole = count === 0;
+  const isWhole = count === 0 && !isOpen;
   const [name, note] = isWhole
     ? ["nothing lost"]
     : isOpen
-      ? ["at risk", `only on ${holders}`]
+      ? ["at risk", count === 0 ? "so far" : `only on ${holders}`]
       : [
           "lost",
           late > 0

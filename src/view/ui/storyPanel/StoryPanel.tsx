@@ -57,7 +57,7 @@ export function StoryLayout({ story, below, instead }: StoryLayoutProps) {
         <LinkButton onPress={() => performStoryAction(services, one.action)}>{one.label}</LinkButton>
       </>
     );
-  usePublishStory(instead === undefined ? story : { sentence, reason });
+  usePublishStory(instead === undefined ? story : { sentence, reason, warnsOfLoss: story.warnsOfLoss });
   return (
     <section className="steps" aria-label="What happens" ref={keepTextFitted}>
       <div className="steps-narration">

@@ -2,6 +2,7 @@
 import { Check, Minus, TriangleAlert, X } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { type RunSummary, summarizeRun } from "../../narration/counterText.ts";
+import { countDrillFailures } from "../../store/drillResult.ts";
 import { countFailedRequests, NO_FAILED_REQUESTS } from "../../store/failedRequests.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { areLossesPending } from "../../store/lostWrites.ts";
@@ -26,9 +27,13 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const shards = useView((view) => view.allShards?.worst ?? NONE);
   // Failed requests and stranded writes could give away the answer to a lesson's question.
   const failed = useView(
-    useShallow((view) => (hasOpenQuestion(view) ? NO_FAILED_REQUESTS : countFailedRequests(view))),
+    useShallow((view) =>
+      hasOpenQuestion(view) ? NO_FAILED_REQUESTS : (countDrillFailures(view) ?? countFailedRequests(view)),
+    ),
   );
-  const stranded = useView((view) => (hasOpenQuestion(view) ? 0 : (view.stranded?.count ?? 0)));
+  const stranded = useView((view) =>
+    hasOpenQuestion(view) ? undefined : (view.stranded?.count ?? (view.shownStory?.warnsOfLoss && 0)),
+  );
   const { state, note, sentence: what, short } = summarizeRun(facts, failed, useView(areLossesPending), stranded);
   const where =
     shards.length > 2

@@ -145,8 +145,8 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
         atRisk: countWritesAtRisk(last.state),
         lostWrites: countLostWrites(last.state).total,
         lostAfterTimeout: last.state.requests?.lostAfterTimeout,
-        failedWrites: countDrillFailures(last.state, "writes"),
-        failedSearches: countDrillFailures(last.state, "searches"),
+        failedWrites: countDrillFailures(last.state)?.writes,
+        failedSearches: countDrillFailures(last.state)?.searches,
       }).toEqual({
         atRisk: 0,
         lostWrites: figures.lostWrites,
@@ -187,6 +187,8 @@ it("names the shard whose leader is isolated", () => {
   expect(screens.map(({ story }) => story.sentence)).toContain(
     "Only c1 can write to shard A, and its writes are at risk.",
   );
+  // The client stays stuck until the repair, so no earlier moment may announce the end of its wait.
+  expect(listButtons(screens).slice(0, 2)).toEqual(["Next: the partition", "Next: the network heals"]);
 });
 
 it("steps through the shortest way to lose a write", () => {
@@ -212,5 +214,5 @@ it("returns to the ordinary story and timeline once the user has changed the run
   const changed = { ...state, undoRuns: [{ inputs: lesson.inputs, at: lesson.at, lesson }] };
   expect(withDrillResult(selectStory(changed), changed)).toBe(selectStory(changed));
   expect(selectVisibleOutages(changed)).toBe(changed.outages);
-  expect(countDrillFailures(changed, "writes")).toBeUndefined();
+  expect(countDrillFailures(changed)?.writes).toBeUndefined();
 });
