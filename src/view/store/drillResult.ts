@@ -3,7 +3,7 @@ import type { ClientId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { countUnsuccessful, type RequestStatus } from "../../model/protocol/requests.ts";
 import type { FailedRequests } from "./failedRequests.ts";
-import type { ViewState } from "./viewStore.ts";
+import type { RunState } from "./runState.ts";
 
 /** A time to which the large button advances. `label` is the button's text until then. */
 export interface DrillMoment {
@@ -36,20 +36,25 @@ export interface DrillResult {
   readonly endsAt: Micros;
 }
 
+interface Run {
+  readonly lesson?: { readonly drillResult?: DrillResult | undefined } | undefined;
+}
+
+interface RunWithHistory extends Run {
+  readonly undoRuns: readonly Run[];
+}
+
 /**
  * The drill's result, for as long as it describes the run on the stage. Every change to the run, even a restart with
  * other settings, leaves an undo step with the same result.
  */
-export function selectDrillResult({
-  lesson,
-  undoRuns,
-}: Pick<ViewState, "lesson" | "undoRuns">): DrillResult | undefined {
+export function selectDrillResult({ lesson, undoRuns }: RunWithHistory): DrillResult | undefined {
   const result = lesson?.drillResult;
   return undoRuns.at(-1)?.lesson?.drillResult === result ? undefined : result;
 }
 
 /** The failed requests as the drill counts them; undefined unless its result applies. */
-export function countDrillFailures(state: ViewState): FailedRequests | undefined {
+export function countDrillFailures(state: RunWithHistory & Pick<RunState, "requests">): FailedRequests | undefined {
   const { requests } = state;
   const leftOut = selectDrillResult(state)?.isolatedClients;
   if (requests === undefined || leftOut === undefined) return undefined;

@@ -139,7 +139,7 @@ const RulesPicture = lazyComponent("The conflict resolution view", () => import(
 const CompareView = lazyComponent("Compare", () => import("./compare/CompareView.tsx"));
 const DrillView = lazyComponent("The failover drill", () => import("./drill/DrillView.tsx"));
 const DrillRunCard = lazyComponent("The drill’s result", () => import("./drill/DrillRunCard.tsx"));
-const DrillText = lazyComponent("The story", () => import("./drill/DrillNarration.tsx"), { isQuiet: true });
+const DrillText = lazyComponent("The story", () => import("./storyPanel/DrillNarration.tsx"), { isQuiet: true });
 
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {

@@ -11,7 +11,6 @@ import type { DrillResult } from "../../store/drillResult.ts";
 import { download } from "../controls/download.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { checkDisplayLimits, loadWordVectorsIfNeeded, parseScenarioRun } from "../share/scenarioFiles.ts";
-import { cellOutages } from "../timeline/outageBars.ts";
 import { getDrillSession } from "./drillSession.ts";
 import { createCellResult, createScenarioResult } from "./trialResult.ts";
 
@@ -37,7 +36,7 @@ export function fitsStage(setup: ClusterSetup): boolean {
 async function openOnStage(services: AppServices, text: string, id: string, drillResult: DrillResult): Promise<void> {
   const { store } = services;
   const drill = getDrillSession(services);
-  await Promise.all([loadWordVectorsIfNeeded(text), cellOutages.load()]);
+  await loadWordVectorsIfNeeded(text);
   const run = parseScenarioRun(text, "Failover drill");
   if ("problem" in run) return store.getState().notify(run.problem);
   // The user's own run may still be opening behind the table, and replacing it now would cancel and lose it.

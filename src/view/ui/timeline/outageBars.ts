@@ -1,7 +1,6 @@
 /** Turns write outages into the bars of a timeline, with their labels and descriptions. */
 import { plural } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
-import { lazyModule } from "../../../base/lazyModules.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { formatDuration } from "../../layout/timeFormat.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
@@ -9,6 +8,7 @@ import { formatList, formatNames } from "../../store/format.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { NO_OUTAGES, type OutageHistory, type TimelineOutage } from "../../store/outageHistory.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { selectCellOutages } from "./cellOutages.ts";
 
 /** More clients or shards than this are counted instead of named. */
 const MAX_NAMES = 4;
@@ -25,14 +25,11 @@ export interface OutageBars extends Pick<OutageHistory, "omitted" | "knownUntil"
   readonly byShard: readonly (readonly OutageBar[])[];
 }
 
-/** Loaded before a run from the drill opens. */
-export const cellOutages = lazyModule(() => import("./cellOutages.ts"));
-
 /** Many lessons ask whether writes continue, so outages stay hidden until the last question is answered. */
 export function selectVisibleOutages(state: ViewState): OutageHistory {
   if (hasOpenQuestion(state)) return NO_OUTAGES;
   const result = state.preview === undefined ? selectDrillResult(state) : undefined;
-  return (result && cellOutages.loaded?.selectCellOutages(state, result)) ?? state.outages;
+  return result === undefined ? state.outages : selectCellOutages(state, result);
 }
 
 function nameClients({ clients, isOneWait }: TimelineOutage, clientCount: number): string {

@@ -27,7 +27,6 @@ import { createCellResult, createScenarioResult } from "../../../../src/view/ui/
 import { parseScenarioRun } from "../../../../src/view/ui/share/scenarioFiles.ts";
 import {
   buildOutageBars,
-  cellOutages,
   listOutageLabels,
   selectVisibleOutages,
 } from "../../../../src/view/ui/timeline/outageBars.ts";
@@ -108,7 +107,7 @@ const FAILURES: readonly FailureId[] = isLongSuite
   ? FAILURE_IDS
   : ["leader-isolated", "leader-pause", "follower-pause", "follower-then-leader"];
 
-beforeAll(() => Promise.all([controllerStories.load(), cellOutages.load()]));
+beforeAll(() => controllerStories.load());
 
 describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a watched run of %s", (_, setup) => {
   it.each(FAILURES)("agrees with its clients and its cell: %s", (failure) => {

@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import { withDrillResult } from "../../narration/drillStory.ts";
 import { selectStory } from "../../narration/selectStory.ts";
 import { selectShardedStory } from "../../narration/shardedStories.ts";
-import { StoryLayout } from "../storyPanel/StoryPanel.tsx";
 import { useRealRunView } from "../whatIf/useRealRunView.ts";
+import { StoryLayout } from "./StoryPanel.tsx";
 
 export default function DrillNarration(): ReactNode {
   const story = useRealRunView((state) => withDrillResult(selectShardedStory(state) ?? selectStory(state), state));
