@@ -25,9 +25,13 @@ function shrink(cell: HTMLElement): boolean {
 function fit(cell: HTMLElement): void {
   for (const words of OMISSION_LEVELS) {
     cell.dataset.without = words;
-    if (shrink(cell)) return;
+    if (!shrink(cell)) continue;
+    cell.removeAttribute("tabindex");
+    return;
   }
   cell.dataset.without = "";
+  // The keyboard can scroll only a cell that takes the focus.
+  cell.tabIndex = 0;
 }
 
 /**
