@@ -39,7 +39,7 @@ export function narrateIsolatedLeaders(context: ShardedStoryContext): Story | un
   const place = ` to ${alike.length === 1 ? `shard ${shardName(first.shard)}` : plural(alike.length, "shard")}`;
   const away = describeUnavailableMachines(context);
   return {
-    explains: "allFailures",
+    explains: "someFailures",
     warnsOfLoss: true,
     sentence: pickFittingHeadline(
       describeWritesAtRisk(first.writers, facts.clients.length, place),

@@ -59,7 +59,7 @@ function drawFault(rng: RngState, hosts: number): readonly [Command, Command] {
 }
 
 const ADMITS_FAILURES =
-  /failing|stopped|cannot|must wait|No (?:shard|client)|Neither|elect|isolated|paused|down|remain|missing|unavailable|available without|new leader/;
+  /failing|stopped|stalled|cannot|Only .* can write|must wait|No (?:shard|client)|Neither|elect|isolated|paused|down|remain|missing|unavailable|available without|new leader/;
 
 /** Returns what contradicts a headline that stayed on screen during `events`. */
 function findContradiction(
