@@ -44,7 +44,7 @@ async function runOnAllCores(plan: DrillTable, request: DrillRequest): Promise<D
 function formatOutput({ format }: DrillRequest, outcome: DrillOutcome, report: DrillReport): string {
   if (format === "json") return `${JSON.stringify(report, undefined, 2)}\n`;
   if (format === "text") return formatDrillSummary(outcome);
-  const markdown = formatDrillMarkdown(outcome.table, { searches: outcome.searches });
+  const markdown = formatDrillMarkdown(outcome.table, outcome);
   return markdown.split("\n").map(removeControlCharacters).join("\n");
 }
 

@@ -9,7 +9,7 @@ import { installFastestKernel } from "../host/kernel.ts";
 import { createInThreadPool } from "../host/workerPool.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";
 import { buildDrillReport } from "./drill/drillReport.ts";
-import { executeDrill } from "./drill/executeDrill.ts";
+import { executeDrill, type SearchChoices } from "./drill/executeDrill.ts";
 import { clustersOfScenarios, MAX_CLUSTERS } from "./drill/scenarioClusters.ts";
 import { runScenario } from "./headless.ts";
 import { HistoryRecorder } from "./historyRecorder.ts";
@@ -84,15 +84,15 @@ export function run(scenario: Scenario, choices: RunChoices = {}): Run {
   };
 }
 
-function validateDrillOptions(options: DrillOptions): { seeds: number; findLoss: boolean; diskLoss: boolean } {
-  const { seeds = DEFAULT_DRILL_SEEDS, findLoss = false, diskLoss = false } = options;
+function validateDrillOptions(options: DrillOptions): SearchChoices & { readonly seeds: number } {
+  const { seeds = DEFAULT_DRILL_SEEDS, findLoss = false, diskLoss = false, suggest = false } = options;
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_DRILL_SEEDS)
     throw new ScenarioError(`seeds: must be a whole number from 1 to ${MAX_DRILL_SEEDS}, not ${JSON.stringify(seeds)}`);
-  for (const [name, value] of Object.entries({ findLoss, diskLoss })) {
+  for (const [name, value] of Object.entries({ findLoss, diskLoss, suggest })) {
     if (typeof value !== "boolean")
       throw new ScenarioError(`${name}: must be true or false, not ${JSON.stringify(value)}`);
   }
-  return { seeds, findLoss, diskLoss };
+  return { seeds, findLoss, diskLoss, suggest };
 }
 
 /** An unknown option is no error, because a program may pass one object to several functions. */

@@ -21,6 +21,8 @@ export interface DrillOptions {
   readonly findLoss?: boolean | undefined;
   /** Lets that search wipe disks. It implies `findLoss`. */
   readonly diskLoss?: boolean | undefined;
+  /** Also tries single changes for each outage and loss, and reports those that help. It takes many times as long. */
+  readonly suggest?: boolean | undefined;
 }
 
 /** A run that has ended. */

@@ -107,7 +107,7 @@ describe("the clusters of a drill", () => {
 it("reports a search that found nothing as null", () => {
   const clusters = clustersOf("");
   const search = { status: "exhausted", sequences: 258, includesDiskLoss: false } as const;
-  expect(buildDrillReport({ table: planDrill(clusters), searches: [search] }).clusters).toMatchObject([
+  expect(buildDrillReport({ table: planDrill(clusters), searches: [search], suggestions: [] }).clusters).toMatchObject([
     { shortestLoss: null, lossSearch: search },
   ]);
 });
@@ -121,6 +121,7 @@ describe("the limits of a drill", () => {
     ...{ failedWrites: zero, failedSearches: zero, partialSearches: zero },
     ...{ lostInTime: zero, lostAfterTimeout: { min: 0, max: 2 }, finished: true, notes: [] },
     ...{ hasOutage: true, recovery: "alone", recoversAlone: true, isolatedClients: [], scenario: BASE },
+    ...{ cause: null, phases: [], recorded: [] },
     worst: {
       lostWrites: 2,
       lostInTime: 0,

@@ -1,7 +1,8 @@
-/** `npm run docs:generate` rewrites the generated sections of the manual, and the plot of real outages. */
+/** `npm run docs:generate` rewrites the generated sections of the manual, the plot of real outages and the drill's copy of them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { collectEvidence } from "../real/scoring/evidence.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "./outagePlot.ts";
+import { RECORDED_RUNS, renderRecordedRuns } from "./recordedRuns.ts";
 import { GENERATED_PAGES, regenerateSections } from "./referenceSections.ts";
 import { renderScorePages } from "./scorePages.ts";
 
@@ -13,3 +14,4 @@ for (const [path, sections] of Object.entries({ ...GENERATED_PAGES, ...renderSco
   writeFileSync(file, regenerateSections(readFileSync(file, "utf8"), sections));
 }
 writeFileSync(new URL(OUTAGE_PLOT, ROOT), renderOutagePlot(evidence));
+writeFileSync(new URL(RECORDED_RUNS, ROOT), renderRecordedRuns());

@@ -4,12 +4,13 @@ import type { Micros } from "../../base/units.ts";
 import { PRESETS, type Preset, presetNamed } from "../../data/databases/presets.ts";
 import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS } from "../../data/drill/drillPlan.ts";
 import { FAILURE_IDS, type FailureId } from "../../data/drill/failures.ts";
+import type { SweptSetting } from "../../data/scenarios/applySettings.ts";
 import { formatSuggestion, suggestWord } from "../../data/scenarios/didYouMean.ts";
 import { ACCEPTED_PRESETS, adviseOnPreset } from "../../data/scenarios/presetName.ts";
 import { listSettingNames } from "../../data/scenarios/settingNames.ts";
+import { splitKey } from "../../data/scenarios/settingOverrides.ts";
 import { InputError } from "../exit.ts";
-import { expandCombinations, type SweptSetting } from "../experiments/parameterSweep.ts";
-import { splitKey } from "../experiments/settingOverrides.ts";
+import { expandCombinations } from "../experiments/parameterSweep.ts";
 import { parseDigitsFlag, parseDurationFlag } from "../flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, type ParsedOptions, readArguments } from "../help.ts";
 import { layOutLabelled } from "../textLayout.ts";
@@ -46,6 +47,7 @@ export const DRILL_OPTIONS = {
     about: `number of runs of each failure, from 1 to ${MAX_DRILL_SEEDS}`,
     default: DEFAULT_DRILL_SEEDS,
   },
+  suggest: { about: "also try single changes for each outage and loss, and list those that help, with their price" },
   "find-loss": { about: "also search for the shortest sequence of faults that loses an acknowledged write" },
   "disk-loss": { about: "let that search wipe disks; implies --find-loss" },
   json: { about: "print one JSON object, with a scenario for every result" },
@@ -68,12 +70,13 @@ const CALL = formatInvocation("drill");
 export const DRILL_HELP = formatHelpPage({
   usage: `${CALL} [SCENARIO] [options]`,
   about: [
-    "Run standard failures against a cluster, on all cores, and report the write outage, lost writes and failed searches that clients see.",
+    "Run standard failures against a cluster, on all cores, and report the write outage, lost writes and failed searches that clients see, with their causes.",
     `SCENARIO is a scenario file or a built-in name. It supplies the cluster, shards, network and workload, and its actions are ignored. Without it, the drill starts from the default cluster. Every combination of the --preset and --set values is one column, up to ${MAX_CLUSTERS}.`,
   ].join("\n\n"),
   groups: [{ heading: "Options", options: DRILL_OPTIONS }],
   example: [
     `${CALL} --preset opensearch,patroni --find-loss`,
+    `${CALL} --preset patroni --suggest`,
     `${CALL} --preset patroni --set cluster.replicas=3 --set ttl=40 --set synchronous_mode=off,on`,
     `${CALL} --preset qdrant --set write_consistency_factor=1,2 --set cluster.restartTime=2min`,
     `${CALL} --set shards.count=3 --set shards.machines=4 --set shards.zones=2`,
@@ -168,6 +171,7 @@ export function toDrillRequest(
     presets,
     combinations: parseCombinations(values.set, presets),
     seeds: parseDigitsFlag(values, "seeds", 1, MAX_DRILL_SEEDS) ?? DEFAULT_DRILL_SEEDS,
+    suggest: values.suggest ?? false,
     findLoss: values["find-loss"] ?? false,
     diskLoss: values["disk-loss"] ?? false,
     format: values.json ? "json" : values.markdown ? "markdown" : "text",

@@ -1,12 +1,30 @@
 /** Converts a finished drill to its public form, so that the engine's own types can change. */
-import { assert } from "../../base/assert.ts";
+import { assert, present } from "../../base/assert.ts";
 import { toSeconds } from "../../base/units.ts";
+import { describeCause, explainTrial } from "../../data/drill/causeText.ts";
 import { describeColumn, describeMethod } from "../../data/drill/drillAssumptions.ts";
 import { describeCell } from "../../data/drill/drillText.ts";
-import type { CellResult, LossSearch } from "../../data/drill/drillTypes.ts";
+import type { CellResult, DrillCell, DrillColumn, LossSearch } from "../../data/drill/drillTypes.ts";
+import type { ColumnSuggestions } from "../../data/drill/explanationText.ts";
 import type { FailureId } from "../../data/drill/failures.ts";
+import { describeRecordedRuns } from "../../data/drill/recordedRuns.ts";
+import { findResult } from "../../data/drill/suggestions/compareCells.ts";
+import {
+  describeGain,
+  describePrice,
+  formatChange,
+  listSetArguments,
+} from "../../data/drill/suggestions/suggestionText.ts";
+import type { Suggestion } from "../../data/drill/suggestions/suggestionTypes.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
-import type { DrillCase, DrillClusterReport, DrillFailure, DrillFigures, DrillReport } from "./reportTypes.ts";
+import type {
+  DrillCase,
+  DrillClusterReport,
+  DrillFailure,
+  DrillFigures,
+  DrillReport,
+  DrillSuggestion,
+} from "./reportTypes.ts";
 
 function pickFigures<Value>(figures: DrillFigures<Value>): DrillFigures<Value> {
   const {
@@ -33,7 +51,23 @@ function reportCase(result: CellResult): DrillCase {
   return { ...pickFigures(result), hasOutage: result.hasOutage, recovery: result.recovery };
 }
 
-function reportFailure(id: FailureId, result: CellResult, notes: readonly string[]): DrillFailure {
+function reportSuggestion(suggestion: Suggestion, failure: FailureId): DrillSuggestion {
+  const { change, own } = suggestion;
+  return {
+    title: formatChange(change),
+    set: listSetArguments(change),
+    gain: describeGain(suggestion, failure),
+    price: present(describePrice(suggestion), "the price of a finished suggestion"),
+    ...reportCase(present(findResult(own, failure), "the suggestion's cell")),
+  };
+}
+
+function reportFailure(
+  cell: Extract<DrillCell, { readonly result: CellResult }>,
+  column: DrillColumn,
+  suggestions: ColumnSuggestions | undefined,
+): DrillFailure {
+  const { id, result } = cell;
   const { hasOutage, recovery, warning, byController } = result;
   const { isolatedClients, zone, baseline, figures, scenario } = result.worst;
   return {
@@ -43,7 +77,7 @@ function reportFailure(id: FailureId, result: CellResult, notes: readonly string
     recovery,
     recoversAlone: recovery === "alone",
     finished: result.isFinished,
-    notes,
+    notes: describeCell(cell, column).notes,
     isolatedClients,
     ...(zone !== undefined && { zone }),
     ...(baseline !== undefined && { baseline }),
@@ -52,6 +86,12 @@ function reportFailure(id: FailureId, result: CellResult, notes: readonly string
       byController: { leading: reportCase(byController.leading), other: reportCase(byController.other) },
     }),
     worst: pickFigures(figures),
+    cause: describeCause(result, column) ?? null,
+    phases: explainTrial(result.worst, column).phases.map(({ kind, seconds }) => ({ kind, seconds })),
+    recorded: describeRecordedRuns(column.setup, result),
+    ...(suggestions && {
+      suggestions: (suggestions.get(id)?.suggestions ?? []).map((one) => reportSuggestion(one, id)),
+    }),
     scenario,
   };
 }
@@ -66,7 +106,7 @@ function reportSearch(search: LossSearch | undefined): Pick<DrillClusterReport, 
   return { shortestLoss: { faults, lostWrites, lostAfterTimeout, scenario }, lossSearch };
 }
 
-export function buildDrillReport({ table, searches }: DrillOutcome): DrillReport {
+export function buildDrillReport({ table, searches, suggestions }: DrillOutcome): DrillReport {
   return {
     seeds: table.seeds,
     faultLengthSeconds: toSeconds(table.longestFault),
@@ -76,7 +116,7 @@ export function buildDrillReport({ table, searches }: DrillOutcome): DrillReport
       faultLengthSeconds: toSeconds(column.faultLength),
       ...describeColumn(column, [column]),
       failures: column.cells.flatMap((cell) =>
-        "result" in cell ? [reportFailure(cell.id, cell.result, describeCell(cell, column).notes)] : [],
+        "result" in cell ? [reportFailure(cell, column, suggestions[at])] : [],
       ),
       notApplicable: column.cells.flatMap((cell) => ("reason" in cell ? [{ id: cell.id, reason: cell.reason }] : [])),
       ...reportSearch(searches[at]),

@@ -9,6 +9,7 @@ import {
 import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
 import { describeCell, formatCell } from "../../data/drill/drillText.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
+import { listExplanations, type TextSection } from "../../data/drill/explanationText.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../data/drill/failures.ts";
 import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
 import { removeControlCharacters, TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
@@ -86,8 +87,23 @@ function layOutNotes({ table, searches }: DrillOutcome, column: DrillColumn): re
   return [...wrap(column.name, TEXT_COLUMNS), ...indented, ...points];
 }
 
+/** Flags stay on one line, so that they can be copied. */
+function layOutSection({ name }: DrillColumn, { heading, items, note }: TextSection): readonly string[] {
+  const indent = (text: string, depth: number): readonly string[] =>
+    wrap(text, TEXT_COLUMNS - depth * GAP.length).map((line) => GAP.repeat(depth) + line);
+  return [
+    ...indent(`${name}: ${heading}`, 0),
+    ...items.flatMap(({ title, flags, lines }) => [
+      ...indent(title, 1),
+      ...(flags === undefined ? [] : [GAP.repeat(2) + removeControlCharacters(flags)]),
+      ...lines.flatMap((line) => indent(line, 2)),
+    ]),
+    ...(note === undefined ? [] : indent(note, 1)),
+  ];
+}
+
 export function formatDrillSummary(outcome: DrillOutcome): string {
-  const { table } = outcome;
+  const { table, suggestions } = outcome;
   const { headline, detail } = summarizeDrill(table);
   const groups = Array.from({ length: Math.ceil(table.columns.length / MAX_CLUSTERS_PER_TABLE) }, (_, at) =>
     table.columns.slice(at * MAX_CLUSTERS_PER_TABLE, (at + 1) * MAX_CLUSTERS_PER_TABLE),
@@ -96,7 +112,10 @@ export function formatDrillSummary(outcome: DrillOutcome): string {
     [headline, detail].flatMap((text) => wrap(text, TEXT_COLUMNS)),
     ...groups.map(layOutColumns),
     wrap(describeMethod(table), TEXT_COLUMNS),
-    ...table.columns.map((column) => layOutNotes(outcome, column)),
+    ...table.columns.flatMap((column, at) => [
+      layOutNotes(outcome, column),
+      ...listExplanations(column, suggestions[at]).map((section) => layOutSection(column, section)),
+    ]),
   ];
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }

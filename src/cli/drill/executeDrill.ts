@@ -1,38 +1,78 @@
-/** Computes a drill's table, and then the searches for a lost write. The command and the library share it. */
-import type { DrillTable, LossSearch, TrialRunner } from "../../data/drill/drillTypes.ts";
+/** Computes a drill's table, and then its suggestions and the searches for a lost write. The command and the library share it. */
+import { LruCache } from "../../base/lruCache.ts";
+import type { DrillColumn, DrillTable, LossSearch, TrialResult, TrialRunner } from "../../data/drill/drillTypes.ts";
+import type { ColumnSuggestions } from "../../data/drill/explanationText.ts";
+import type { FailureId } from "../../data/drill/failures.ts";
 import { findShortestLoss } from "../../data/drill/lossSearch.ts";
 import { formatSearchProgress } from "../../data/drill/lossSearchText.ts";
 import { runDrill } from "../../data/drill/runDrill.ts";
+import { isBadCell } from "../../data/drill/suggestions/compareCells.ts";
+import { findSuggestions } from "../../data/drill/suggestions/findSuggestions.ts";
+import type { SuggestionSearch } from "../../data/drill/suggestions/suggestionTypes.ts";
+
+/** Enough for every change of one cluster with dozens of seeds. A result takes about 3 kB. */
+const MAX_REMEMBERED_TRIALS = 20_000;
 
 export interface SearchChoices {
   readonly findLoss: boolean;
   /** Implies `findLoss`. */
   readonly diskLoss: boolean;
+  readonly suggest: boolean;
 }
 
 export interface DrillOutcome {
   readonly table: DrillTable;
   /** One for each column, or empty if no search was requested. */
   readonly searches: readonly LossSearch[];
+  /** One for each column, or empty if no suggestions were requested. */
+  readonly suggestions: readonly ColumnSuggestions[];
+}
+
+/** The suggestions for different failures need many of the same trials. */
+function rememberResults(runner: TrialRunner): TrialRunner {
+  const results = new LruCache<string, TrialResult>(MAX_REMEMBERED_TRIALS);
+  return {
+    run: async (task, signal) => {
+      const key = JSON.stringify(task);
+      const result = results.find(key) ?? (await runner.run(task, signal));
+      return results.get(key, () => result);
+    },
+  };
+}
+
+async function suggestForColumn(
+  column: DrillColumn,
+  seeds: number,
+  runner: TrialRunner,
+  report: (text: string) => void,
+): Promise<ColumnSuggestions> {
+  const found = new Map<FailureId, SuggestionSearch>();
+  for (const { id } of column.cells.filter((cell) => isBadCell(column, cell.id))) {
+    report(`trying changes for ${id}`);
+    found.set(id, await findSuggestions(column, id, seeds, runner));
+  }
+  return found;
 }
 
 export async function executeDrill(
   plan: DrillTable,
-  { findLoss, diskLoss }: SearchChoices,
-  runner: TrialRunner,
+  { findLoss, diskLoss, suggest }: SearchChoices,
+  workers: TrialRunner,
   onProgress?: (text: string) => void,
 ): Promise<DrillOutcome> {
+  const runner = suggest ? rememberResults(workers) : workers;
   const table = await runDrill(plan, runner, ({ finishedRuns, totalRuns }) =>
     onProgress?.(`${finishedRuns} of ${totalRuns} runs`),
   );
   const searches: LossSearch[] = [];
-  if (!findLoss && !diskLoss) return { table, searches };
+  const suggestions: ColumnSuggestions[] = [];
   for (const [at, column] of table.columns.entries()) {
-    const report = (search: LossSearch): void => {
-      if (search.status === "searching")
-        onProgress?.(`cluster ${at + 1}/${table.columns.length}: ${formatSearchProgress(search.level)}`);
+    const report = (text: string): void => onProgress?.(`cluster ${at + 1}/${table.columns.length}: ${text}`);
+    const reportSearch = (search: LossSearch): void => {
+      if (search.status === "searching") report(formatSearchProgress(search.level));
     };
-    searches.push(await findShortestLoss(column, diskLoss, runner, report));
+    if (suggest) suggestions.push(await suggestForColumn(column, table.seeds, runner, report));
+    if (findLoss || diskLoss) searches.push(await findShortestLoss(column, diskLoss, runner, reportSearch));
   }
-  return { table, searches };
+  return { table, searches, suggestions };
 }

@@ -1,5 +1,6 @@
 /** The public result of a drill, as `drill --json` prints it and the library returns it. */
 import type { FailureId } from "../../data/drill/failures.ts";
+import type { PhaseKind } from "../../model/protocol/causes.ts";
 import type { Scenario } from "../scenarioFile.ts";
 
 export type DrillFailureId = FailureId;
@@ -31,6 +32,25 @@ export interface DrillCase extends DrillFigures<DrillRange> {
   readonly recovery: "alone" | "afterRepair" | "never";
 }
 
+export type DrillPhaseKind = PhaseKind;
+
+/** A part of an outage, in which the client waited for one thing. */
+export interface DrillPhase {
+  readonly kind: DrillPhaseKind;
+  readonly seconds: number;
+}
+
+/** A change that helps in one failure. The figures are that failure's in the drill of the changed cluster. */
+export interface DrillSuggestion extends DrillCase {
+  readonly title: string;
+  /** The `NAME=VALUE` arguments of `--set` that make the change. They replace any argument with the same name. */
+  readonly set: readonly string[];
+  /** Sentences on this failure. */
+  readonly gain: readonly string[];
+  /** Sentences on everything that gets worse in any failure. Never empty. */
+  readonly price: readonly string[];
+}
+
 export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly id: DrillFailureId;
   /** False if every wait in every run was ordinary latency. */
@@ -58,6 +78,14 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly byController?: { readonly leading: DrillCase; readonly other: DrillCase };
   /** The figures of the run with the most lost writes, then the worst recovery, and then the longest outage. */
   readonly worst: DrillFigures<number>;
+  /** One sentence for the outage and one for the loss. Null if there is neither. */
+  readonly cause: string | null;
+  /** The outage of the worst run, in order. The seconds add up to `worst.writeOutageSeconds`. Empty without an outage. */
+  readonly phases: readonly DrillPhase[];
+  /** Sentences on the recordings of real servers with the same setup. Usually empty. */
+  readonly recorded: readonly string[];
+  /** Only if requested: at most three, the best first. Empty if nothing helps, or if there is nothing to improve. */
+  readonly suggestions?: readonly DrillSuggestion[];
   /** Repeats the worst run. */
   readonly scenario: Scenario;
 }

@@ -3,6 +3,7 @@ import { present } from "../../base/assert.ts";
 import { formatCount, formatList } from "../../base/formatText.ts";
 import { createHash, feedText, hashText } from "../../base/hash.ts";
 import { type Conclusion, concludeComparison, formatFindings } from "../../data/comparisonSummary.ts";
+import { formatSweptValue, type SweptSetting } from "../../data/scenarios/applySettings.ts";
 import { compileScenario, type Scenario } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
 import { InputError } from "../exit.ts";
@@ -19,7 +20,7 @@ import type {
   ResultTable,
   Trial,
 } from "./experiment.ts";
-import { applySweptSettings, expandCombinations, formatSweptValue, type SweptSetting } from "./parameterSweep.ts";
+import { applySweptSettings, expandCombinations } from "./parameterSweep.ts";
 import { type ShortOption, shortenOptions } from "./shortLabels.ts";
 
 /** Maximum number of combinations of settings: a longer table would be of no use. */

@@ -12,6 +12,7 @@ import { presetOfSetup, shortenOptionPath } from "./setupChanges.ts";
 
 /** A phase enters the sentence if it takes this share of the outage. The bar shows the others. */
 const NOTABLE_SHARE = 0.25;
+const MIN_VISIBLE_SECONDS = 0.05;
 
 /** An option that a cause blames, with the names under which the sentence mentions it. */
 export interface BlamedOption {
@@ -113,6 +114,21 @@ export function explainTrial(trial: FailureTrial, { setup, tested }: DrillColumn
     })),
     losses: trial.losses.map((loss) => ({ ...loss, label: LOSS_WORDING[loss.kind].label })),
   };
+}
+
+/** Leaves out the phases that would be shown as 0.0 s, and joins the neighbours that then have the same kind. */
+export function listVisiblePhases({ phases }: TrialExplanation): TrialExplanation["phases"] {
+  const visible: TrialExplanation["phases"][number][] = [];
+  for (const phase of phases.filter(({ seconds }) => seconds >= MIN_VISIBLE_SECONDS)) {
+    const previous = visible.at(-1)?.kind === phase.kind ? visible.pop() : undefined;
+    visible.push(previous ? { ...previous, to: phase.to, seconds: previous.seconds + phase.seconds } : phase);
+  }
+  return visible;
+}
+
+/** Such as "28.8 s waiting for the failover timeout". */
+export function formatPhase({ seconds, label }: TrialExplanation["phases"][number]): string {
+  return `${seconds.toFixed(1)} s ${label}`;
 }
 
 /** The worst run, and the slowest run if the cell shows its outage and that outage has another cause. */

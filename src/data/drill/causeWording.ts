@@ -131,6 +131,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   replicaRestart: ({ failure }) => ({
     label: "waiting for a restart",
     clause: "writes waited for a replica that was back before any timeout ran out",
+    // The drill itself chooses how long the other restarts take.
     options: failure === "rolling-restart" ? ["cluster.restartTime"] : [],
   }),
   disconnect: ({ controllerName }) => ({
@@ -183,7 +184,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   }),
   writeInFlight: () => ({
     label: "for the write itself",
-    clause: "a write was slow although its replicas were reachable",
+    clause: "writes were slow although enough replicas were reachable, and the drill cannot tell why",
   }),
   unknown: () => ({ label: "for an unknown reason", clause: "writes waited for a reason that the drill cannot tell" }),
 };

@@ -6,6 +6,7 @@ import { DIFFERENCES_TITLE, describeColumn, describeMethod, listColumnSentences 
 import { summarizeDrill } from "./drillHeadline.ts";
 import { describeCell } from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
+import { type ColumnSuggestions, listExplanations, type TextItem } from "./explanationText.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
 import { describeLossSearch } from "./lossSearchText.ts";
 import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
@@ -13,6 +14,8 @@ import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
 interface MarkdownOptions {
   /** For each column, its search for a lost write, if there was one. */
   readonly searches?: readonly (LossSearch | undefined)[] | undefined;
+  /** For each column, the suggestions that were asked for. */
+  readonly suggestions?: readonly ColumnSuggestions[] | undefined;
   /** The address that reopens the table. */
   readonly link?: string | undefined;
 }
@@ -62,6 +65,19 @@ function formatOverview(column: DrillColumn, all: readonly DrillColumn[]): strin
   return `- **${escapeMarkdown(column.name)}:** ${escapeMarkdown(sentences.join(" "))}`;
 }
 
+function formatItem({ title, flags, lines }: TextItem): string {
+  const head = `- **${escapeMarkdown(title)}**${flags === undefined ? "" : `: ${formatMarkdownCode(flags)}`}`;
+  return [head, ...lines.map((line) => `  - ${escapeMarkdown(line)}`)].join("\n");
+}
+
+function formatExplanations(column: DrillColumn, suggestions: ColumnSuggestions | undefined): readonly string[] {
+  return listExplanations(column, suggestions).flatMap(({ heading, items, note }) => [
+    `### ${escapeMarkdown(column.name)}: ${heading}`,
+    items.map(formatItem).join("\n"),
+    ...(note === undefined ? [] : [note]),
+  ]);
+}
+
 function formatCluster(column: DrillColumn): readonly string[] {
   const { name, setup, tested, cells } = column;
   const preset = presetOfSetup(setup);
@@ -83,7 +99,10 @@ function formatCluster(column: DrillColumn): readonly string[] {
   ];
 }
 
-export function formatDrillMarkdown(table: DrillTable, { searches = [], link }: MarkdownOptions = {}): string {
+export function formatDrillMarkdown(
+  table: DrillTable,
+  { searches = [], suggestions = [], link }: MarkdownOptions = {},
+): string {
   const { headline, detail } = summarizeDrill(table);
   const { columns, finishedRuns, totalRuns } = table;
   const blocks = [
@@ -96,7 +115,7 @@ export function formatDrillMarkdown(table: DrillTable, { searches = [], link }: 
     describeMethod(table),
     formatTable(table, searches),
     ...(link === undefined ? [] : [`[Open this table in Replicascope](<${link}>)`]),
-    ...columns.flatMap(formatCluster),
+    ...columns.flatMap((column, at) => [...formatExplanations(column, suggestions[at]), ...formatCluster(column)]),
   ];
   return `${blocks.join("\n\n")}\n`;
 }

@@ -81,7 +81,8 @@ function guaranteesWrites({ cluster, network }: RunConfig): boolean {
   return whyNotGuaranteed("AcknowledgedWritesKept", cluster, network, withdrawals) === "";
 }
 
-function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster): DrillColumn {
+/** The setup must have passed `checkSetup`. */
+export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster): DrillColumn {
   const tested = prepareRun(renameAmbiguousRegions(setup));
   const compiled = compileScenario(scenarioOfSetup(tested));
   if (!compiled.ok) throw new Error(`${name}: ${compiled.problem}`);
@@ -121,7 +122,7 @@ export function listCellTasks(
   if (status === "notApplicable") return [];
   const task: FailureTask = { kind: "failure", setup: tested, failure: id, seed, faultLength };
   if (id === "follower-then-leader")
-    return listFollowerAbsences(configOfSetup(tested)).flatMap((absence) =>
+    return listFollowerAbsences(configOfSetup(tested), faultLength).flatMap((absence) =>
       listControllerVariants({ ...task, absence }),
     );
   return id === "zone-outage"

@@ -45,7 +45,7 @@ export function formatOutage(value: number): string {
   return rounded < 10 ? rounded.toFixed(1) : formatCount(rounded);
 }
 
-function formatRange({ min, max }: Range, format: (value: number) => string): string {
+export function formatRange({ min, max }: Range, format: (value: number) => string): string {
   return format(min) === format(max) ? format(max) : `${format(min)}–${format(max)}`;
 }
 
@@ -103,7 +103,7 @@ function describeLengths(id: FailureId, result: CellResult, config: RunConfig, h
 }
 
 /** True if the settings allow this failure to lose a write. No setting protects a write that only one disk has. */
-function mayLoseWrites(id: FailureId, { guaranteesWrites, tested, setup }: DrillColumn): boolean {
+export function mayLoseWrites(id: FailureId, { guaranteesWrites, tested, setup }: DrillColumn): boolean {
   const { cluster } = configOfSetup(tested);
   if (id === "rolling-restart") return forcesHandover(cluster);
   if (id === "leader-restart") return !cluster.rules.persistLog;

@@ -52,7 +52,7 @@ function roundUp(time: number, step: Micros): Micros {
 }
 
 /** The longest time that the cluster needs to notice a silent replica. Without a leader, only the clients notice. */
-function findFailoverTime({ cluster, workload }: RunConfig): Micros {
+export function findFailoverTime({ cluster, workload }: RunConfig): Micros {
   return cluster.controller?.failoverAfter ?? electionTimeoutOf(cluster)?.max ?? workload.clientTimeout;
 }
 
@@ -123,9 +123,12 @@ export function chooseAbsenceWithinLag({ cluster, workload, shards }: RunConfig)
  * How long writes go on between the death of a follower and the death of the leader. A follower within the lag limit
  * loses writes, and one beyond the limit stops them, so neither absence can stand for the other.
  */
-export function listFollowerAbsences(config: RunConfig): readonly Micros[] {
+export function listFollowerAbsences(
+  config: RunConfig,
+  faultLength: Micros = chooseFaultLength(config),
+): readonly Micros[] {
   const { cluster } = config;
-  const third = roundUp(chooseFaultLength(config) / 3, seconds(1));
+  const third = roundUp(faultLength / 3, seconds(1));
   const waitsForTimeout = cluster.controller?.detectsDisconnect === false && replicasToAcknowledge(cluster) > 1;
   const usual = waitsForTimeout ? later(third, chooseStepInterval(config)) : third;
   const short = chooseAbsenceWithinLag(config);

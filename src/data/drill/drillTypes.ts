@@ -114,8 +114,21 @@ export interface SequenceTrial {
   readonly roles: readonly MemberRole[];
 }
 
-export type TrialTask = FailureTask | SequenceTask;
-export type TrialResult = FailureTrial | SequenceTrial;
+/** Finds how long the leader, or the controller, may stall before the leader loses its office. */
+export interface StallTask {
+  readonly kind: "stall";
+  readonly setup: ClusterSetup;
+  readonly target: "leader" | "controller";
+}
+
+export interface StallTrial {
+  readonly kind: "stall";
+  /** The shortest stall that did, at the worst moment. Null if no stall of any length did. */
+  readonly seconds: number | null;
+}
+
+export type TrialTask = FailureTask | SequenceTask | StallTask;
+export type TrialResult = FailureTrial | SequenceTrial | StallTrial;
 
 /** Runs trials in workers, in processes or in this thread. */
 export interface TrialRunner {

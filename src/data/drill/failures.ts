@@ -29,3 +29,17 @@ export const FAILURE_TITLES: Readonly<Record<FailureId, string>> = {
   "rolling-restart": "Rolling restart",
   "leader-restart": "The leader restarts at once",
 };
+
+/** Each completes a sentence with "if". */
+export const FAILURE_CONDITIONS: Readonly<Record<Exclude<FailureId, "none">, string>> = {
+  "leader-crash": "the leader crashes",
+  "leader-pause": "the leader freezes",
+  "follower-pause": "a follower freezes",
+  "leader-isolated": "the leader is isolated",
+  "follower-then-leader": "a follower and then the leader fail",
+  "controller-down": "the controller is down",
+  "zone-outage": "a zone goes down",
+  "disk-loss": "the leader’s machine and disk die",
+  "rolling-restart": "the replicas restart in turn",
+  "leader-restart": "the leader restarts at once",
+};

@@ -2,8 +2,7 @@
 import { assert, present } from "../../base/assert.ts";
 import { summarizeCell } from "./cellResult.ts";
 import { listCellTasks } from "./drillPlan.ts";
-import type { DrillCell, DrillTable, FailureTask, FailureTrial, TrialRunner } from "./drillTypes.ts";
-import { FAILURE_IDS } from "./failures.ts";
+import type { DrillCell, DrillColumn, DrillTable, FailureTask, FailureTrial, TrialRunner } from "./drillTypes.ts";
 import { runBatch } from "./runBatch.ts";
 
 interface PlannedRun {
@@ -18,7 +17,7 @@ interface PlannedCell {
 }
 
 function planCells(table: DrillTable): readonly PlannedCell[] {
-  return FAILURE_IDS.flatMap((_, row) =>
+  return (table.columns[0]?.cells ?? []).flatMap((_, row) =>
     table.columns.map((cluster, column) => {
       const cell = present(cluster.cells[row], "a cell for each failure");
       const bySeed = Array.from({ length: table.seeds }, (_seed, at) =>
@@ -79,4 +78,10 @@ export async function runDrill(
     },
   );
   return table;
+}
+
+/** Runs the cells of one column from `planColumn`. The column may have been cut down to some of its cells. */
+export async function runColumn(column: DrillColumn, seeds: number, runner: TrialRunner): Promise<DrillColumn> {
+  const plan = { columns: [column], seeds, longestFault: column.faultLength, finishedRuns: 0, totalRuns: 0 };
+  return present((await runDrill(plan, runner)).columns[0], "the column");
 }

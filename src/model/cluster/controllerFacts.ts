@@ -4,7 +4,7 @@ import { isDisconnected } from "../network/network.ts";
 import type { ControllerFacts } from "../protocol/controller.ts";
 import { BLANK_SNAPSHOT_INDEX } from "../protocol/log.ts";
 import { lastLogIndex } from "../replica/log.ts";
-import { type ControllerState, mayAppointUncleanly } from "./controller.ts";
+import { type ControllerState, holdsLease, mayAppointUncleanly } from "./controller.ts";
 import { remainingReplicas } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
 import type { Member } from "./world.ts";
@@ -53,4 +53,12 @@ export function readControllerFacts(cluster: ClusterView): ControllerFacts | und
 /** True if the cluster has a controller, and this replica cannot get an answer from it. */
 export function lacksController(cluster: ClusterView, id: ReplicaId): boolean {
   return readControllerFacts(cluster)?.connected.includes(id) === false;
+}
+
+/** True if the replica's process has ended, and its closed connection is enough for the controller to declare it down. */
+export function isDisconnectNoticed({ controller, config, members }: ClusterView, id: ReplicaId): boolean {
+  const options = config.cluster.controller;
+  if (controller === undefined || options?.detectsDisconnect !== true || holdsLease(controller, options, id))
+    return false;
+  return members.some((member) => member.id === id && !member.alive && member.refuses);
 }

@@ -28,6 +28,8 @@ interface RecordedWrite {
   readonly reached: readonly ReplicaId[];
   /** Why the write is lost if it is: the first reason that the run has shown. */
   risk: LossKind | undefined;
+  /** True once the write's term has begun anew on an empty disk, so that another write can have the same version. */
+  isGone: boolean;
 }
 
 /** A replica has lost all its data. */
@@ -69,7 +71,7 @@ export class LossRecorder {
   #listOverruled(): readonly LossGroup[] {
     const canSurvive = createSurvivalTest(this.#state, monitorOf(this.#state).truth);
     return this.#writes
-      .filter(({ version }) => !canSurvive(version))
+      .filter(({ version, isGone }) => isGone || !canSurvive(version))
       .map(({ at, risk }) => ({ kind: risk ?? this.#findErasure(at) ?? "unknown", writes: 1, from: at, to: at }));
   }
 
@@ -102,16 +104,19 @@ export class LossRecorder {
     const reached = leader === undefined ? running : filterReachable(this.#state, leader, running);
     const replaced = this.#handedOver.has(version.term) ? "forcedHandover" : "replacedLeader";
     const risk = version.term < this.#newestTerm ? replaced : undefined;
-    this.#writes.push({ requestId, version, at, running, reached, risk });
+    this.#writes.push({ requestId, version, at, running, reached, risk, isGone: false });
   }
 
   /** A write that a new leader lacks will be rolled back, unless that leader fails in turn. */
   #noteLeader(id: ReplicaId, term: Term): void {
     this.#leaders.set(term, id);
-    this.#newestTerm = Math.max(this.#newestTerm, term);
+    this.#newestTerm = term;
     const [{ truth }, successor] = [monitorOf(this.#state), memberOf(this.#state, id)];
-    for (const write of this.#writes)
-      write.risk = hasEntry(truth, successor, write.version) ? undefined : (write.risk ?? this.#explainGap(write, id));
+    for (const write of this.#writes) {
+      write.isGone ||= write.version.term >= term;
+      const isKept = !write.isGone && hasEntry(truth, successor, write.version);
+      write.risk = isKept ? undefined : (write.risk ?? this.#explainGap(write, id));
+    }
   }
 
   #explainGap({ at, version, running, reached }: RecordedWrite, successor: ReplicaId): LossKind {

@@ -3,9 +3,11 @@ import { present } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { type ClientId, clientSlotOf, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import { isDisconnectNoticed } from "../cluster/controllerFacts.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { OutagePhase, TimeSpan } from "../protocol/causes.ts";
+import { silenceLimitOf } from "../protocol/effectiveConfig.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
 import { type ObstacleChange, splitWait, type WaitEnding } from "./outagePhases.ts";
@@ -15,12 +17,20 @@ import { findClientActivity, findClusterObstacles, isStuck, type Obstacle, type 
 /** A write makes two changes. Beyond this many for one client, the cause of a wait is unknown. */
 const MAX_CHANGES = 200_000;
 
+interface Absence {
+  readonly since: Micros;
+  /** True if a working controller would have heard of it at once. */
+  readonly isAnnounced: boolean;
+}
+
 interface ClientRecord {
   readonly changes: ObstacleChange[];
   readonly endings: WaitEnding[];
   /** As of the cluster's last change. */
   obstacles: readonly Obstacle[];
   reach: Reach;
+  /** The absent replicas that the obstacles have named. */
+  readonly absences: Map<ReplicaId, Absence>;
 }
 
 /** Follows one cluster or shard from its current time on. */
@@ -37,6 +47,7 @@ export class ObstacleRecorder {
       changes: [],
       endings: [],
       obstacles: [],
+      absences: new Map(),
       reach: { serving: [], servingSince: state.now, answering: [] },
     }));
     this.#access = new WriteAccess(cluster, (at) => {
@@ -58,11 +69,23 @@ export class ObstacleRecorder {
   }
 
   #noteEndings({ at, fact }: ClusterEvent): void {
-    const note = (replica: ReplicaId, kind: WaitEnding["kind"]): void => {
-      for (const { endings } of this.#records) endings.push({ at, replica, kind });
-    };
-    if (fact.kind === "declaredDown") note(fact.replicaId, fact.cause === "disconnect" ? "disconnect" : undefined);
-    if (fact.kind === "inSyncChanged") for (const id of fact.removed) note(id, "followerLag");
+    for (const record of this.#records) {
+      if (fact.kind === "declaredDown")
+        this.#endAbsence(record, fact.replicaId, at, fact.cause === "disconnect" ? "disconnect" : undefined);
+      if (fact.kind === "inSyncChanged") for (const id of fact.removed) this.#endAbsence(record, id, at, "followerLag");
+    }
+  }
+
+  #endAbsence({ absences, endings }: ClientRecord, replica: ReplicaId, at: Micros, kind: WaitEnding["kind"]): void {
+    const absence = absences.get(replica);
+    if (absence === undefined) return;
+    absences.delete(replica);
+    const { controller, heartbeatInterval } = this.#state.config.cluster;
+    const timeout = kind === "followerLag" ? controller?.maxLag : controller && silenceLimitOf(controller);
+    const isRestarted = kind === undefined && (this.#state.controller?.timersSince ?? 0) > absence.since;
+    // A timeout takes effect with the next heartbeat and its round trip.
+    const isOverdue = at - absence.since > (timeout ?? 0) + 2 * heartbeatInterval;
+    endings.push({ at, replica, kind, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
   }
 
   #review(client: ClientId, at: Micros): void {
@@ -70,15 +93,17 @@ export class ObstacleRecorder {
     const connected = state.members.filter(({ id }) => access.areConnected(client, id));
     const reached = connected.filter((one) => access.isRunning(one));
     const serving = reached.filter((one) => access.canServe(one)).map(({ id }) => id);
-    for (const { replica } of record.obstacles)
-      if (replica !== undefined && reached.some(({ id }) => id === replica))
-        record.endings.push({ at, replica, kind: "replicaRestart" });
+    for (const { id } of reached) this.#endAbsence(record, id, at, "replicaRestart");
     record.reach = {
       serving,
       servingSince: serving.every((id) => record.reach.serving.includes(id)) ? record.reach.servingSince : at,
       answering: connected.filter((one) => reached.includes(one) || (!one.alive && one.refuses)).map(({ id }) => id),
     };
     record.obstacles = serving.length > 0 ? [] : findClusterObstacles(state, access, reached);
+    for (const { replica } of record.obstacles) {
+      if (replica === undefined || record.absences.has(replica)) continue;
+      record.absences.set(replica, { since: at, isAnnounced: isDisconnectNoticed(state, replica) });
+    }
     this.#record(client, at);
   }
 
@@ -88,7 +113,7 @@ export class ObstacleRecorder {
     if (changes.length > MAX_CHANGES) return;
     const client = present(state.clients[clientSlotOf(id)], "a client");
     const obstacles: Obstacle[] = [...ofCluster];
-    if (isStuck(state, client, reach.serving)) obstacles.push({ kind: "stickyClient" });
+    if (isStuck(state, client, reach)) obstacles.push({ kind: "stickyClient" });
     else if (reach.serving.length > 0) obstacles.push({ kind: findClientActivity(state, client, reach, at) });
     if (changes.length === MAX_CHANGES) changes.push({ at, obstacles: [] });
     else if (!deepEqual(changes.at(-1)?.obstacles, obstacles)) changes.push({ at, obstacles });

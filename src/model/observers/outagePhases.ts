@@ -1,8 +1,11 @@
 /** Splits a client's wait into phases, from the obstacles that were recorded during the run. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { earlier, later, type Micros, NEVER } from "../../base/units.ts";
-import { LASTING_OBSTACLES, type OutagePhase, type PhaseKind, type TimeSpan } from "../protocol/causes.ts";
+import { earlier, later, type Micros, NEVER, ZERO } from "../../base/units.ts";
+import { isLasting, type OutagePhase, type PhaseKind, type TimeSpan } from "../protocol/causes.ts";
 import type { Obstacle } from "./writeObstacles.ts";
+
+/** A second obstacle is named too if it lasts for this share of the first, as when one repair ends both. */
+const ALONGSIDE_SHARE = 0.9;
 
 export interface ObstacleChange {
   readonly at: Micros;
@@ -15,32 +18,31 @@ export interface WaitEnding {
   readonly at: Micros;
   readonly replica: ReplicaId;
   readonly kind: "disconnect" | "followerLag" | "replicaRestart" | undefined;
+  /** True if the wait would have been shorter with a working controller. */
+  readonly wasProlonged: boolean;
 }
 
 interface Stretch extends TimeSpan {
   readonly kinds: readonly PhaseKind[];
 }
 
-export function isLasting(kind: PhaseKind): boolean {
-  return LASTING_OBSTACLES.some((one) => one === kind);
-}
-
 function listStretches(changes: readonly ObstacleChange[], endings: readonly WaitEnding[]): readonly Stretch[] {
   return changes.flatMap(({ at, obstacles }, position) => {
     const end = changes[position + 1]?.at ?? NEVER;
     const cut = earlier(end, later(at, obstacles.find(({ until }) => until !== undefined)?.until ?? end));
-    const resolve = ({ kind, replica, until = NEVER }: Obstacle, from: Micros): PhaseKind => {
-      if (from >= until) return "controllerElection";
-      const ending = replica && endings.find((one) => one.replica === replica && one.at > from)?.kind;
+    const resolve = ({ kind, replica, isHeldUp, until = NEVER }: Obstacle, from: Micros): readonly PhaseKind[] => {
+      if (from >= until) return ["controllerElection"];
+      const ending = endings.find((one) => one.replica === replica && one.at > from);
+      if (isHeldUp && ending?.wasProlonged !== false) return [];
       // A leader leaves the in-sync set only after it has been replaced.
-      return ending === undefined || (ending === "followerLag" && kind === "leaderTimeout") ? kind : ending;
+      return [(ending?.kind === "followerLag" && kind === "leaderTimeout" ? undefined : ending?.kind) ?? kind];
     };
     return [
       { from: at, to: cut },
       { from: cut, to: end },
     ]
       .filter(({ from, to }) => from < to)
-      .map((span) => ({ ...span, kinds: obstacles.map((one) => resolve(one, span.from)) }));
+      .map((span) => ({ ...span, kinds: obstacles.flatMap((one) => resolve(one, span.from)) }));
   });
 }
 
@@ -48,18 +50,24 @@ function listStretches(changes: readonly ObstacleChange[], endings: readonly Wai
  * Where obstacles overlap, the one that ends last owns the time, because removing another would gain nothing. One lasting
  * obstacle can turn into another, as when a replica returns but may not lead, so they end together.
  */
-function findOwners(stretches: readonly Stretch[], position: number): readonly PhaseKind[] {
-  const kinds = stretches[position]?.kinds ?? [];
-  const findEnd = (isSame: (kind: PhaseKind) => boolean): number => {
-    let end = position;
-    while (stretches[end]?.kinds.some(isSame)) end += 1;
-    return end;
+function findOwners(stretches: readonly Stretch[], position: number, end: Micros): readonly PhaseKind[] {
+  const { kinds = [], from = ZERO } = stretches[position] ?? {};
+  const measure = (isSame: (kind: PhaseKind) => boolean): number => {
+    let last = position;
+    while (stretches[last + 1]?.kinds.some(isSame)) last += 1;
+    return earlier(stretches[last]?.to ?? from, end) - from;
   };
-  const ends = kinds.map((kind) => findEnd(isLasting(kind) ? isLasting : (other) => other === kind));
-  const last = kinds.filter((_, at) => ends[at] === Math.max(...ends));
-  if (!last.some(isLasting)) return last;
-  const ownEnds = last.map((kind) => (isLasting(kind) ? findEnd((other) => other === kind) : 0));
-  return last.filter((_, at) => ownEnds[at] === Math.max(...ownEnds));
+  const lengths = kinds.map((kind) => {
+    const own = measure((other) => other === kind);
+    return { kind, own, together: isLasting(kind) ? measure(isLasting) : own };
+  });
+  const [owner, ...others] = lengths.sort((a, b) => b.together - a.together || b.own - a.own);
+  if (owner === undefined) return [];
+  const rivals = others.filter(({ own }) => own >= ALONGSIDE_SHARE * owner.own).map(({ kind }) => kind);
+  // If a replica is back before anybody has missed it, the rules for its absence have not come into play.
+  return [owner.kind, ...rivals].includes("replicaRestart")
+    ? ["replicaRestart"]
+    : [owner.kind, ...rivals.filter(isLasting)];
 }
 
 /** The phases follow each other without gaps, and cover exactly `wait`. */
@@ -73,7 +81,7 @@ export function splitWait(
   for (const [position, stretch] of stretches.entries()) {
     const [from, to] = [later(stretch.from, wait.from), earlier(stretch.to, wait.to)];
     if (from >= to) continue;
-    const [kind = "unknown", ...alongside] = findOwners(stretches, position);
+    const [kind = "unknown", ...alongside] = findOwners(stretches, position, wait.to);
     const previous = phases.at(-1);
     if (previous?.kind === kind) phases[phases.length - 1] = { ...previous, to };
     else phases.push({ kind, from, to, alongside });

@@ -160,10 +160,15 @@ export class WriteAccess {
     return idsOf(this.#reachableFrom(one).filter((peer) => peer === one || canStoreWrites(peer)));
   }
 
-  #canLead(leader: Member): boolean {
+  /** True if `leader` reaches the replicas that it waits for now. */
+  hasWriteQuorum(leader: Member): boolean {
     const leading = this.leadershipOf(leader);
-    if (leading === undefined || leading.handsOver || leading.takesOver) return false;
-    return this.#rulesOf(leader, leading).canAcknowledge(leader.id, this.listStoring(leader));
+    return leading !== undefined && this.#rulesOf(leader, leading).canAcknowledge(leader.id, this.listStoring(leader));
+  }
+
+  #canLead(leader: Member): boolean {
+    const { handsOver, takesOver } = this.leadershipOf(leader) ?? {};
+    return !handsOver && !takesOver && this.hasWriteQuorum(leader);
   }
 
   #rulesOf(leader: Member, { degraded: isDegraded, awaited }: Leadership): QuorumRules {

@@ -18,7 +18,13 @@ import type { ClusterConfig } from "../protocol/config.ts";
 import type { ControllerConfig, ControllerFacts } from "../protocol/controller.ts";
 import { electionTimeOf } from "../protocol/controllerMembers.ts";
 import { allowsUncleanElection } from "../protocol/effectiveConfig.ts";
-import { meetsQuorum, type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
+import {
+  countGuaranteedCopies,
+  countVotesToElect,
+  meetsQuorum,
+  type QuorumRules,
+  quorumRulesOf,
+} from "../protocol/quorumRules.ts";
 import { listHeldClients } from "./controllerFrame.ts";
 import type { WriteAccess } from "./writeAccess.ts";
 
@@ -26,6 +32,8 @@ export interface Obstacle {
   readonly kind: PhaseKind;
   /** The replica whose absence has yet to be noticed. Only later events show whether a timeout ends this wait. */
   readonly replica?: ReplicaId;
+  /** True while the controller does not work. The wait for `replica` then counts only if that did not prolong it. */
+  readonly isHeldUp?: boolean;
   /** For `controllerTimeout`: when the members notice, so that their election starts without any event. */
   readonly until?: Micros;
 }
@@ -38,6 +46,8 @@ interface Situation {
   /** The one among them that is in office. */
   readonly leader: Member | undefined;
 }
+
+const NO_REPLICA: readonly Obstacle[] = [{ kind: "noReplica" }];
 
 function listIf(isPresent: boolean, kind: PhaseKind): readonly Obstacle[] {
   return isPresent ? [{ kind }] : [];
@@ -58,15 +68,27 @@ function findElectionObstacles(situation: Situation): readonly Obstacle[] {
   const { cluster, access, reached, leader } = situation;
   const rules = quorumRulesOf(cluster.config.cluster, committedMembers(cluster));
   if (leader !== undefined && rules.canAcknowledge(leader.id, access.listStoring(leader))) {
+    // The rules predict that a leader will carry on alone if it may, but it has to give up on its follower first.
+    const replica = access.hasWriteQuorum(leader)
+      ? undefined
+      : cluster.members.find(({ id }) => !access.listStoring(leader).includes(id))?.id;
     const own = listLeaderObstacles(situation, "predecessorWait");
-    // The rules predict that the leader will carry on alone, but it has yet to give up on its follower.
-    const replica = cluster.members.find(({ id }) => !access.listStoring(leader).includes(id))?.id;
-    return own.length > 0 || replica === undefined ? own : [{ kind: "followerTimeout", replica }];
+    return replica === undefined ? own : [...own, { kind: "followerTimeout", replica }];
   }
   const electable = reached.filter((one) => meetsQuorum(rules.electionQuorum(), access.listStoring(one)));
-  if (electable.length === 0) return [{ kind: "noMajority" }];
+  const canWrite = (one: Member): boolean => rules.canAcknowledge(one.id, access.listStoring(one));
+  if (electable.some(canWrite)) return [{ kind: "election" }];
+  // With more replicas there would be a majority, but writes that wait for all replicas would still stop.
+  const voters = committedMembers(cluster).voters.length + 2;
+  const needsMore = countGuaranteedCopies(cluster.config.cluster, voters) > countVotesToElect(voters);
   return [
-    { kind: electable.some((one) => rules.canFailOver(one.id, access.listStoring(one))) ? "election" : "writeQuorum" },
+    ...listIf(electable.length === 0, "noMajority"),
+    ...listIf((needsMore || electable.length > 0) && !reached.some(canWrite), "writeQuorum"),
+    // Missing replicas delay nothing before the first election timeout has run out.
+    ...listIf(
+      reached.every(({ status }) => status.role === "follower"),
+      "election",
+    ),
   ];
 }
 
@@ -78,9 +100,10 @@ function findControllerOutage(
   reached: readonly Member[],
 ): readonly Obstacle[] {
   if (status !== "up") return [{ kind: "controllerDown" }];
-  if (!reached.some(({ id }) => connectedAfterElection.includes(id)))
+  if (reached.length > 0 && !reached.some(({ id }) => connectedAfterElection.includes(id)))
     return [{ kind: placement === undefined ? "controllerDown" : "noControllerMajority" }];
-  const { election } = placement?.group ?? {};
+  const { election, leader } = placement?.group ?? {};
+  if (placement && !election && leader === undefined) return [{ kind: "noControllerMajority" }];
   return election ? [{ kind: "controllerTimeout", until: between(electionTimeOf(config), election.endsAt) }] : [];
 }
 
@@ -137,13 +160,12 @@ function findControllerObstacles(
   const leader = reached.find((one) => one.id === facts.assignment.leader && access.leadershipOf(one) !== undefined);
   const situation = { ...given, leader };
   const own = listLeaderObstacles(situation, "promotion");
-  const forbidding = findForbiddingSettings(situation, config, facts);
+  const forbidding = reached.length === 0 ? NO_REPLICA : findForbiddingSettings(situation, config, facts);
   const outage = findControllerOutage(controller, config, facts, reached);
-  // No timeout runs while the controller does not work, and what the settings forbid is not about to happen.
-  const pending = outage.length > 0 ? outage : findPendingSteps(situation, controller);
-  const isUnderWay = ({ kind }: Obstacle): boolean =>
-    forbidding.length === 0 || (kind !== "appointment" && kind !== "inSyncChange");
-  return [...forbidding, ...own, ...pending.filter(isUnderWay)];
+  const isBlocked = forbidding.length + outage.length > 0;
+  // A step that the settings forbid, or that needs the absent controller, is not about to happen.
+  const pending = findPendingSteps(situation, controller).filter(({ replica }) => replica !== undefined || !isBlocked);
+  return [...forbidding, ...own, ...outage, ...pending.map((step) => ({ ...step, isHeldUp: outage.length > 0 }))];
 }
 
 /** For a client that reaches the running replicas `reached`, none of which can acknowledge a write. */
@@ -154,21 +176,11 @@ export function findClusterObstacles(
 ): readonly Obstacle[] {
   const { controller, config } = cluster;
   const facts = readControllerFacts(cluster);
-  if (reached.length === 0) return [{ kind: "noReplica" }];
   const situation = { cluster, access, reached, leader: reached.find((one) => access.leadershipOf(one)) };
   if (controller && facts && config.cluster.controller)
     return findControllerObstacles(situation, controller, config.cluster.controller, facts);
+  if (reached.length === 0) return NO_REPLICA;
   return hasLeader(config.cluster) ? findElectionObstacles(situation) : findLeaderlessObstacles(situation);
-}
-
-/** True if a sticky client stays with a replica that is not among `serving`, and would stay after a failover too. */
-export function isStuck(
-  cluster: ClusterView,
-  { id, believedLeader }: ClientState,
-  serving: readonly ReplicaId[],
-): boolean {
-  if (cluster.config.cluster.controller?.client !== "sticky" || serving.includes(believedLeader)) return false;
-  return listHeldClients(cluster, undefined).some(({ clientId, isReconnecting }) => clientId === id && !isReconnecting);
 }
 
 /** The replicas that a client can ask. */
@@ -178,6 +190,13 @@ export interface Reach {
   readonly servingSince: Micros;
   /** They answer at once, if only with a refusal. */
   readonly answering: readonly ReplicaId[];
+}
+
+/** True if a sticky client stays with a replica that cannot serve it, and would stay after a failover too. */
+export function isStuck(cluster: ClusterView, { id, believedLeader }: ClientState, reach: Reach): boolean {
+  if (cluster.config.cluster.controller?.client !== "sticky" || reach.serving.includes(believedLeader)) return false;
+  const leader = reach.answering.find((one) => one === cluster.controller?.assignment.leader);
+  return listHeldClients(cluster, leader).some(({ clientId, isReconnecting }) => clientId === id && !isReconnecting);
 }
 
 /** What a client is doing, although the cluster would acknowledge its writes. */

@@ -7,7 +7,7 @@ export interface TimeSpan {
 }
 
 /** The obstacles that no timeout ends. They last until something is repaired. */
-export const LASTING_OBSTACLES = [
+const LASTING_OBSTACLES = [
   "controllerDown",
   "noControllerMajority",
   "noReplica",
@@ -44,9 +44,13 @@ export type PhaseKind =
   | "writeInFlight"
   | "unknown";
 
+export function isLasting(kind: PhaseKind): boolean {
+  return LASTING_OBSTACLES.some((one) => one === kind);
+}
+
 export interface OutagePhase extends TimeSpan {
   readonly kind: PhaseKind;
-  /** Other obstacles that lasted just as long, so that removing `kind` alone would have gained nothing. */
+  /** Lasting obstacles that held for about as long, so that removing `kind` alone would have gained little. */
   readonly alongside: readonly PhaseKind[];
 }
 

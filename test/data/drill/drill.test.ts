@@ -140,7 +140,7 @@ describe("a column", () => {
       };
       const table = await runDrill(plan, { run });
       expect(tasks.length).toBeGreaterThan(5);
-      return { tasks, report: buildDrillReport({ table, searches: [] }).clusters[at] };
+      return { tasks, report: buildDrillReport({ table, searches: [], suggestions: [] }).clusters[at] };
     };
     await fc.assert(
       fc.asyncProperty(clusters, clusters, clusters, async (left, own, right) => {

@@ -75,7 +75,7 @@ describe("a machine's fault", () => {
       /^0\.\d–4\.\d s; 0\.\d s, or 4\.\d s if its machine leads the controller/,
     );
     expect(textOf(three, "controller-down")).not.toContain("leads the controller");
-    const report = buildDrillReport({ table: three, searches: [] });
+    const report = buildDrillReport({ table: three, searches: [], suggestions: [] });
     expect(listExceededLimits(report, { maxLost: undefined, maxOutage: seconds(2), exempt: [] }).join()).toContain(
       "leader-pause",
     );

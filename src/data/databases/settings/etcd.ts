@@ -43,6 +43,10 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
     values[TIMEOUT] < MIN_HEARTBEATS * values[HEARTBEAT]
       ? `${RULE} Raise it to ${MIN_HEARTBEATS * values[HEARTBEAT]}, or lower the ${HEARTBEAT}.`
       : undefined,
+  listAlternatives: (values) => {
+    const timeout = Math.round(values[TIMEOUT] / 2);
+    return [{ [TIMEOUT]: timeout, [HEARTBEAT]: Math.min(values[HEARTBEAT], Math.floor(timeout / MIN_HEARTBEATS)) }];
+  },
   write: (values) => ({
     "cluster.heartbeatInterval": durationOfMillis(values[HEARTBEAT]),
     "cluster.electionTimeout": [1, 2].map((times) => durationOfMillis(times * values[TIMEOUT] - values[HEARTBEAT])),

@@ -31,6 +31,7 @@ const WRITES: SettingGroup<{ w: number | "majority" }> = {
     return { values: { w: isMajority ? "majority" : replicasToAcknowledge(cluster) } };
   },
   check: ({ w }, config) => checkEnoughReplicas(w === "majority" ? 1 : w, config),
+  listAlternatives: () => [{ w: "majority" }, { w: 1 }],
   write: ({ w }, { cluster }) => ({
     "cluster.writeQuorum": w === "majority" ? countLevel("QUORUM", cluster.replicaCount) : w,
   }),
@@ -97,6 +98,7 @@ const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatInterval
       caveat: isExact ? undefined : "The longest election timeout is always 15% above electionTimeoutMillis.",
     };
   },
+  listAlternatives: (values) => [{ electionTimeoutMillis: Math.round(values.electionTimeoutMillis / 2) }],
   write: ({ electionTimeoutMillis: timeout, heartbeatIntervalMillis }) => ({
     "cluster.electionTimeout": [timeout, LONGEST_TIMEOUT_FACTOR * timeout].map(durationOfMillis),
     "cluster.heartbeatInterval": durationOfMillis(heartbeatIntervalMillis),

@@ -24,6 +24,7 @@ const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
     return { values: { wait_for_active_shards: count } };
   },
   check: ({ wait_for_active_shards: count }, config) => checkEnoughReplicas(count === "all" ? 1 : count, config),
+  listAlternatives: () => [{ wait_for_active_shards: 1 }, { wait_for_active_shards: 2 }],
   write: ({ wait_for_active_shards: count }, { cluster }) => ({
     "cluster.controller.minInSync": count === "all" ? cluster.replicaCount : Math.max(1, count),
   }),
@@ -92,6 +93,7 @@ const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | ty
       caveat: caveats.join(" ") || undefined,
     };
   },
+  listAlternatives: (values) => [{ [TIMEOUT]: Math.round(0.3 * values[TIMEOUT]) }],
   write: (values) => ({
     "cluster.controller.pingInterval": durationOfMillis(values[INTERVAL]),
     "cluster.controller.failoverAfter": durationOfMillis(values[RETRY_COUNT] * (values[INTERVAL] + values[TIMEOUT])),

@@ -57,6 +57,15 @@ const TIMINGS: SettingGroup<typeof MINIMUM> = {
     const retry_timeout = Math.min(wantedRetry, Math.floor((ttl - loop_wait) / 2));
     return { values: { ttl, loop_wait, retry_timeout }, rule: TIMING_RULE };
   },
+  listAlternatives: (values) => {
+    const ttl = Math.max(MINIMUM.ttl, Math.round(values.ttl / 2));
+    const limit = (time: number): number => Math.min(time, Math.floor(ttl / 4));
+    return [
+      { ttl, loop_wait: limit(values.loop_wait), retry_timeout: limit(values.retry_timeout) },
+      { retry_timeout: Math.ceil(values.retry_timeout / 2) },
+      { loop_wait: Math.ceil(values.loop_wait / 2) },
+    ];
+  },
   write: ({ ttl, loop_wait, retry_timeout }) => ({
     "cluster.controller.failoverAfter": `${ttl}s`,
     "cluster.controller.pingInterval": `${loop_wait}s`,
@@ -120,6 +129,7 @@ const WRITES: SettingGroup<{
   }),
   check: (values, config) =>
     values.synchronous_mode && values.synchronous_mode_strict ? checkEnoughReplicas(2, config) : undefined,
+  listAlternatives: ({ synchronous_node_count: count }) => [{ synchronous_node_count: count + 1 }],
   write: ({ synchronous_mode, synchronous_node_count, synchronous_mode_strict }, { cluster }) =>
     synchronous_mode
       ? {
@@ -152,6 +162,8 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
     const rows = cluster.controller?.maxFailoverLag;
     return rows === undefined ? undefined : { values: { maximum_lag_on_failover: Math.round(rows * ROW_BYTES) } };
   },
+  listAlternatives: ({ maximum_lag_on_failover: bytes }) =>
+    [Math.floor(bytes / 16), 16 * bytes].map((other) => ({ maximum_lag_on_failover: other })),
   write: (values) => ({ "cluster.controller.maxFailoverLag": Math.round(values.maximum_lag_on_failover / ROW_BYTES) }),
 };
 

@@ -25,6 +25,7 @@ const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
     values: { write_consistency_factor: Math.min(values.write_consistency_factor, cluster.replicaCount) },
     rule: "Qdrant requires no more replicas than a shard has.",
   }),
+  listAlternatives: () => [{ write_consistency_factor: 1 }, { write_consistency_factor: 2 }],
   write: (values) => ({ "cluster.controller.minInSync": values.write_consistency_factor }),
 };
 

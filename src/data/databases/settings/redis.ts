@@ -32,6 +32,7 @@ const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
     ];
     return { values: { [DOWN_AFTER]: downAfter }, caveat: caveats.join(" ") || undefined };
   },
+  listAlternatives: (values) => [{ [DOWN_AFTER]: 100 * Math.round(values[DOWN_AFTER] / 300) }],
   write: (values) => ({
     "cluster.controller.failoverAfter": durationOfMillis(values[DOWN_AFTER]),
     "cluster.controller.pingInterval": durationOfMillis(findPingMillis(values[DOWN_AFTER])),
@@ -69,6 +70,10 @@ const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, numbe
   },
   listActive: (values) => (values[MIN_REPLICAS] > 0 ? Object.keys(values) : [MIN_REPLICAS]),
   check: (values, config) => checkEnoughReplicas(values[MIN_REPLICAS] + 1, config),
+  listAlternatives: (values) => [
+    { [MIN_REPLICAS]: values[MIN_REPLICAS] === 0 ? 1 : values[MIN_REPLICAS] - 1 },
+    { [MAX_LAG]: Math.ceil(values[MAX_LAG] / 3) },
+  ],
   write: (values) => ({
     "cluster.controller.minFollowers": values[MIN_REPLICAS],
     ...(values[MIN_REPLICAS] > 0 && { "cluster.controller.followerTimeout": `${values[MAX_LAG]}s` }),

@@ -58,6 +58,11 @@ export interface SettingGroup<Values extends SettingValues = SettingValues> {
   correct?(values: Values, config: MappedConfig): { readonly values: Values; readonly rule: string };
   /** A warning for valid values that the simulation only approximates. */
   approximate?(values: Values, config: MappedConfig): string | undefined;
+  /**
+   * The changes of numbers that the drill's suggestions try. The first setting of each is its subject, and any others
+   * keep it valid. A setting with `choices` needs no entry.
+   */
+  listAlternatives?(values: Values): readonly Partial<Values>[];
   /** The settings in the database's own syntax, if that is not `name: value`. */
   print?(values: Values): string;
 }

@@ -1,16 +1,18 @@
 /** Lets `--set` take a database's own settings, and override a scenario in whichever spelling the scenario uses. */
 
 import { MAX_REPLICAS } from "../../base/ids.ts";
-import { presetNamed } from "../../data/databases/presets.ts";
-import { findRow, type SettingRow, spellValues } from "../../data/databases/settings/settingTable.ts";
-import { expandSettings } from "../../data/scenarios/databaseSettings.ts";
-import { withWorkloadSection } from "../../data/scenarios/defaults.ts";
-import { readOption, withOption, withoutOptions } from "../../data/scenarios/optionPaths.ts";
-import { presetName } from "../../data/scenarios/presetName.ts";
-import type { ScenarioFile } from "../../data/scenarios/schema.ts";
-import { findPresetsWithSetting } from "../../data/scenarios/settingNames.ts";
-import { integerWithin } from "../../data/scenarios/validators.ts";
-import { InputError } from "../exit.ts";
+import { presetNamed } from "../databases/presets.ts";
+import { findRow, type SettingRow, spellValues } from "../databases/settings/settingTable.ts";
+import { expandSettings } from "./databaseSettings.ts";
+import { withWorkloadSection } from "./defaults.ts";
+import { readOption, withOption, withoutOptions } from "./optionPaths.ts";
+import { presetName } from "./presetName.ts";
+import type { ScenarioFile } from "./schema.ts";
+import { findPresetsWithSetting } from "./settingNames.ts";
+import { integerWithin } from "./validators.ts";
+
+/** An assignment does not fit the scenario. The message starts with the assignment's key. */
+export class AssignmentError extends Error {}
 
 const SETTINGS_PATH = "cluster.settings";
 
@@ -68,8 +70,8 @@ export function yieldToFlags(file: ScenarioFile, flags: ReadonlyMap<string, unkn
       rowOf(findSettingName(key) ?? "")?.options.includes("cluster.regions") && typeof flags.get(key) === "number",
   );
   if (plainCount !== undefined && expanded.cluster?.regions?.length)
-    throw new InputError(
-      `--set ${plainCount}: one number would remove the scenario's regions. Give one for each, as in {'east': 3, 'west': 3}.`,
+    throw new AssignmentError(
+      `${plainCount}: one number would remove the scenario's regions. Give one for each, as in {'east': 3, 'west': 3}.`,
     );
   const withRates = expanded.workload ? withWorkloadSection(file) : file;
   const rewritten = displaced

@@ -1,0 +1,76 @@
+/** The causes and the suggestions of a whole column, as the terminal and Markdown list them. */
+import { groupBy } from "../../base/groupBy.ts";
+import { describeCause, explainTrial, formatPhase, listVisiblePhases } from "./causeText.ts";
+import type { DrillColumn } from "./drillTypes.ts";
+import { FAILURE_TITLES, type FailureId } from "./failures.ts";
+import { describeRecordedRuns } from "./recordedRuns.ts";
+import {
+  describeGain,
+  describeNoSuggestion,
+  describePrice,
+  formatChange,
+  listSetArguments,
+  PRICE_CAVEAT,
+} from "./suggestions/suggestionText.ts";
+import type { SuggestionSearch } from "./suggestions/suggestionTypes.ts";
+
+/** The finished searches of one column. */
+export type ColumnSuggestions = ReadonlyMap<FailureId, SuggestionSearch>;
+
+export interface TextItem {
+  readonly title: string;
+  /** Arguments for the command line. */
+  readonly flags?: string;
+  readonly lines: readonly string[];
+}
+
+export interface TextSection {
+  readonly heading: string;
+  readonly items: readonly TextItem[];
+  readonly note?: string;
+}
+
+function listCauses(column: DrillColumn): readonly TextItem[] {
+  return column.cells.flatMap((cell) => {
+    const cause = "result" in cell ? describeCause(cell.result, column) : undefined;
+    if (!("result" in cell) || cause === undefined) return [];
+    const phases = listVisiblePhases(explainTrial(cell.result.worst, column)).map(formatPhase);
+    const lines = [
+      cause,
+      ...(phases.length === 0 ? [] : [`Worst run: ${phases.join(", ")}.`]),
+      ...describeRecordedRuns(column.setup, cell.result),
+    ];
+    return [{ title: FAILURE_TITLES[cell.id], lines }];
+  });
+}
+
+/** Quoted for a POSIX shell where that is needed. */
+function formatFlag(assignment: string): string {
+  return `--set ${/^[\w.=-]+$/.test(assignment) ? assignment : `'${assignment.replaceAll("'", "'\\''")}'`}`;
+}
+
+/** A change has one price, so it appears once, with every failure for which it is suggested. */
+function listChanges(searches: ColumnSuggestions): readonly TextItem[] {
+  const all = [...searches].flatMap(([failure, { suggestions }]) => suggestions.map((one) => ({ failure, one })));
+  const changes = groupBy(all, ({ one }) => one.change.title).map((same): TextItem => {
+    const [{ one: first }] = same;
+    const gains = same.map(({ failure, one }) => `${FAILURE_TITLES[failure]}: ${describeGain(one, failure).join(" ")}`);
+    const price = describePrice(first)?.join(" ") ?? "Not known yet.";
+    return {
+      title: formatChange(first.change),
+      flags: listSetArguments(first.change).map(formatFlag).join(" "),
+      lines: [...gains, `Price: ${price}`],
+    };
+  });
+  const helpless = [...searches]
+    .filter(([, { suggestions }]) => suggestions.length === 0)
+    .map(([failure, search]) => ({ title: FAILURE_TITLES[failure], lines: [describeNoSuggestion(search)] }));
+  return [...changes, ...helpless];
+}
+
+export function listExplanations(column: DrillColumn, searches: ColumnSuggestions = new Map()): readonly TextSection[] {
+  return [
+    { heading: "causes", items: listCauses(column) },
+    { heading: "changes that help", items: listChanges(searches), note: PRICE_CAVEAT },
+  ].filter(({ items }) => items.length > 0);
+}

@@ -1,0 +1,136 @@
+/**
+ * Finds the changes that help in one failure. Every change gets one seed, those that help get all seeds, and the best of
+ * them get every failure, for their price. The final result does not depend on the order in which trials finish.
+ */
+import { assert } from "../../../base/assert.ts";
+import { deepEqual } from "../../../base/equality.ts";
+import { groupBy } from "../../../base/groupBy.ts";
+import { electionTimeoutOf } from "../../../model/protocol/effectiveConfig.ts";
+import { configOfSetup } from "../clusterSetup.ts";
+import { planColumn } from "../drillPlan.ts";
+import type { DrillColumn, StallTask, TrialRunner } from "../drillTypes.ts";
+import type { FailureId } from "../failures.ts";
+import { runColumn } from "../runDrill.ts";
+import { compareCells, type Difference, isGain, scoreDifferences } from "./compareCells.ts";
+import { listChanges } from "./listChanges.ts";
+import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
+
+export const MAX_SUGGESTIONS = 3;
+/** Scores are compared in steps of this size, so that noise does not put a costly change before a cheap one. */
+const SCORE_STEP = 0.25;
+
+/** The gains at the original fault length, as far as the suggestion's own drill shows them too. */
+export function listGains({ original, judged, own }: Suggestion, failure: FailureId): readonly Difference[] {
+  const shown = compareCells(original, own, failure).filter(isGain);
+  return compareCells(original, judged, failure).filter(
+    (one) => isGain(one) && shown.some(({ aspect }) => aspect === one.aspect),
+  );
+}
+
+function rank(helpful: readonly Suggestion[], failure: FailureId): readonly Suggestion[] {
+  const scored = helpful.map((suggestion) => {
+    const harms = compareCells(suggestion.original, suggestion.judged, failure).filter(({ gain }) => gain < 0);
+    return {
+      suggestion,
+      score: Math.round(scoreDifferences([...listGains(suggestion, failure), ...harms]) / SCORE_STEP),
+    };
+  });
+  const best = scored.sort((a, b) => b.score - a.score).map(({ suggestion }) => suggestion);
+  return groupBy(best, ({ change }) => change.family ?? change.title)
+    .map(([first]) => first)
+    .slice(0, MAX_SUGGESTIONS);
+}
+
+async function tryChange(
+  plan: DrillColumn,
+  change: Change,
+  failure: FailureId | undefined,
+  seeds: number,
+  runner: TrialRunner,
+): Promise<Suggestion> {
+  const run = (column: DrillColumn): Promise<DrillColumn> =>
+    runColumn({ ...column, cells: column.cells.filter(({ id }) => id === (failure ?? id)) }, seeds, runner);
+  const [original, judged] = await Promise.all([run(plan), run({ ...change.plan, faultLength: plan.faultLength })]);
+  // The second run is not worth its time for a change that does not help.
+  const isNeeded =
+    change.plan.faultLength !== plan.faultLength &&
+    (failure === undefined || compareCells(original, judged, failure).some(isGain));
+  return { change, original, judged, own: isNeeded ? await run(change.plan) : judged };
+}
+
+function readTimeouts({ tested }: DrillColumn): Readonly<Record<StallTask["target"], unknown>> {
+  const { cluster } = configOfSetup(tested);
+  const { failoverAfter, pingInterval, lease } = cluster.controller ?? {};
+  return {
+    leader: [failoverAfter, pingInterval, lease, electionTimeoutOf(cluster)],
+    controller: lease && [pingInterval, lease],
+  };
+}
+
+/** Only for the targets whose timeouts differ. */
+function measureStalls(
+  original: DrillColumn,
+  changed: DrillColumn,
+  runner: TrialRunner,
+): Promise<readonly StallPrice[]> {
+  const measure = async ({ tested }: DrillColumn, target: StallTask["target"]): Promise<number | null> => {
+    const trial = await runner.run({ kind: "stall", setup: tested, target });
+    assert(trial.kind === "stall", "a stall's task gave another kind of result");
+    return trial.seconds;
+  };
+  const targets = (["leader", "controller"] as const).filter(
+    (target) => !deepEqual(readTimeouts(original)[target], readTimeouts(changed)[target]),
+  );
+  return Promise.all(
+    targets.map(async (target) => {
+      const [before, after] = await Promise.all([measure(original, target), measure(changed, target)]);
+      return { target, before, after };
+    }),
+  );
+}
+
+export const NO_SUGGESTIONS_YET: SuggestionSearch = { suggestions: [], tried: [] };
+
+/** Asks for the same trial several times, so `runner` should remember results. */
+export async function findSuggestions(
+  column: DrillColumn,
+  failure: FailureId,
+  seeds: number,
+  runner: TrialRunner,
+  onProgress?: (search: SuggestionSearch) => void,
+): Promise<SuggestionSearch> {
+  const plan = planColumn(column);
+  const changes = listChanges(plan);
+  const latest = new Map<Change, Suggestion>();
+  const helps = (suggestion?: Suggestion): boolean =>
+    suggestion !== undefined && listGains(suggestion, failure).length > 0;
+  const summarize = (): SuggestionSearch => ({
+    suggestions: rank(changes.flatMap((change) => latest.get(change) ?? []).filter(helps), failure),
+    tried: changes.map((change) => ({
+      title: change.title,
+      verdict: helps(latest.get(change)) ? "helps" : latest.has(change) ? "noGain" : "pending",
+    })),
+  });
+  const advance = async (round: readonly Change[], run: (change: Change) => Promise<Suggestion>): Promise<void> => {
+    await Promise.all(
+      round.map(async (change) => {
+        latest.set(change, await run(change));
+        onProgress?.(summarize());
+      }),
+    );
+  };
+  onProgress?.(summarize());
+  await advance(changes, (change) => tryChange(plan, change, failure, 1, runner));
+  const promising = changes.filter((change) => helps(latest.get(change)));
+  await advance(promising, (change) => tryChange(plan, change, failure, seeds, runner));
+  // One after another, so that the best change gets its price first.
+  for (const { change } of summarize().suggestions)
+    await advance([change], async () => {
+      const [suggestion, stalls] = await Promise.all([
+        tryChange(plan, change, undefined, seeds, runner),
+        measureStalls(plan, change.plan, runner),
+      ]);
+      return { ...suggestion, stalls };
+    });
+  return summarize();
+}

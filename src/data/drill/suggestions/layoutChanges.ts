@@ -1,0 +1,130 @@
+/** Proposes more replicas, another zone, and other places for the controller. */
+import { isReplica, nameOf, replicaIds } from "../../../base/ids.ts";
+import type { Region, RunConfig } from "../../../model/protocol/config.ts";
+import { listControllerMembers } from "../../../model/protocol/controllerMembers.ts";
+import { spreadOverZones } from "../../../model/protocol/shards.ts";
+import type { Preset } from "../../databases/presets.ts";
+import type { SweptSetting } from "../../scenarios/applySettings.ts";
+import { parseDuration } from "../../scenarios/duration.ts";
+import { nameMember } from "../clusterSetup.ts";
+import { listZoneNames } from "../drillPlan.ts";
+import type { ClusterSetup } from "../drillTypes.ts";
+import { chooseDistinctName } from "../setupText.ts";
+import type { ProposedChange } from "./suggestionTypes.ts";
+
+/** A majority survives the loss of any one of this many zones, and of no more. */
+const ENOUGH_ZONES = 3;
+
+function setRegions(regions: readonly Region[]): SweptSetting {
+  return {
+    key: "cluster.regions",
+    value: regions.map(({ name, replicas }) => ({ name, replicas: replicas.map(nameOf) })),
+  };
+}
+
+/** Each new replica goes to the region that has the fewest. */
+function addReplicas({ cluster, shards }: RunConfig, count: number): ProposedChange {
+  const total = cluster.replicaCount + count;
+  const regions = cluster.regions.map(({ name, replicas }) => ({ name, replicas: [...replicas] }));
+  for (const id of replicaIds(total).slice(-count))
+    regions.toSorted((a, b) => a.replicas.length - b.replicas.length)[0]?.replicas.push(id);
+  const machines = shards === undefined ? count : Math.max(0, total - shards.machines);
+  const costs = [
+    ...(shards === undefined ? [] : [`Every shard is stored ${total} times instead of ${cluster.replicaCount}.`]),
+    ...(machines === 0 ? [] : [`It takes ${machines === 1 ? "one more machine" : "two more machines"}.`]),
+  ];
+  return {
+    title: count === 1 ? "Add a replica" : "Add two replicas",
+    detail: `for ${total} in all`,
+    family: "replicas",
+    cost: costs.join(" "),
+    settings: [
+      { key: "cluster.replicas", value: total },
+      ...(regions.length === 0 ? [] : [setRegions(regions)]),
+      ...(shards === undefined || machines === 0 ? [] : [{ key: "shards.machines", value: total }]),
+    ],
+  };
+}
+
+/** The new zone is as far from the others as the two that are furthest apart. */
+function extendLatencies({ network }: ClusterSetup, zones: readonly string[], added: string): readonly SweptSetting[] {
+  const known = network?.regions ?? [];
+  const [slowest] = known.toSorted((a, b) => (parseDuration(b.roundTrip) ?? 0) - (parseDuration(a.roundTrip) ?? 0));
+  if (slowest === undefined) return [];
+  return [
+    { key: "network.regions", value: [...known, ...zones.map((zone) => ({ ...slowest, between: [zone, added] }))] },
+  ];
+}
+
+function addZone(setup: ClusterSetup, config: RunConfig): readonly ProposedChange[] {
+  const { cluster, shards } = config;
+  const zones = listZoneNames(config);
+  if (zones.length === 0 || zones.length >= ENOUGH_ZONES) return [];
+  const name = chooseDistinctName("new zone", zones);
+  const before = shards?.machines ?? cluster.replicaCount;
+  const total = Math.max(before, zones.length + 1);
+  const spread = spreadOverZones(replicaIds(total), zones.length + 1).map(({ machines }, at) => ({
+    name: zones[at] ?? name,
+    replicas: machines,
+  }));
+  const byName = spread.map((zone) => [zone.name, zone.replicas.map((id) => nameMember(config, id))]);
+  const settings = [
+    ...(total > before ? [{ key: shards ? "shards.machines" : "cluster.replicas", value: total }] : []),
+    shards ? { key: "shards.zones", value: Object.fromEntries(byName) } : setRegions(spread),
+    ...extendLatencies(setup, zones, name),
+  ];
+  const cost = `It takes another location${total > before ? " and one more machine" : ""}.`;
+  return [{ title: "Add a zone", detail: `and spread ${total} machines evenly`, settings, cost }];
+}
+
+/** Some databases have no controller that could run apart from their data nodes. */
+function moveController(config: RunConfig, preset: Preset | undefined): readonly ProposedChange[] {
+  const { controller } = config.cluster;
+  if (controller === undefined || (controller.members ?? controller.region) === undefined) return [];
+  const name = preset?.controllerName === undefined ? "the controller" : `the controller (${preset.controllerName})`;
+  const zones = listZoneNames(config);
+  const place = (value: unknown): readonly SweptSetting[] => [
+    { key: "cluster.controller.members", value },
+    ...(["region", "firstMember"] as const)
+      .filter((option) => controller[option] !== undefined)
+      .map((option) => ({ key: `cluster.controller.${option}`, value: null })),
+  ];
+  const members = listControllerMembers({
+    ...config,
+    cluster: { ...config.cluster, controller: { ...controller, oddMembers: false } },
+  });
+  const sites = members.map(({ address, zone }) =>
+    isReplica(address) ? nameMember(config, address) : (zone ?? "separate"),
+  );
+  const outside = zones.length > 0 ? " outside your zones" : "";
+  const third: ProposedChange = {
+    title: `Give ${name} another member`,
+    detail: `on a machine of its own${outside}`,
+    settings: place([...sites, "separate"]),
+    cost: `It takes one more machine${outside}, which stores no data.`,
+  };
+  const spread: ProposedChange = {
+    title: `Spread ${name} over three zones`,
+    settings: place(zones.slice(0, ENOUGH_ZONES)),
+    cost: "It takes a machine in each of three zones.",
+  };
+  const separate: ProposedChange = {
+    title: `Run ${name} on separate machines`,
+    settings: place("separate"),
+    cost: `It takes three more machines${zones.length > 0 ? ", in three locations" : ""}.`,
+  };
+  return [
+    ...(members.length > 0 && members.length % 2 === 0 ? [third] : []),
+    ...(preset?.cluster.controller?.members === undefined
+      ? [...(zones.length >= ENOUGH_ZONES ? [spread] : []), separate]
+      : []),
+  ];
+}
+
+export function listLayoutChanges(
+  setup: ClusterSetup,
+  config: RunConfig,
+  preset: Preset | undefined,
+): readonly ProposedChange[] {
+  return [addReplicas(config, 1), ...addZone(setup, config), ...moveController(config, preset), addReplicas(config, 2)];
+}

@@ -1,0 +1,55 @@
+/** The single changes that are worth trying for a cluster: those that are valid, and make a difference. */
+import { deepEqual } from "../../../base/equality.ts";
+import type { RunConfig } from "../../../model/protocol/config.ts";
+import { applySettings } from "../../scenarios/applySettings.ts";
+import { withWorkloadSection } from "../../scenarios/defaults.ts";
+import { compileScenario } from "../../scenarios/scenario.ts";
+import { checkSetup, scenarioOfSetup } from "../clusterSetup.ts";
+import { planColumn } from "../drillPlan.ts";
+import type { ClusterSetup, DrillColumn } from "../drillTypes.ts";
+import { configWithoutVectors, presetOfSetup, readEnteredSettings } from "../setupChanges.ts";
+import { nameSetup } from "../setupText.ts";
+import { listLayoutChanges } from "./layoutChanges.ts";
+import { listClientChanges, listDatabaseChanges, listOptionChanges } from "./settingChanges.ts";
+import type { Change, ProposedChange } from "./suggestionTypes.ts";
+
+/** Undefined if the result is not a valid cluster. */
+function applyChange(setup: ClusterSetup, { settings }: ProposedChange): ClusterSetup | undefined {
+  const file = scenarioOfSetup(setup);
+  const changed = applySettings(
+    settings.some(({ key }) => key.startsWith("workload.")) ? withWorkloadSection(file) : file,
+    settings,
+  );
+  const checked = changed.ok ? checkSetup(changed.value) : changed;
+  return checked.ok ? checked.value : undefined;
+}
+
+/** Warnings about values, such as a timeout that is too short for the network, or a setting without effect. */
+function countWarnings({ tested }: DrillColumn): number {
+  const compiled = compileScenario(scenarioOfSetup(tested));
+  return compiled.ok ? compiled.value.warnings.length : Number.POSITIVE_INFINITY;
+}
+
+/** Settings come before machines, so that the cheaper of two equally good changes is suggested. */
+export function listChanges(column: DrillColumn): readonly Change[] {
+  const { setup } = column;
+  const [config, preset] = [configWithoutVectors(setup), presetOfSetup(setup)];
+  // A database's settings apply only if the setup names its preset.
+  const settings =
+    preset && setup.cluster?.preset
+      ? listDatabaseChanges(preset, config, readEnteredSettings(setup))
+      : listOptionChanges(config);
+  const seen: RunConfig[] = [config];
+  const warnings = countWarnings(column);
+  return [...listClientChanges(config), ...settings, ...listLayoutChanges(setup, config, preset)].flatMap(
+    (proposed) => {
+      const changed = applyChange(setup, proposed);
+      if (changed === undefined) return [];
+      const result = configWithoutVectors(changed);
+      if (seen.some((other) => deepEqual(other, result))) return [];
+      seen.push(result);
+      const plan = planColumn({ name: nameSetup(changed), setup: changed });
+      return countWarnings(plan) > warnings ? [] : [{ ...proposed, plan }];
+    },
+  );
+}

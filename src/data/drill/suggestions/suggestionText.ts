@@ -1,0 +1,148 @@
+/** A suggestion's gain and price in words, for the page, the terminal and Markdown alike. */
+import { present } from "../../../base/assert.ts";
+import { formatCount, formatList, plural } from "../../../base/formatText.ts";
+import { groupBy } from "../../../base/groupBy.ts";
+import { toSeconds } from "../../../base/units.ts";
+import { formatLatencyMs } from "../../metricText.ts";
+import { formatSweptValue } from "../../scenarios/applySettings.ts";
+import { formatOutage, formatRange } from "../drillText.ts";
+import type { CellResult } from "../drillTypes.ts";
+import { FAILURE_CONDITIONS, type FailureId } from "../failures.ts";
+import { type Aspect, compareCells, findResult } from "./compareCells.ts";
+import { listGains } from "./findSuggestions.ts";
+import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
+
+export const PRICE_CAVEAT =
+  "Prices cover only these failures. Cold caches and new connections after a needless failover are not simulated.";
+
+const NO_PRICE = "None showed in these failures, which does not make the change free.";
+
+export function formatChange({ title, detail }: Change): string {
+  return detail === undefined ? title : `${title}, ${detail}`;
+}
+
+/** The arguments of `--set` that make the change. */
+export function listSetArguments({ settings }: Change): readonly string[] {
+  return settings.map(({ key, value }) => `${key}=${formatSweptValue(value)}`);
+}
+
+function formatSeconds({ writeOutageSeconds }: CellResult): string {
+  return `${formatRange(writeOutageSeconds, formatOutage)} s`;
+}
+
+/** As in the table, writes that were acknowledged late are named apart. */
+function formatLost({ lostInTime, lostAfterTimeout }: CellResult): string {
+  const late =
+    lostAfterTimeout.max === 0 ? "" : ` (and ${formatRange(lostAfterTimeout, formatCount)} acknowledged late)`;
+  return `${formatRange(lostInTime, formatCount)}${late}`;
+}
+
+function describeLoss(before: CellResult | undefined, after: CellResult): string {
+  if (after.lostWrites.max === 0) return "No writes are lost";
+  if (before?.lostWrites.max)
+    return `Lost writes ${after.lostWrites.max < before.lostWrites.max ? "fall" : "rise"} from ${formatLost(before)} to ${formatLost(after)}`;
+  const writes = after.lostWrites.max === 1 ? "write is" : "writes are";
+  return `${formatRange(after.lostWrites, formatCount)} ${writes} ${after.lostInTime.max === 0 ? "acknowledged late and " : ""}lost`;
+}
+
+/** What happens after the change, as a clause. `before` is undefined if the failure did not apply. */
+function describeEffect(aspect: Aspect, before: CellResult | undefined, after: CellResult): string {
+  const instead = (format: (result: CellResult) => string, applies = true): string =>
+    before && applies ? ` instead of ${format(before)}` : "";
+  switch (aspect) {
+    case "loss":
+      return describeLoss(before, after);
+    case "guarantee":
+      return "Acknowledged writes can be lost";
+    case "recovery":
+    case "outage":
+      if (after.recovery === "never") return "Writes do not resume";
+      if (after.recovery === "afterRepair")
+        return before?.recovery === "never" ? "Writes resume after the repair" : "Writes stop until the repair";
+      if (!after.hasOutage) return "Writes do not stop";
+      return aspect === "recovery"
+        ? `Writes resume by themselves after ${formatSeconds(after)}`
+        : `Writes stop for ${formatSeconds(after)}${instead(formatSeconds, before?.hasOutage)}`;
+    case "searches":
+      return "More searches fail or are incomplete";
+    case "latency": {
+      const format = ({ worst }: CellResult): string => formatLatencyMs(worst.baseline?.writeLatencyMs ?? null);
+      return `Writes take ${format(after)}${instead(format)}`;
+    }
+    case "completion":
+      return "The drill cannot finish";
+  }
+}
+
+/** The first sentence is the main gain. */
+export function describeGain(suggestion: Suggestion, failure: FailureId): readonly string[] {
+  const { original, judged, own } = suggestion;
+  const [before, after] = [findResult(original, failure), present(findResult(own, failure), "the suggestion's cell")];
+  const gains = listGains(suggestion, failure).map(({ aspect }) => aspect);
+  const changed = compareCells(original, judged, failure).map(({ aspect }) => aspect);
+  const effects = gains.flatMap((aspect) => {
+    if (aspect !== "guarantee") return `${describeEffect(aspect, before, after)}.`;
+    return gains.includes("loss") ? [] : "The settings then keep every acknowledged write in this failure.";
+  });
+  const atOriginal = findResult(judged, failure);
+  const dependsOnLength =
+    gains.includes("loss") && atOriginal && compareCells(judged, own, failure).some(({ aspect }) => aspect === "loss");
+  const isSameOutage = after.hasOutage && !changed.includes("outage") && !changed.includes("recovery");
+  return [
+    ...effects,
+    ...(dependsOnLength
+      ? [
+          `Its failures last ${toSeconds(own.faultLength)} s; in ${toSeconds(judged.faultLength)} s it loses ${formatLost(atOriginal)}.`,
+        ]
+      : []),
+    ...(isSameOutage
+      ? [after.recovery === "alone" ? `Writes still stop for ${formatSeconds(after)}.` : "The outage stays."]
+      : []),
+    ...(after.lostWrites.max > 0 && !changed.includes("loss") ? ["Writes are still lost."] : []),
+  ];
+}
+
+function describeStall({ target, before, after }: StallPrice): readonly string[] {
+  if (after === null || after >= (before ?? Number.POSITIVE_INFINITY)) return [];
+  const effect =
+    target === "leader" ? "A stall of the leader can cause a failover" : "A stall of the controller can stop writes";
+  return [`${effect} after ${after} s${before === null ? "" : ` instead of ${before} s`}.`];
+}
+
+/** Everything that gets worse in any failure, at either fault length. */
+function listHarms({ original, judged, own }: Suggestion): readonly string[] {
+  const harms = original.cells.flatMap(({ id }) => {
+    const [shown = [], hidden = []] = [own, judged].map((column) =>
+      compareCells(original, column, id)
+        .filter(({ gain }) => gain < 0)
+        .map(({ aspect }) => aspect),
+    );
+    const aspects = [...new Set([...shown, ...hidden])];
+    return aspects
+      .filter((aspect) => aspect !== "guarantee" || !aspects.includes("loss"))
+      .map((aspect) => {
+        const after = present(findResult(shown.includes(aspect) ? own : judged, id), "the suggestion's cell");
+        const length = shown.includes(aspect) ? "" : `, in a failure of ${toSeconds(judged.faultLength)} s`;
+        return { id, effect: describeEffect(aspect, findResult(original, id), after), length };
+      });
+  });
+  return groupBy(harms, ({ effect, length }) => effect + length).map((same) => {
+    const conditions = same.flatMap(({ id }) => (id === "none" ? [] : `if ${FAILURE_CONDITIONS[id]}`));
+    const [{ effect, length }] = same;
+    return conditions.length === 0 ? `${effect}.` : `${effect} ${formatList(conditions, "or")}${length}.`;
+  });
+}
+
+/** Undefined while the suggestion is provisional. */
+export function describePrice(suggestion: Suggestion): readonly string[] | undefined {
+  const { change, stalls } = suggestion;
+  if (stalls === undefined) return undefined;
+  const prices = [...(change.cost ? [change.cost] : []), ...listHarms(suggestion), ...stalls.flatMap(describeStall)];
+  return prices.length === 0 ? [NO_PRICE] : prices;
+}
+
+/** For a finished search without a suggestion. */
+export function describeNoSuggestion({ tried }: SuggestionSearch): string {
+  if (tried.length === 0) return "The drill knows no change to try for this cluster.";
+  return `Nothing helps: ${plural(tried.length, "single change was", "single changes were")} tried. Several changes together may still help.`;
+}

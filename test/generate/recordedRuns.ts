@@ -1,0 +1,26 @@
+// Copies the figures of the real recordings into the source, where the drill shows them beside its own.
+import { groupBy } from "../../src/base/groupBy.ts";
+import { listRecordingNames, readRecording } from "../real/scoring/recording.ts";
+
+export const RECORDED_RUNS = "src/data/drill/recordedRuns.json";
+
+/** Every recording counts, whether or not it agrees with the drill. One line for each keeps the file short. */
+export function renderRecordedRuns(): string {
+  const lines = listRecordingNames()
+    .map(readRecording)
+    .map(({ setup, servers, busyMachine, cells }) => {
+      const failures = groupBy(cells, ({ failure }) => failure).map((same) => [
+        same[0].failure,
+        same.flatMap(({ runs }) =>
+          runs.map(({ recovery, outageSeconds, lostInTime }) => [
+            recovery,
+            Number(outageSeconds.toFixed(2)),
+            lostInTime,
+          ]),
+        ),
+      ]);
+      const server = Object.entries(servers)[0]?.join(" ");
+      return JSON.stringify({ server, busyMachine, setup, failures: Object.fromEntries(failures) });
+    });
+  return `[\n${lines.join(",\n")}\n]\n`;
+}
