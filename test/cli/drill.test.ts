@@ -146,7 +146,7 @@ it("gives the same qualifications in JSON, in the terminal and in Markdown", asy
     cluster: { preset: "redis-sentinel", controller: { failoverAfter: "5s", client: "following" } },
   } as const;
   const table = await runDrill(planDrill([{ name: "A", setup, warnings: ["About the input."] }], 1), inlineRunner);
-  const outcome = { table, searches: [] };
+  const outcome = { table, searches: [], suggestions: [] };
   const { method, clusters } = buildDrillReport(outcome);
   const { size, calibration, changes, assumptions, differences, warnings, failures } = present(
     clusters[0],

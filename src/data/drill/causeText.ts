@@ -3,11 +3,15 @@ import { capitalize, formatCount, formatList, plural } from "../../base/formatTe
 import { groupBy } from "../../base/groupBy.ts";
 import { between, toSeconds } from "../../base/units.ts";
 import type { LossGroup, OutagePhase, PhaseKind } from "../../model/protocol/causes.ts";
+import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import type { Preset } from "../databases/presets.ts";
 import { listRows, type OptionPath } from "../databases/settings/settingTable.ts";
-import { type CauseContext, LOSS_WORDING, PHASE_WORDING, type Reason } from "./causeWording.ts";
+import { type CauseContext, explainUnsafeWrites, LOSS_WORDING, PHASE_WORDING, type Reason } from "./causeWording.ts";
 import { configOfSetup } from "./clusterSetup.ts";
+import { nameController } from "./controllerText.ts";
+import { mayLoseWrites } from "./drillText.ts";
 import type { CellResult, DrillColumn, FailureTrial } from "./drillTypes.ts";
+import type { FailureId } from "./failures.ts";
 import { presetOfSetup, shortenOptionPath } from "./setupChanges.ts";
 
 /** A phase enters the sentence if it takes this share of the outage. The bar shows the others. */
@@ -22,12 +26,17 @@ export interface BlamedOption {
   readonly names: readonly string[];
 }
 
+export interface LabelledPhase extends OutagePhase {
+  readonly seconds: number;
+  readonly label: string;
+}
+
 export interface TrialExplanation {
   /** One sentence for the outage and one for the loss; undefined if the run has neither. */
   readonly cause: string | undefined;
   readonly blamed: readonly BlamedOption[];
   /** In order. Their seconds add up to the run's `writeOutageSeconds`. */
-  readonly phases: readonly (OutagePhase & { readonly seconds: number; readonly label: string })[];
+  readonly phases: readonly LabelledPhase[];
   readonly losses: readonly (LossGroup & { readonly label: string })[];
 }
 
@@ -54,7 +63,10 @@ function findBlamed(
 
 function stateReason(of: BlamedOption["of"], reason: Reason, preset: Preset | undefined): Sentence {
   const blamed = findBlamed(of, reason, preset);
-  const names = formatList(blamed.flatMap((option) => option.names));
+  // A name such as "client" or "replicas" would only repeat a word of the clause.
+  const names = formatList(
+    blamed.flatMap((option) => option.names).filter((name) => !reason.clause.split(/\W/).includes(name)),
+  );
   return { text: names === "" ? reason.clause : `${reason.clause} (${names})`, blamed };
 }
 
@@ -99,35 +111,56 @@ function explainLoss(trial: FailureTrial, context: CauseContext, preset: Preset 
   return [{ text: `${events.join(", and ")}${text === "" ? "" : `, because ${text}`}${timing}`, blamed }];
 }
 
-export function explainTrial(trial: FailureTrial, { setup, tested }: DrillColumn): TrialExplanation {
-  const preset = presetOfSetup(setup);
-  const controllerName = `the controller${preset?.controllerName ? ` (${preset.controllerName})` : ""}`;
-  const context = { ...configOfSetup(tested), failure: trial.failure, controllerName };
+/** A pause between two of the client's writes splits a phase, although the same obstacle remains. */
+function joinPhases(phases: readonly LabelledPhase[]): readonly LabelledPhase[] {
+  const joined: LabelledPhase[] = [];
+  for (const phase of phases) {
+    const last = joined.at(-1)?.kind === phase.kind ? joined.pop() : undefined;
+    joined.push(last ? { ...last, to: phase.to, seconds: Number((last.seconds + phase.seconds).toFixed(6)) } : phase);
+  }
+  return joined;
+}
+
+function createContext(failure: FailureId, { setup, tested }: DrillColumn): CauseContext {
+  return { ...configOfSetup(tested), failure, controllerName: nameController(presetOfSetup(setup)) };
+}
+
+/** Why a failure that lost nothing could have; undefined if it could not, or if the reason is not that writes stay on one replica. */
+export function explainRisk(
+  failure: FailureId,
+  column: DrillColumn,
+): Pick<TrialExplanation, "cause" | "blamed"> | undefined {
+  const context = createContext(failure, column);
+  const isRestart = failure === "rolling-restart" || failure === "leader-restart";
+  if (isRestart || !mayLoseWrites(failure, column) || replicasToAcknowledge(context.cluster) > 1) return undefined;
+  const { text, blamed } = stateReason("loss", explainUnsafeWrites(context), presetOfSetup(column.setup));
+  return { cause: `No write was lost in these runs, but the newest ones can be, because ${text}.`, blamed };
+}
+
+export function explainTrial(trial: FailureTrial, column: DrillColumn): TrialExplanation {
+  const [context, preset] = [createContext(trial.failure, column), presetOfSetup(column.setup)];
   const sentences = [...explainOutage(trial, context, preset), ...explainLoss(trial, context, preset)];
   return {
     cause: sentences.map(({ text }) => `${capitalize(text)}.`).join(" ") || undefined,
     blamed: sentences.flatMap(({ blamed }) => blamed),
-    phases: (trial.outage?.phases ?? []).map((phase) => ({
-      ...phase,
-      seconds: toSeconds(between(phase.from, phase.to)),
-      label: PHASE_WORDING[phase.kind](context).label,
-    })),
+    phases: joinPhases(
+      (trial.outage?.phases ?? []).map((phase) => ({
+        ...phase,
+        seconds: toSeconds(between(phase.from, phase.to)),
+        label: PHASE_WORDING[phase.kind](context).label,
+      })),
+    ),
     losses: trial.losses.map((loss) => ({ ...loss, label: LOSS_WORDING[loss.kind].label })),
   };
 }
 
-/** Leaves out the phases that would be shown as 0.0 s, and joins the neighbours that then have the same kind. */
-export function listVisiblePhases({ phases }: TrialExplanation): TrialExplanation["phases"] {
-  const visible: TrialExplanation["phases"][number][] = [];
-  for (const phase of phases.filter(({ seconds }) => seconds >= MIN_VISIBLE_SECONDS)) {
-    const previous = visible.at(-1)?.kind === phase.kind ? visible.pop() : undefined;
-    visible.push(previous ? { ...previous, to: phase.to, seconds: previous.seconds + phase.seconds } : phase);
-  }
-  return visible;
+/** Leaves out the phases that would be shown as 0.0 s. */
+export function listVisiblePhases({ phases }: TrialExplanation): readonly LabelledPhase[] {
+  return joinPhases(phases.filter(({ seconds }) => seconds >= MIN_VISIBLE_SECONDS));
 }
 
 /** Such as "28.8 s waiting for the failover timeout". */
-export function formatPhase({ seconds, label }: TrialExplanation["phases"][number]): string {
+export function formatPhase({ seconds, label }: LabelledPhase): string {
   return `${seconds.toFixed(1)} s ${label}`;
 }
 

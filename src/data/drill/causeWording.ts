@@ -100,7 +100,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   }),
   stickyClient: () => ({
     label: "with the client stuck on the old leader",
-    clause: "the client stayed with its silent leader, and did not look for a new one",
+    clause: "the sticky client stayed with its silent leader, and did not look for a new one",
     options: ["cluster.controller.client"],
   }),
   controllerTimeout: ({ cluster: { controller }, controllerName }) => ({
@@ -190,7 +190,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
 };
 
 /** Why the settings let a new leader lack an acknowledged write. */
-function explainUnsafeWrites({ cluster }: CauseContext): Reason {
+export function explainUnsafeWrites({ cluster }: CauseContext): Reason {
   if (cluster.replicaCount === 1) return { clause: "there is only one replica", options: ["cluster.replicas"] };
   if (mayDegrade(cluster)) return { clause: "a leader may carry on alone", options: ["cluster.degrade"] };
   const options = listQuorumOptions(cluster);

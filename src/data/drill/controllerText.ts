@@ -1,6 +1,6 @@
 /** Says where a drill's controller runs, and warns of layouts in which one fault takes its majority. */
 
-import { formatList, plural } from "../../base/formatText.ts";
+import { capitalize, formatList, plural } from "../../base/formatText.ts";
 import { isReplica } from "../../base/ids.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { ControllerMember } from "../../model/protocol/controller.ts";
@@ -10,6 +10,7 @@ import {
   listSinglePointsOfFailure,
 } from "../../model/protocol/controllerMembers.ts";
 import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
+import type { Preset } from "../databases/presets.ts";
 import { nameMember } from "./clusterSetup.ts";
 
 function describeSite(config: RunConfig, { address, zone }: ControllerMember): string {
@@ -43,8 +44,12 @@ function describeMembers(config: RunConfig, members: readonly ControllerMember[]
   return `runs on the data machines, with ${count}${isReduced ? ", because the number of voters must be odd" : ""}`;
 }
 
-/** `name` is the database's name for its controller. */
-export function describeControllerPlacement(config: RunConfig, name: string | undefined): readonly string[] {
+/** Such as "the controller (etcd)". */
+export function nameController(preset: Preset | undefined): string {
+  return `the controller${preset?.controllerName === undefined ? "" : ` (${preset.controllerName})`}`;
+}
+
+export function describeControllerPlacement(config: RunConfig, preset: Preset | undefined): readonly string[] {
   const { controller } = config.cluster;
   if (controller === undefined) return [];
   const members = listControllerMembers(config);
@@ -52,7 +57,7 @@ export function describeControllerPlacement(config: RunConfig, name: string | un
   const isOutside = members.some(({ address, zone }) => !isReplica(address) && zone === undefined);
   const outage = isOutside ? describeZoneOutage(config) : undefined;
   const outside = outage === undefined ? "" : ` A member on its own machine is assumed ${outage}.`;
-  return [`The controller${name === undefined ? "" : ` (${name})`} ${place}.${outside}`];
+  return [`${capitalize(nameController(preset))} ${place}.${outside}`];
 }
 
 export function warnAboutMajority(config: RunConfig): readonly string[] {

@@ -78,7 +78,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
     assumptions: [
       ...describeConditions(column, config),
       ...describeTargets(config, preset),
-      ...describeControllerPlacement(config, preset?.controllerName),
+      ...describeControllerPlacement(config, preset),
       ...describeClients(config, preset),
       ...listSetupAssumptions(setup),
     ],

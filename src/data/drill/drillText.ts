@@ -20,7 +20,11 @@ export interface CellText {
   readonly tone: "quiet" | "ok" | "outage";
   readonly lost?: string;
   readonly notes: readonly string[];
+  /** For the page's table, which has a column for lost writes and room for only the weightiest notes. */
+  readonly brief?: { readonly lost: string; readonly caveat: string | undefined; readonly notes: readonly string[] };
 }
+
+export const NOT_GUARANTEED = "None lost here, but not guaranteed";
 
 /** A client notices a restart only with its next write, so the measured outage can be slightly shorter. */
 const WHOLE_RESTART_SHARE = 0.9;
@@ -148,11 +152,15 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     result.recovery === result.worst.recovery
       ? "A follower past the lag limit cannot take over"
       : "The outage is from another run, with the follower past the lag limit";
-  const counts = [
-    ...describeCount(result.lostAfterTimeout, late, late),
+  const failedRequests = [
     ...(result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes")),
     ...describeCount(result.failedSearches, "failed search", "failed searches"),
     ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),
+  ];
+  const isUnguaranteed = !hasLoss && mayLoseWrites(id, column);
+  const counts = [
+    ...describeCount(result.lostAfterTimeout, late, late),
+    ...failedRequests,
     ...describeCount(result.staleAnswers, "stale answer", "stale answers"),
   ];
   const notes = [
@@ -160,10 +168,16 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     ...counts,
     ...describeLengths(id, result, config, hasLoss || counts.length > 0),
     ...(dependsOnLag ? [lagNote] : []),
-    ...(!hasLoss && mayLoseWrites(id, column) ? ["None lost here, but not guaranteed"] : []),
+    ...(isUnguaranteed ? [NOT_GUARANTEED] : []),
     ...(result.warning === undefined ? [] : [result.warning]),
   ];
-  return { ...describeOutage(id, result), ...(lost !== undefined && { lost }), notes };
+  const [lateOnes] = describeCount(result.lostAfterTimeout, "late", "late");
+  const brief = {
+    lost: formatRange(result.lostInTime, formatCount),
+    caveat: isUnguaranteed ? "not guaranteed" : lateOnes && `plus ${lateOnes}`,
+    notes: [...failedRequests, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
+  };
+  return { ...describeOutage(id, result), ...(lost !== undefined && { lost }), notes, brief };
 }
 
 /** The cell on one line. */

@@ -49,10 +49,12 @@ export function describeRecordedRuns(
       deepEqual(configWithoutVectors(recorded.value), config)
     );
   });
-  return groupBy(matching, ({ server, busyMachine }) => `${server} ${busyMachine}`).map((same) => {
-    const runs = same.flatMap(({ failures }) => runsSchema.parse(Reflect.get(failures, failure)));
-    const [{ server, busyMachine }] = same;
-    const source = `${server}, ${plural(runs.length, "run")}${busyMachine ? " on a busy machine" : ""}`;
+  return groupBy(matching, ({ server }) => server).map((same) => {
+    const listRuns = (some: typeof matching): RecordedRuns =>
+      some.flatMap(({ failures }) => runsSchema.parse(Reflect.get(failures, failure)));
+    const [runs, busy] = [listRuns(same), listRuns(same.filter(({ busyMachine }) => busyMachine)).length];
+    const load = busy === 0 ? "" : `${busy < runs.length ? `, ${busy} of them` : ""} on a busy machine`;
+    const source = `${same[0].server}, ${plural(runs.length, "run")}${load}`;
     const isMissed = lostWrites.max === 0 && runs.some(([, , lost]) => lost > 0);
     return `On real servers (${source}), ${describeRuns(runs)}.${isMissed ? " The simulation misses that loss." : ""}`;
   });

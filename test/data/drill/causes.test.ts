@@ -194,7 +194,7 @@ describe("the sentence of a cause", () => {
     [
       { preset: "redis-sentinel" },
       "leader-pause",
-      /^The client stayed with its silent leader.*after the client’s timeout\.$/,
+      /^The sticky client stayed with its silent leader.*after the client’s timeout\.$/,
     ],
     [{ preset: "cassandra" }, "follower-then-leader", /than the 2 that a write waits for \(consistency\)\.$/],
     [

@@ -158,6 +158,7 @@ describe("a quick restart", () => {
 
   it("is exempt together with a crash", async () => {
     const report = buildDrillReport({
+      suggestions: [],
       table: await drillSetup({ cluster: { preset: "etcd", replicas: 1 } }),
       searches: [],
     });

@@ -7,6 +7,7 @@ import type { Preset } from "../../databases/presets.ts";
 import type { SweptSetting } from "../../scenarios/applySettings.ts";
 import { parseDuration } from "../../scenarios/duration.ts";
 import { nameMember } from "../clusterSetup.ts";
+import { nameController } from "../controllerText.ts";
 import { listZoneNames } from "../drillPlan.ts";
 import type { ClusterSetup } from "../drillTypes.ts";
 import { chooseDistinctName } from "../setupText.ts";
@@ -81,7 +82,7 @@ function addZone(setup: ClusterSetup, config: RunConfig): readonly ProposedChang
 function moveController(config: RunConfig, preset: Preset | undefined): readonly ProposedChange[] {
   const { controller } = config.cluster;
   if (controller === undefined || (controller.members ?? controller.region) === undefined) return [];
-  const name = preset?.controllerName === undefined ? "the controller" : `the controller (${preset.controllerName})`;
+  const name = nameController(preset);
   const zones = listZoneNames(config);
   const place = (value: unknown): readonly SweptSetting[] => [
     { key: "cluster.controller.members", value },

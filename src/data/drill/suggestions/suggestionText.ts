@@ -82,7 +82,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
   const changed = compareCells(original, judged, failure).map(({ aspect }) => aspect);
   const effects = gains.flatMap((aspect) => {
     if (aspect !== "guarantee") return `${describeEffect(aspect, before, after)}.`;
-    return gains.includes("loss") ? [] : "The settings then keep every acknowledged write in this failure.";
+    return gains.includes("loss") ? [] : "This failure can no longer lose an acknowledged write.";
   });
   const atOriginal = findResult(judged, failure);
   const dependsOnLength =

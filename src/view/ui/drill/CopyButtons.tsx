@@ -6,7 +6,6 @@ import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { useServices } from "../hooks/appContext.ts";
 import { getDrillSession } from "./drillSession.ts";
-import type { Searches } from "./drillState.ts";
 import { buildDrillMarkdown, buildDrillUrl } from "./shareDrill.ts";
 
 const FORMATS = [
@@ -16,23 +15,18 @@ const FORMATS = [
 
 type Format = (typeof FORMATS)[number];
 
-interface CopyButtonsProps {
-  readonly table: DrillTable;
-  readonly searches: Searches;
-}
-
 function selectText(field: HTMLTextAreaElement | null): void {
   field?.focus();
   field?.select();
 }
 
-export function CopyButtons({ table, searches }: CopyButtonsProps): ReactNode {
+export function CopyButtons({ table }: { readonly table: DrillTable }): ReactNode {
   const drill = getDrillSession(useServices());
   /** Confirmed until the pointer or the focus leaves the button. */
   const [copied, setCopied] = useState<Format>();
   const [refused, setRefused] = useState<{ readonly noun: string; readonly text: string }>();
   const copy = async (format: Format): Promise<void> => {
-    const text = format.build(table, searches, drill.store.getState().selected);
+    const text = format.build(table, drill.store.getState());
     try {
       await copyToClipboard(text);
       setCopied(format);

@@ -22,7 +22,9 @@ export function DrillProgress({ work }: { readonly work: Work<DrillTable> }): Re
       ) : (
         <>
           <progress aria-label="Finished runs" value={finishedRuns} max={totalRuns} />
-          <p className="quiet digits">{work.status === "running" ? count : `Cancelled after ${count}`}</p>
+          <p className="quiet digits">
+            {work.status === "running" ? `${count}, so figures in italics are provisional` : `Cancelled after ${count}`}
+          </p>
         </>
       )}
       <LinkButton onPress={() => (work.status === "running" ? drill.cancelTable() : drill.continueTable())}>

@@ -1,15 +1,19 @@
 /** The drill's page once it has clusters: the summary, the buttons and the table. */
 import { Plus } from "lucide-react";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
 import { summarizeDrill } from "../../../data/drill/drillHeadline.ts";
 import { MAX_DRILL_CLUSTERS } from "../../../data/drill/drillPlan.ts";
 import type { ClusterSetup, DrillCluster, DrillTable } from "../../../data/drill/drillTypes.ts";
 import { describeSetupSize, nameSetup } from "../../../data/drill/setupText.ts";
+import { PHONE_VIEWPORT } from "../browser/breakpoints.ts";
 import { ClusterFormDialog } from "../clusterForm/ClusterFormDialog.tsx";
 import { Button } from "../controls/Button.tsx";
 import { useServices } from "../hooks/appContext.ts";
+import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { CopyButtons } from "./CopyButtons.tsx";
 import { draftOfColumn, withCluster } from "./clusterList.ts";
+import { DrillNotes } from "./DrillNotes.tsx";
 import { DrillProgress } from "./DrillProgress.tsx";
 import { getDrillSession } from "./drillSession.ts";
 import type { Searches, Work } from "./drillState.ts";
@@ -27,6 +31,8 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
   const drill = getDrillSession(useServices());
   const { value: table, status } = work;
   const { columns } = table;
+  const selected = useStore(drill.store, (state) => state.selected);
+  const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const { headline, detail } = summarizeDrill(table);
   /** The column in the form. An index past the end is a new column. */
   const [edited, setEdited] = useState<number>();
@@ -52,22 +58,25 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
     place(index, { name: "", setup });
     onOfferAnswered();
   };
+  const buttons = (
+    <div className="drill-buttons buttons">
+      {canAdd ? (
+        <Button aria-haspopup="dialog" onClick={() => setEdited(columns.length)}>
+          <Plus size={16} aria-hidden="true" />
+          Add a cluster
+        </Button>
+      ) : null}
+      <CopyButtons table={table} />
+    </div>
+  );
   return (
     <div ref={page} className="drill-page">
       <div className="drill-top">
         <h2 ref={heading} className="drill-headline bold" tabIndex={-1}>
           {headline}
         </h2>
-        <p className="drill-detail quiet">{detail}</p>
-        <div className="drill-buttons buttons">
-          {canAdd ? (
-            <Button aria-haspopup="dialog" onClick={() => setEdited(columns.length)}>
-              <Plus size={16} aria-hidden="true" />
-              Add a cluster
-            </Button>
-          ) : null}
-          <CopyButtons table={table} searches={searches} />
-        </div>
+        <p className="drill-summary quiet">{detail}</p>
+        {isPhone ? null : buttons}
         <DrillProgress work={work} />
       </div>
       <p className="only-read" role="status">
@@ -87,13 +96,19 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
           </Button>
         </div>
       )}
-      <ResultsTable
-        table={table}
-        searches={searches}
-        isRunning={status === "running"}
-        onEdit={setEdited}
-        onRemove={(index) => drill.setClusters(columns.toSpliced(index, 1))}
-      />
+      <div className="drill-body" data-columns={columns.length} data-selected={selected === undefined ? undefined : ""}>
+        <ResultsTable
+          table={table}
+          searches={searches}
+          selected={selected}
+          isRunning={status === "running"}
+          isPhone={isPhone}
+          onEdit={setEdited}
+          onRemove={(index) => drill.setClusters(columns.toSpliced(index, 1))}
+        />
+        {isPhone ? buttons : null}
+        <DrillNotes table={table} isFolded={isPhone} />
+      </div>
       {edited === undefined ? null : (
         <ClusterFormDialog
           title={isAdding ? "Add a cluster" : "Edit the cluster"}

@@ -8,7 +8,7 @@ import { LinkButton } from "../controls/LinkButton.tsx";
 import { useServices } from "../hooks/appContext.ts";
 import { getDrillSession } from "./drillSession.ts";
 import type { Work } from "./drillState.ts";
-import { WatchLabel } from "./ResultCell.tsx";
+import { WatchLabel } from "./WatchLabel.tsx";
 import { watchTrial } from "./watchTrial.ts";
 
 interface LossSearchCellProps {

@@ -1,9 +1,13 @@
-/** The drill's table: one row for each failure, and one column for each cluster. */
-import type { ReactNode } from "react";
+/** The drill's table: one row for each failure, one column for each cluster, and the details below the selected row. */
+import { Fragment, type ReactNode } from "react";
 import type { DrillTable } from "../../../data/drill/drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../../data/drill/failures.ts";
-import { ClusterHeads, type ColumnActions } from "./ClusterHeads.tsx";
-import { type Searches, searchKey } from "./drillState.ts";
+import { useServices } from "../hooks/appContext.ts";
+import { CellDetail } from "./CellDetail.tsx";
+import { ClusterFacts, ClusterNames, type ColumnActions, FigureLabels } from "./ClusterHeads.tsx";
+import { identifyCell } from "./cellSelection.ts";
+import { getDrillSession } from "./drillSession.ts";
+import { type Searches, type SelectedCell, searchKey } from "./drillState.ts";
 import { LossSearchCell } from "./LossSearchCell.tsx";
 import { ResultCell } from "./ResultCell.tsx";
 import { fitsStage } from "./watchTrial.ts";
@@ -11,53 +15,76 @@ import { fitsStage } from "./watchTrial.ts";
 interface ResultsTableProps extends ColumnActions {
   readonly table: DrillTable;
   readonly searches: Searches;
+  readonly selected: SelectedCell | undefined;
   readonly isRunning: boolean;
+  /** A phone shows the results before the facts of the clusters. */
+  readonly isPhone: boolean;
 }
 
-export function ResultsTable({ table, searches, isRunning, ...actions }: ResultsTableProps): ReactNode {
-  const columns = table.columns.map((column, index) => ({
-    column,
-    prefix: `drill-${index + 1}`,
-    isWatchable: fitsStage(column.tested),
-  }));
+export function ResultsTable({
+  table,
+  searches,
+  selected,
+  isRunning,
+  isPhone,
+  ...actions
+}: ResultsTableProps): ReactNode {
+  const drill = getDrillSession(useServices());
+  const { columns } = table;
+  const facts = <ClusterFacts columns={columns} {...actions} />;
   return (
-    <table className="drill-table" data-columns={columns.length} aria-label="Failover drill">
-      <ClusterHeads table={table} watchable={columns.map(({ isWatchable }) => isWatchable)} {...actions} />
+    <table className="drill-table" aria-label="Failover drill">
+      <thead>
+        <ClusterNames columns={columns} onEdit={actions.onEdit} />
+        {isPhone ? null : facts}
+        <FigureLabels count={columns.length} />
+      </thead>
       <tbody>
         {FAILURE_IDS.map((failure, row) => (
-          <tr key={failure}>
-            <th scope="row">{FAILURE_TITLES[failure]}</th>
-            {columns.map(({ column, prefix, isWatchable }) => {
-              const cell = column.cells[row];
-              return (
-                cell && (
-                  <ResultCell
-                    key={prefix}
-                    id={`${prefix}-${failure}`}
-                    cell={cell}
-                    column={column}
-                    longestFault={table.longestFault}
-                    isRunning={isRunning}
-                    isWatchable={isWatchable}
-                  />
-                )
-              );
-            })}
-          </tr>
+          <Fragment key={failure}>
+            <tr className="drill-row" data-selected={selected?.failure === failure ? "" : undefined}>
+              <th scope="row">{FAILURE_TITLES[failure]}</th>
+              {columns.map((column, index) => {
+                const [cell, place] = [column.cells[row], { column: index, failure }];
+                const isSelected = selected?.column === index && selected.failure === failure;
+                return (
+                  cell && (
+                    <ResultCell
+                      key={index}
+                      id={identifyCell(place)}
+                      cell={cell}
+                      column={column}
+                      isRunning={isRunning}
+                      isSelected={isSelected}
+                      onToggle={() => drill.select(isSelected ? undefined : place)}
+                    />
+                  )
+                );
+              })}
+            </tr>
+            {selected?.failure === failure ? (
+              <tr className="drill-detail-row">
+                <td colSpan={columns.length + 1} className="whole-row">
+                  <CellDetail key={selected.column} table={table} selected={selected} />
+                </td>
+              </tr>
+            ) : null}
+          </Fragment>
         ))}
-        <tr>
+        <tr className="drill-row">
           <th scope="row">Shortest way to lose a write</th>
-          {columns.map(({ column, prefix, isWatchable }) => (
+          {columns.map((column, index) => (
             <LossSearchCell
-              key={prefix}
-              id={`${prefix}-lost-write`}
+              key={index}
+              id={`drill-${index + 1}-lost-write`}
               column={column}
               work={searches.get(searchKey(column))}
-              isWatchable={isWatchable}
+              isWatchable={fitsStage(column.tested)}
             />
           ))}
         </tr>
       </tbody>
+      {isPhone ? <tfoot>{facts}</tfoot> : null}
     </table>
   );
 }

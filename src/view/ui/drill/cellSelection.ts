@@ -31,3 +31,11 @@ export function followSelection(
   if (now.includes(own)) return { ...cell, column: now.indexOf(own) };
   return successor === undefined || old.includes(successor) ? undefined : validateSelection(cell, after);
 }
+
+/** The element with the selected cell's details. */
+export const DETAIL_ID = "drill-detail";
+
+/** The id of a cell's button. It is also the name of the cell's run as a download. */
+export function identifyCell({ column, failure }: SelectedCell): string {
+  return `drill-${column + 1}-${failure}`;
+}

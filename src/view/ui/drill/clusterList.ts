@@ -1,8 +1,18 @@
 /** Adds and replaces the table's clusters, and keeps their names distinct. */
-import type { DrillCluster } from "../../../data/drill/drillTypes.ts";
+import { plural } from "../../../base/formatText.ts";
+import type { ClusterSetup, DrillCluster } from "../../../data/drill/drillTypes.ts";
+import { configWithoutVectors } from "../../../data/drill/setupChanges.ts";
 import { chooseDistinctName, nameSetup } from "../../../data/drill/setupText.ts";
 
-const NUMBER_SUFFIX = / \(\d\)$/;
+/** What tells a default name from the same name of another column. */
+const DISTINCTION = /(, \d+ replicas?)?( \(\d\))?$/;
+
+function nameAmong(setup: ClusterSetup, others: readonly DrillCluster[]): string {
+  const name = nameSetup(setup);
+  const count = (one: ClusterSetup): number => configWithoutVectors(one).cluster.replicaCount;
+  const isResized = others.some((other) => other.name === name && count(other.setup) !== count(setup));
+  return isResized ? `${name}, ${plural(count(setup), "replica")}` : name;
+}
 
 /** Puts `cluster` at `index`, which may be one past the end. An empty name becomes the setup's default name. */
 export function withCluster(
@@ -10,8 +20,9 @@ export function withCluster(
   index: number,
   { name, setup }: DrillCluster,
 ): readonly DrillCluster[] {
-  const taken = clusters.toSpliced(index, 1).map((other) => other.name);
-  const wanted = name === "" ? nameSetup(setup) : name;
+  const others = clusters.toSpliced(index, 1);
+  const taken = others.map((other) => other.name);
+  const wanted = name === "" ? nameAmong(setup, others) : name;
   return clusters.toSpliced(index, 1, { name: chooseDistinctName(wanted, taken), setup });
 }
 
@@ -23,5 +34,5 @@ export function draftOfColumn(clusters: readonly DrillCluster[], index: number):
   const cluster = clusters[index];
   if (cluster === undefined) return { name: "", setup: clusters[0]?.setup ?? {} };
   const { name, setup } = cluster;
-  return { name: name.replace(NUMBER_SUFFIX, "") === nameSetup(setup) ? "" : name, setup };
+  return { name: name.replace(DISTINCTION, "") === nameSetup(setup) ? "" : name, setup };
 }

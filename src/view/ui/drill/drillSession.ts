@@ -5,25 +5,36 @@ import { planDrill } from "../../../data/drill/drillPlan.ts";
 import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../../data/drill/drillTypes.ts";
 import { createLossSearch, findShortestLoss } from "../../../data/drill/lossSearch.ts";
 import { runDrill } from "../../../data/drill/runDrill.ts";
+import { isBadCell } from "../../../data/drill/suggestions/compareCells.ts";
+import { findSuggestions, NO_SUGGESTIONS_YET } from "../../../data/drill/suggestions/findSuggestions.ts";
 import { createTrialStorage } from "../../storage/trialStorage.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { CachedTrials } from "./cachedTrials.ts";
 import { followSelection, validateSelection } from "./cellSelection.ts";
 import { Computations } from "./computations.ts";
-import { type DrillState, type SelectedCell, searchKey } from "./drillState.ts";
+import { type DrillState, type SelectedCell, searchKey, suggestionKey } from "./drillState.ts";
 import { trackShownDrill } from "./trackShownDrill.ts";
 
-/** The id of the table's computation. A search's id is its `searchKey`. */
+/** The ids of computations. A search for a lost write has its `searchKey` instead. */
 const TABLE_ID = "table";
+const SUGGESTIONS_ID = "suggestions";
 
 export class DrillSession {
-  readonly store = createStore<DrillState>(() => ({ table: undefined, searches: new Map(), selected: undefined }));
+  readonly store = createStore<DrillState>(() => ({
+    table: undefined,
+    searches: new Map(),
+    suggestions: new Map(),
+    selected: undefined,
+  }));
   /** The id of the button whose run the user is watching. It gets the focus when the table returns. */
   watchedId: string | undefined;
   readonly #computations: Computations;
+  /** The key of the selected cell, if it is a bad one. */
+  #suggestingFor: string | undefined;
 
   constructor({ openTrialPool }: Pick<AppServices, "openTrialPool">) {
     this.#computations = new Computations(new CachedTrials(openTrialPool, createTrialStorage()));
+    this.store.subscribe(() => this.#followSelection());
   }
 
   /** Replaces the columns. Clusters that stay keep their results and searches. */
@@ -32,6 +43,10 @@ export class DrillSession {
     const keys = plan.columns.map(searchKey);
     this.#runTable(plan, plan);
     for (const key of this.store.getState().searches.keys()) if (!keys.includes(key)) this.#dropSearch(key);
+    const kept = plan.columns.flatMap((column) => column.cells.map(({ id }) => suggestionKey(column, id)));
+    this.store.setState(({ suggestions }) => ({
+      suggestions: new Map([...suggestions].filter(([key]) => kept.includes(key))),
+    }));
   }
 
   openLinked(clusters: readonly LinkedCluster[]): void {
@@ -72,6 +87,23 @@ export class DrillSession {
     this.#computations.cancel(searchKey(column));
   }
 
+  /** Tries changes for the selected cell. Selecting a bad cell does that by itself, so this is for continuing. */
+  suggest(): void {
+    const { table, selected, suggestions } = this.store.getState();
+    const column = selected && table?.value.columns[selected.column];
+    if (table === undefined || selected === undefined || column === undefined) return;
+    const key = suggestionKey(column, selected.failure);
+    this.#computations.start(SUGGESTIONS_ID, {
+      initial: suggestions.get(key)?.value ?? NO_SUGGESTIONS_YET,
+      compute: (runner, onProgress) => findSuggestions(column, selected.failure, table.value.seeds, runner, onProgress),
+      publish: (work) => this.store.setState((state) => ({ suggestions: new Map(state.suggestions).set(key, work) })),
+    });
+  }
+
+  cancelSuggestions(): void {
+    this.#computations.cancel(SUGGESTIONS_ID);
+  }
+
   /** Ends the workers while the table is hidden, because they would take every core from the stage. */
   suspend(): void {
     this.#computations.suspend();
@@ -80,6 +112,17 @@ export class DrillSession {
   /** Continues what `suspend` has stopped. The finished runs come from the cache. */
   resume(): void {
     this.#computations.resume();
+  }
+
+  /** A selected cell may turn out to be bad only when its results arrive. */
+  #followSelection(): void {
+    const { table, selected, suggestions } = this.store.getState();
+    const column = selected && table?.value.columns[selected.column];
+    const key = column && isBadCell(column, selected.failure) ? suggestionKey(column, selected.failure) : undefined;
+    if (key === this.#suggestingFor) return;
+    this.#suggestingFor = key;
+    this.cancelSuggestions();
+    if (key !== undefined && suggestions.get(key)?.status !== "complete") this.suggest();
   }
 
   #dropSearch(key: string): void {

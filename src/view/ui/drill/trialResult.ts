@@ -37,17 +37,6 @@ function describeFigures(trial: FailureTrial): string {
     : `${outage}, but ${plural(lostInTime, "write was", "writes were")} lost.`;
 }
 
-/** A pause between two of the client's writes splits a phase in two, although the same obstacle remains. */
-function joinSplitPhases(phases: Phases): Phases {
-  const joined: Phases[number][] = [];
-  for (const phase of phases) {
-    const last = joined.at(-1);
-    if (last?.kind !== phase.kind) joined.push(phase);
-    else joined[joined.length - 1] = { ...last, to: phase.to, seconds: last.seconds + phase.seconds };
-  }
-  return joined;
-}
-
 function findCellOutage(trial: FailureTrial, phases: Phases): CellOutage | undefined {
   const { outage, figures, scenario } = trial;
   const [first, last] = [phases[0], phases.at(-1)];
@@ -71,12 +60,11 @@ function findCellOutage(trial: FailureTrial, phases: Phases): CellOutage | undef
 
 export function createCellResult(trial: FailureTrial, column: DrillColumn): DrillResult {
   const { scenario, isolatedClients, recovery } = trial;
-  const explanation = explainTrial(trial, column);
-  const phases = joinSplitPhases(explanation.phases);
+  const { cause, phases } = explainTrial(trial, column);
   const endsAt = findEnd(scenario);
   return {
     summary: describeTrial(trial),
-    cause: explanation.cause,
+    cause,
     headline: describeFigures(trial),
     outage: findCellOutage(trial, phases),
     isolatedClients,

@@ -1,5 +1,6 @@
 // The drill's page, with trials that the test releases one by one.
 import { act, screen, waitFor, within } from "@testing-library/react";
+import type { UserEvent } from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
@@ -28,6 +29,11 @@ async function renderDrill(clusters: readonly LinkedCluster[] | undefined, allow
 const complete = () => screen.findByText(/^The drill is complete/);
 const button = (name: string | RegExp) => screen.getByRole("button", { name });
 const runCard = () => screen.findByRole("region", { name: "Run from the failover drill" });
+/** Selects a cell, and presses the button in its details. */
+async function watch(user: UserEvent, cell: RegExp) {
+  await user.click(await screen.findByRole("button", { name: cell }));
+  await user.click(await screen.findByRole("button", { name: "Watch" }));
+}
 const expectNoRepeats = (tasks: readonly string[]) => expect(new Set(tasks).size).toBe(tasks.length);
 
 it("starts with the form, pauses the run, ignores its keys, and resumes it afterwards", async () => {
@@ -50,7 +56,7 @@ it("starts with the form, pauses the run, ignores its keys, and resumes it after
 
 it("fills in as results arrive, and continues after a cancel without repeating a run", async () => {
   const { user, workers } = await renderDrill([ASYNC], 2);
-  expect(await screen.findByRole("button", { name: /^The leader crashes, Async/ })).toHaveTextContent("provisional");
+  await waitFor(() => expect(button(/^The leader crashes, Async/)).toHaveTextContent("provisional"));
   expect(screen.getByRole("row", { name: /^Rolling restart/ })).toHaveTextContent("Waiting…");
   expect(screen.getByRole("row", { name: /^A zone goes down/ })).toHaveTextContent("Does not apply");
   await user.click(button("Cancel"));
@@ -68,13 +74,16 @@ it("fills in as results arrive, and continues after a cancel without repeating a
 it("opens a result on the stage, and returns to the same cell and the user's run without computing", async () => {
   const { user, session, workers } = await renderDrill([ASYNC]);
   await complete();
-  const [own, runs] = [session.frame.config, workers.finished.length];
   await user.click(button(/^The leader is isolated/));
+  await screen.findByText(/changes that were tried$/);
+  const [own, runs] = [session.frame.config, workers.finished.length];
+  await user.click(button("Watch"));
   const card = await runCard();
   expect(card).toHaveTextContent(/The leader is isolated with a client.*acknowledged writes are lost/);
   expect(session.frame).toMatchObject({ playing: true, config: { cluster: { mode: "asynchronous" } } });
   await user.click(within(card).getByRole("button", { name: "Back to the table" }));
-  await waitFor(() => expect(button(/^The leader is isolated/)).toHaveFocus());
+  await waitFor(() => expect(button("Watch")).toHaveFocus());
+  expect(button(/^The leader is isolated/)).toHaveAttribute("aria-expanded", "true");
   await waitFor(() => expect(session.frame.config).toEqual(own));
   expect(workers.finished).toHaveLength(runs);
 });
@@ -86,7 +95,7 @@ async function watchDuringRestore() {
   let finish = () => {};
   void queueRunChange(app.services, () => new Promise<void>((resolve) => (finish = resolve)));
   await app.emit({ opening: { reached: seconds(1), end: seconds(600) } });
-  await app.user.click(button(/^The leader crashes/));
+  await watch(app.user, /^The leader crashes/);
   const finishRestore = async () => {
     await app.emit({ opening: undefined });
     await act(async () => finish());
@@ -116,7 +125,7 @@ it("restores a scenario that was open before the drill", async () => {
   await user.click(button("Test my cluster"));
   await user.click(await screen.findByRole("button", { name: "Run the drill" }));
   await complete();
-  await user.click(button(/^The leader crashes/));
+  await watch(user, /^The leader crashes/);
   await runCard();
   await user.keyboard("{Escape}");
   await waitFor(() => expect(store.getState()).toMatchObject({ picture: "drill", lesson, notice: undefined }));
@@ -131,7 +140,8 @@ it("gives a paused scenario back paused, at the user's speed and without new und
   await user.click(button("Test my cluster"));
   await user.click(await screen.findByRole("button", { name: "Run the drill" }));
   await complete();
-  await user.dblClick(button(/^The leader crashes/));
+  await user.click(button(/^The leader crashes/));
+  await user.dblClick(button("Watch"));
   await runCard();
   await emit();
   await user.click(button("Back to the table"));
@@ -146,7 +156,7 @@ it("withdraws the figures of a run that restarts with other settings, and keeps 
   const { user, services, session, store } = await renderDrill([ASYNC]);
   await complete();
   const own = session.frame.config;
-  await user.click(button(/^The leader is isolated/));
+  await watch(user, /^The leader is isolated/);
   const card = await runCard();
   // The fake session forgets the script, without which the restart would start a plain run.
   vi.spyOn(session, "inputs").mockResolvedValueOnce(present(session.opened.at(-1), "the drill's run"));
@@ -159,7 +169,7 @@ it("withdraws the figures of a run that restarts with other settings, and keeps 
 
 it("frees the workers while a run is watched, and continues the table and the search afterwards", async () => {
   const { user, workers } = await renderDrill([{ ...ASYNC, search: { includesDiskLoss: false } }], 2);
-  await user.click(await screen.findByRole("button", { name: /^Nothing fails, Async/ }));
+  await watch(user, /^Nothing fails, Async/);
   await runCard();
   expect(workers.openPools).toBe(0);
   workers.allowed = Number.POSITIVE_INFINITY;
@@ -205,7 +215,7 @@ it("closes for an action that changes the run", async () => {
 it("ends a presentation when the table returns", async () => {
   const { user, services, store } = await renderDrill([ASYNC]);
   await complete();
-  await user.click(button(/^The leader crashes/));
+  await watch(user, /^The leader crashes/);
   await runCard();
   await act(() => performAction(actionById("present"), services));
   await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
@@ -216,9 +226,9 @@ it("ends a presentation when the table returns", async () => {
 it("keeps the table for a reload until the drill closes, even while neither the table nor a run's card is shown", async () => {
   const { user, services } = await renderDrill([ASYNC]);
   await complete();
-  const link = drillLinkFragment([ASYNC]);
-  expect(loadShownDrill()).toBe(link);
-  await user.click(button(/^The leader crashes/));
+  expect(loadShownDrill()).toBe(drillLinkFragment([ASYNC]));
+  const link = drillLinkFragment([{ ...ASYNC, selected: "leader-crash" }]);
+  await watch(user, /^The leader crashes/);
   const card = await runCard();
   await act(() => performAction(actionById("present"), services));
   await waitFor(() => expect(card).not.toBeInTheDocument());
@@ -252,14 +262,14 @@ it("searches for a lost write, can cancel the search, and puts it in the link", 
   workers.allowed = Number.POSITIVE_INFINITY;
   await user.click(button(/^Continue/));
   await user.click(await screen.findByRole("button", { name: /^Include disk loss/ }));
-  const watch = await screen.findByRole("button", { name: /^Watch the lost write/ });
+  const watchLoss = await screen.findByRole("button", { name: /^Watch the lost write/ });
   await user.click(button("Copy link"));
   const link = new URL(await navigator.clipboard.readText());
   expect(readDrillLink(link.hash.slice(1))).toEqual({
     ok: true,
     value: [{ ...ASYNC, search: { includesDiskLoss: true } }],
   });
-  await user.click(watch);
+  await user.click(watchLoss);
   expect(await screen.findByText(/^This run loses \d+ acknowledged write/)).toBeVisible();
 });
 
@@ -281,9 +291,10 @@ it("downloads the run of a cluster that is too large for the stage", async () =>
   const { user, session } = await renderDrill([{ name: "Large", setup: { shards: { count: 20, machines: 10 } } }]);
   await complete();
   const save = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementationOnce(() => undefined);
-  await user.click(button(/^The leader crashes.*Download$/));
+  await user.click(button(/^The leader crashes/));
+  await user.click(button("Download the run"));
   expect(save).toHaveBeenCalledOnce();
-  expect(screen.getByText(/replicascope sim drill-1-leader-crash\.json$/)).toBeVisible();
+  expect(screen.getByText(/replicascope sim drill-1-leader-crash-run\.json$/)).toBeVisible();
   expect(session.opened).toEqual([]);
 });
 
