@@ -23,6 +23,11 @@ interface Timings {
   readonly longestFrameMs: number;
 }
 
+interface SuggestionTimings {
+  readonly firstSuggestionSeconds: number;
+  readonly allSuggestionsSeconds: number;
+}
+
 /** Opens the link, and watches the table on every animation frame until it is complete. */
 function timeDrill(page: Page, fragment: string): Promise<Timings> {
   return page.evaluate(
@@ -49,6 +54,26 @@ function timeDrill(page: Page, fragment: string): Promise<Timings> {
   );
 }
 
+/** Selects the cell with the most to explain, and watches until its first suggestion appears, and until all have a price. */
+function timeSuggestions(page: Page): Promise<SuggestionTimings> {
+  return page.evaluate(
+    () =>
+      new Promise<SuggestionTimings>((resolve) => {
+        const start = performance.now();
+        let firstSuggestionSeconds = Number.NaN;
+        const onFrame = () => {
+          const seconds = (performance.now() - start) / 1_000;
+          if (Number.isNaN(firstSuggestionSeconds) && document.querySelector(".drill-suggestion"))
+            firstSuggestionSeconds = seconds;
+          if (document.querySelector(".drill-suggestions details") === null) requestAnimationFrame(onFrame);
+          else resolve({ firstSuggestionSeconds, allSuggestionsSeconds: seconds });
+        };
+        document.getElementById("drill-1-leader-isolated")?.click();
+        requestAnimationFrame(onFrame);
+      }),
+  );
+}
+
 /** The resident memory of the page's process, which includes its workers. Only Linux reports it this way. */
 async function createMemoryReader(browser: Browser): Promise<() => number> {
   if (process.platform !== "linux") return () => Number.NaN;
@@ -59,7 +84,10 @@ async function createMemoryReader(browser: Browser): Promise<() => number> {
   return () => Math.max(...processInfo.filter(({ type }) => type === "renderer").map(({ id }) => readMegabytes(id)));
 }
 
-function measureDrill(address: string, { setup }: DrillCase): Promise<Timings & { readonly addedMegabytes: number }> {
+function measureDrill(
+  address: string,
+  { setup }: DrillCase,
+): Promise<Timings & Partial<SuggestionTimings> & { readonly addedMegabytes: number }> {
   return withBrowser((browser) =>
     withPage(browser, async (page) => {
       await page.goto(address);
@@ -73,7 +101,8 @@ function measureDrill(address: string, { setup }: DrillCase): Promise<Timings & 
       }, MEMORY_SAMPLE_INTERVAL_MS);
       try {
         const timings = await timeDrill(page, drillLinkFragment(nameClusters([setup])));
-        return { ...timings, addedMegabytes: peak - before };
+        const addedMegabytes = peak - before;
+        return { ...timings, addedMegabytes, ...(setup.shards === undefined && (await timeSuggestions(page))) };
       } finally {
         clearInterval(sampler);
       }
@@ -92,17 +121,22 @@ async function benchmarkCases(cases: readonly DrillCase[]): Promise<readonly Ben
         calibration.push(calibrate());
         runs.push(await measureDrill(server.address, one));
       }
-      const hasBudget = one.setup.shards === undefined;
+      const isUnsharded = one.setup.shards === undefined;
+      const hasBudget = isUnsharded && one.setup.cluster?.controller?.members === undefined;
       const report = (what: string, unit: string, figure: keyof (typeof runs)[number], target = "") =>
         results.push({
           what: `drill, ${one.name}: ${what}`,
           unit,
-          runs: runs.map((run) => run[figure]),
+          runs: runs.flatMap((run) => run[figure] ?? []),
           calibration,
           target,
         });
       report("a result in every cell", "s", "firstResultsSeconds", hasBudget ? "at most 3" : "");
       report("complete", "s", "completeSeconds", hasBudget ? "at most 10" : "");
+      if (isUnsharded) {
+        report("first suggestion", "s", "firstSuggestionSeconds", "at most 3");
+        report("all suggestions with their prices", "s", "allSuggestionsSeconds");
+      }
       report("longest frame", "ms", "longestFrameMs");
       report("added memory at the peak", "MB", "addedMegabytes");
     }
@@ -119,6 +153,11 @@ export function benchmarkDrill(): Promise<readonly BenchmarkResult[]> {
     { name: "OpenSearch", setup: { cluster }, runs: 3 },
     { name: "Patroni", setup: { cluster: { preset: "patroni" } }, runs: 3 },
     { name: "Redis", setup: { cluster: { preset: "redis-sentinel" } }, runs: 3 },
+    {
+      name: "Patroni, 3 replicas with etcd on them",
+      setup: { cluster: { preset: "patroni", replicas: 3, controller: { members: "shared" } } },
+      runs: 3,
+    },
     { name: "OpenSearch, 6 shards", setup: { cluster, shards: { count: 6, machines: 6 } }, runs: 1 },
   ]);
 }

@@ -131,7 +131,9 @@ describe("replicascope drill", () => {
     const blocks = listCodeBlocks(readRepositoryFile("README.md"));
     const at = blocks.findIndex(({ code }) => code.startsWith("npm run -s drill -- "));
     const { out } = await runCommand("drill", blocks[at]?.code.trim().split(" ").slice(5) ?? []);
-    expect(out.trim()).toBe(blocks[at + 1]?.code.trim());
+    const excerpts = blocks[at + 1]?.code.split(/^…$/m).filter((excerpt) => excerpt.trim() !== "") ?? [];
+    expect(excerpts.length).toBeGreaterThan(1);
+    for (const excerpt of excerpts) expect(out).toContain(excerpt);
   });
 
   it("exits with 2 and one line for invalid input", async () => {

@@ -2,7 +2,9 @@
 // simulated time, so it shows the same state on every machine.
 
 import { expect, type Page } from "@playwright/test";
+import type { PresetName } from "../../src/data/databases/presets.ts";
 import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
+import type { FailureId } from "../../src/data/drill/failures.ts";
 import { nameClusters } from "../../src/data/drill/setupText.ts";
 import {
   causeSiteOutage,
@@ -157,13 +159,11 @@ async function showReplacement(page: Page): Promise<void> {
   await expect(headline(page)).toContainText("r4 is catching up as a learner");
 }
 
-async function showDrill(page: Page): Promise<void> {
-  const presets = ["patroni", "patroni-sync", "opensearch"] as const;
+async function showDrill(page: Page, presets: readonly PresetName[], selected?: FailureId): Promise<void> {
   const clusters = nameClusters(presets.map((preset) => ({ cluster: { preset } })));
-  await page.goto(`./#${drillLinkFragment(clusters)}`);
+  await page.goto(`./#${drillLinkFragment(clusters.map((cluster) => ({ ...cluster, selected })))}`);
   await expect(page.getByText("The drill is complete")).toBeAttached();
-  await page.getByRole("button", { name: "Find it" }).first().click();
-  await expect(page.getByRole("button", { name: /^Watch the lost write/ })).toBeVisible();
+  if (selected) await expect(page.getByText(/changes that were tried$/)).toBeVisible();
   await page.getByRole("heading", { level: 2 }).click();
 }
 
@@ -192,6 +192,11 @@ export const DOC_IMAGES: readonly DocImage[] = [
   { file: "sharding.png", show: showShardGrid },
   { file: "lessons.png", show: showLessonCatalog },
   { file: "compare.png", viewport: LARGE_VIEWPORT, show: showComparison },
-  { file: "drill.png", viewport: LARGE_VIEWPORT, show: showDrill },
+  { file: "drill.png", viewport: LARGE_VIEWPORT, show: (page) => showDrill(page, ["patroni"], "leader-isolated") },
+  {
+    file: "drill-columns.png",
+    viewport: { width: 1366, height: 768 },
+    show: (page) => showDrill(page, ["patroni", "patroni-sync", "opensearch"]),
+  },
   { file: "failover.gif", show: recordFailover },
 ];

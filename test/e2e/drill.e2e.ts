@@ -18,6 +18,9 @@ const ASYNC: DrillCluster = { name: "Ours", setup: { cluster: { mode: "async" } 
 
 const table = (page: Page): Locator => page.getByRole("table", { name: "Failover drill" });
 const result = (page: Page, failure: string): Locator => table(page).getByRole("button", { name: failure }).first();
+const notes = (page: Page): Locator => page.locator(".drill-notes");
+const detail = (page: Page): Locator => page.locator(".drill-detail");
+const watch = (page: Page): Locator => detail(page).getByRole("button", { name: "Watch", exact: true });
 const runCard = (page: Page): Locator => page.getByRole("region", { name: "Run from the failover drill" });
 
 test("a newcomer tests a sharded cluster, watches a zone outage and copies the table, by keyboard", async ({
@@ -39,14 +42,19 @@ test("a newcomer tests a sharded cluster, watches a zone outage and copies the t
   const outage = result(page, "A zone goes down");
   await expect(outage).toContainText(/\d s/);
   await page.getByRole("button", { name: "Cancel" }).press("Enter");
-  await page.getByRole("button", { name: "How it differs" }).press("Enter");
+  await page.getByText("How the simulation differs").press("Enter");
+  await expect(notes(page).getByRole("list")).toHaveCount(2);
   await expectAccessible(page, "a provisional table");
 
   await outage.press("Enter");
+  await expect(detail(page)).toContainText("follower_check.timeout");
+  await page.keyboard.press("Tab");
+  await expect(watch(page)).toBeFocused();
+  await page.keyboard.press("Enter");
   await expect(runCard(page)).toContainText("writes stop for up to");
   await expectAccessible(page, "the run's card", { within: ".drill-run" });
   await page.keyboard.press("Escape");
-  await expect(outage).toBeFocused();
+  await expect(watch(page)).toBeFocused();
   await page.getByRole("button", { name: "Copy as Markdown" }).press("Enter");
   await expect(page.getByText("Copied the Markdown.")).toBeAttached();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\| A zone goes down \| .*\d s/);
@@ -57,11 +65,12 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   const { columns } = await runDrill(planDrill([ASYNC]), { run: async (task) => runTrial(task) });
   await expect(page.getByText("The drill is complete")).toBeAttached();
   for (const column of columns) {
-    for (const text of describeColumn(column, columns).assumptions) await expect(table(page)).toContainText(text);
+    for (const text of describeColumn(column, columns).assumptions) await expect(notes(page)).toContainText(text);
     for (const cell of column.cells) {
-      const { main, lost = "", notes } = describeCell(cell, column);
+      const { main, lost = "", brief } = describeCell(cell, column);
       const row = table(page).getByRole("row", { name: FAILURE_TITLES[cell.id] });
-      for (const text of [main, lost, ...notes]) await expect(row).toContainText(text);
+      for (const text of [main, lost, brief?.caveat ?? "", ...(brief?.notes ?? [])])
+        await expect(row).toContainText(text);
     }
   }
   await expect(result(page, "Watch the lost write")).toBeVisible();
@@ -69,6 +78,7 @@ test("a link gives the figures and runs that Node computes, and survives Back an
 
   const isolated = result(page, "The leader is isolated");
   await isolated.click();
+  await watch(page).click();
   await expect(runCard(page)).toBeVisible();
   const cell = columns[0]?.cells.find(({ id }) => id === "leader-isolated");
   const compiled = cell?.status === "complete" ? compileScenario(cell.result.worst.scenario) : undefined;
@@ -78,10 +88,11 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await goTo(page, `${compiled.value.until} us`);
   await expect.poll(() => runHash(page)).toBe(report.runHash);
   await page.goBack();
-  await expect(isolated).toBeFocused();
+  await expect(watch(page)).toBeFocused();
   await page.reload();
   await expect(table(page).getByRole("columnheader")).toHaveText("Ours");
-  await isolated.click();
+  await expect(isolated).toHaveAttribute("aria-expanded", "true");
+  await watch(page).click();
   await expect(runCard(page)).toBeVisible();
   await page.reload();
   await expect(table(page).getByRole("columnheader")).toHaveText("Ours");
@@ -99,12 +110,16 @@ test("a phone shows where the controller runs, which client is assumed, and a qu
     ASYNC,
   ];
   await page.goto(`./#${drillLinkFragment(clusters)}`);
+  await expect(result(page, "The leader is isolated")).toBeInViewport();
+  await notes(page).getByText("Assumptions and limits").click();
   for (const text of ["runs on the data machines", "assumed to run on separate machines", "stay with a silent leader"])
-    await expect(table(page).getByText(text)).toBeVisible();
-  await expect(result(page, "The leader freezes")).toContainText("if its machine leads the controller");
+    await expect(notes(page).getByText(text)).toBeVisible();
+  await result(page, "The leader freezes").click();
+  await expect(detail(page)).toContainText("if its machine leads the controller");
   const spills = (cells: readonly Element[]) => cells.some((cell) => cell.scrollWidth > cell.clientWidth);
   expect(await table(page).locator("td").evaluateAll(spills)).toBe(false);
   await result(page, "The leader restarts at once").click();
+  await watch(page).click();
   await expect(runCard(page)).toContainText("The leader restarts at once");
 });
 
@@ -129,5 +144,30 @@ test("a phone opens the drill from the menu, and shows three pasted clusters wit
   await expect(table(page).getByRole("button", { name: "The leader is isolated" })).toHaveCount(3);
   expect(await findOverflow()).toEqual([]);
   await expect(page.getByText("The drill is complete")).toBeAttached();
+  await result(page, "The leader is isolated").click();
+  await expect(page.getByText(/changes that were tried$/)).toBeVisible();
+  expect(await findOverflow()).toEqual([]);
   await expectAccessible(page, "three clusters on a phone");
 });
+
+for (const colorScheme of ["light", "dark"] as const)
+  test(`the keyboard takes a suggestion into a column, in the ${colorScheme} theme`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.emulateMedia({ colorScheme });
+    await page.goto(`./#${drillLinkFragment([ASYNC])}`);
+    const isolated = table(page).getByRole("button", { name: "The leader is isolated" });
+    await isolated.press("Enter");
+    await expect(page.getByText(/changes that were tried$/)).toBeVisible();
+    const [left, right] = [await isolated.boundingBox(), await detail(page).boundingBox()];
+    expect(right?.x).toBeGreaterThanOrEqual((left?.x ?? 0) + (left?.width ?? 0) - 1);
+    await expectAccessible(page, "the details beside the table");
+    for (const name of ["Watch", "Close the details", "Add as a column"]) {
+      await page.keyboard.press("Tab");
+      await expect(detail(page).getByRole("button", { name }).first()).toBeFocused();
+    }
+    await page.keyboard.press("Enter");
+    await expect(isolated.nth(1)).toBeFocused();
+    await expect(page.getByText("The drill is complete")).toBeAttached();
+    await expect(isolated.nth(1)).toContainText(" 0 lost");
+    await expectAccessible(page, "the details below a row");
+  });

@@ -9,7 +9,7 @@ const CLUSTER: LinkedCluster = {
   selected: "leader-crash",
 };
 
-test("a reload during a run shows the finished table and search without starting the drill's workers", async ({
+test("a reload during a run shows the finished table, search and suggestions without starting the drill's workers", async ({
   page,
 }) => {
   await page.addInitScript(() => {
@@ -26,6 +26,7 @@ test("a reload during a run shows the finished table and search without starting
   const readFinishedTable = async () => {
     await expect(page.getByText("The drill is complete")).toBeAttached();
     await expect(watchLoss).toBeVisible();
+    await expect(table.getByText(/changes that were tried$/)).toBeVisible();
     return await table.textContent();
   };
   const fragment = drillLinkFragment([CLUSTER]);

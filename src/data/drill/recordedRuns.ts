@@ -50,7 +50,7 @@ export function describeRecordedRuns(
     );
   });
   return groupBy(matching, ({ server }) => server).map((same) => {
-    const listRuns = (some: typeof matching): RecordedRuns =>
+    const listRuns = (some: Readonly<typeof matching>): RecordedRuns =>
       some.flatMap(({ failures }) => runsSchema.parse(Reflect.get(failures, failure)));
     const [runs, busy] = [listRuns(same), listRuns(same.filter(({ busyMachine }) => busyMachine)).length];
     const load = busy === 0 ? "" : `${busy < runs.length ? `, ${busy} of them` : ""} on a busy machine`;

@@ -1,0 +1,75 @@
+// Causes and suggestions on the command line and in the library.
+import { expect, it } from "vitest";
+import { present } from "../../src/base/assert.ts";
+import { type DrillReport, drill } from "../../src/cli/library.ts";
+import { PHASE_WORDING } from "../../src/data/drill/causeWording.ts";
+import { readRepositoryFile } from "../docs/markdown.ts";
+import { runCommand } from "../support/commandLine.ts";
+
+const ASYNC = ["--set", "cluster.mode=async", "--seeds", "1"];
+
+async function runJson(...args: string[]): Promise<DrillReport> {
+  const { code, out } = await runCommand("drill", [...args, "--json"]);
+  expect(code).toBe(0);
+  return JSON.parse(out);
+}
+
+const failuresOf = ({ clusters }: DrillReport) => present(clusters[0], "a cluster").failures;
+
+let shared: Promise<DrillReport> | undefined;
+function runSuggesting(): Promise<DrillReport> {
+  shared ??= runJson(...ASYNC, "--suggest");
+  return shared;
+}
+
+it("gives every failure its cause, and phases that add up to the worst run's outage", async () => {
+  const failures = failuresOf(await runJson("--preset", "etcd", "--seeds", "2"));
+  for (const { id, cause, phases, hasOutage, worst, suggestions } of failures) {
+    expect(cause !== null, id).toBe(hasOutage);
+    expect(
+      phases.reduce((sum, { seconds }) => sum + seconds, 0),
+      id,
+    ).toBeCloseTo(hasOutage ? worst.writeOutageSeconds : 0, 2);
+    expect(suggestions).toBeUndefined();
+  }
+  expect(failures.find(({ id }) => id === "leader-crash")).toMatchObject({
+    cause: expect.stringContaining("(election-timeout)"),
+    phases: expect.arrayContaining([{ kind: "election", seconds: expect.any(Number) }]),
+    recorded: [expect.stringContaining("etcd 3.4.16")],
+  });
+});
+
+it("suggests arguments that give the promised figures", async () => {
+  const failures = failuresOf(await runSuggesting());
+  expect(failures[0]).toMatchObject({ id: "none", cause: null, phases: [], suggestions: [] });
+  const isolated = present(
+    failures.find(({ id }) => id === "leader-isolated"),
+    "the isolation",
+  );
+  const { title: _, set, gain, price, ...figures } = present(isolated.suggestions?.[0], "a suggestion");
+  expect([gain[0], price.length > 0]).toEqual(["No writes are lost.", true]);
+  const repeated = await runJson("--seeds", "1", ...set.flatMap((one) => ["--set", one]));
+  expect(failuresOf(repeated).find(({ id }) => id === "leader-isolated")).toMatchObject(figures);
+});
+
+it("gives the same in the library, and refuses an option that is no flag", async () => {
+  const scenario = { format: "replicascope-scenario", version: 1, cluster: { mode: "async" } } as const;
+  expect(failuresOf(await drill(scenario, { seeds: 1, suggest: true }))).toEqual(failuresOf(await runSuggesting()));
+  await expect(drill(scenario, JSON.parse('{ "suggest": "yes" }'))).rejects.toThrow("suggest: must be true or false");
+});
+
+it.each([[[]], [["--markdown"]]])("shows the same causes and suggestions as text with %j", async (flags) => {
+  const { out } = await runCommand("drill", [...ASYNC, "--suggest", ...flags]);
+  const text = out.replaceAll("\\", "").replace(/\s+/g, " ");
+  for (const { cause, suggestions = [] } of failuresOf(await runSuggesting())) {
+    expect(text).toContain(cause ?? "");
+    for (const { title, set, gain, price } of suggestions)
+      for (const part of [title, ...set, ...gain, ...price]) expect(text).toContain(part);
+  }
+  expect(text).toMatch(/Worst run: .*\d\.\d s for the election/);
+});
+
+it("documents every kind of phase", () => {
+  const page = readRepositoryFile("docs/reference/report.md");
+  expect(Object.keys(PHASE_WORDING).filter((kind) => !page.includes(`\`${kind}\``))).toEqual([]);
+});

@@ -1,0 +1,196 @@
+// The drill's suggestions: what they promise, what they refuse to call a gain, and their prices.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
+import { readDrillOptions } from "../../../src/cli/drill/drillOptions.ts";
+import { applySweptSettings, expandCombinations } from "../../../src/cli/experiments/parameterSweep.ts";
+import { PRESETS } from "../../../src/data/databases/presets.ts";
+import { configOfSetup, scenarioOfSetup, setupOfScenario } from "../../../src/data/drill/clusterSetup.ts";
+import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import type { ClusterSetup, TrialResult, TrialRunner } from "../../../src/data/drill/drillTypes.ts";
+import type { FailureId } from "../../../src/data/drill/failures.ts";
+import { runColumn } from "../../../src/data/drill/runDrill.ts";
+import { runStallTrial } from "../../../src/data/drill/stallTrial.ts";
+import { findResult, isBadCell } from "../../../src/data/drill/suggestions/compareCells.ts";
+import { findSuggestions } from "../../../src/data/drill/suggestions/findSuggestions.ts";
+import { listChanges } from "../../../src/data/drill/suggestions/listChanges.ts";
+import {
+  describeGain,
+  describeNoSuggestion,
+  describePrice,
+  listSetArguments,
+} from "../../../src/data/drill/suggestions/suggestionText.ts";
+import type { SuggestionSearch } from "../../../src/data/drill/suggestions/suggestionTypes.ts";
+import { withWorkloadSection } from "../../../src/data/scenarios/defaults.ts";
+import { caseCount } from "../../support/cases.ts";
+import { createReversingRunner, drillSetup, inlineRunner } from "../../support/drills.ts";
+import { createRandomSetup } from "../../support/randomClusters.ts";
+import { createPicker } from "../../support/seededPicker.ts";
+
+const results = new Map<string, Promise<TrialResult>>();
+const runner: TrialRunner = {
+  run: (task) => {
+    const key = JSON.stringify(task);
+    if (!results.has(key)) results.set(key, inlineRunner.run(task));
+    return present(results.get(key), "a result");
+  },
+};
+
+const plan = (setup: ClusterSetup) => planColumn({ name: "Ours", setup });
+
+async function suggest(setup: ClusterSetup, failure: FailureId) {
+  const search = await findSuggestions(plan(setup), failure, 1, runner);
+  const texts = search.suggestions.map((one) => ({
+    set: listSetArguments(one.change).join(" "),
+    gain: describeGain(one, failure).join(" "),
+    price: describePrice(one)?.join(" "),
+  }));
+  return { search, texts };
+}
+
+describe("a suggestion for a random cluster", () => {
+  it.each(Array.from({ length: caseCount(60, 5) }, (_, at) => at + 1))(
+    "gives the promised figures when its arguments are drilled on their own, with seed %i",
+    async (seed) => {
+      const setup = createRandomSetup(seed);
+      const column = await runColumn(plan(setup), 1, runner);
+      const failure = createPicker(seed)(...column.cells.map(({ id }) => id).filter((id) => isBadCell(column, id)));
+      const { suggestions, tried } = await findSuggestions(column, failure, 1, runner);
+      expect(tried.length).toBeGreaterThan(0);
+      expect(suggestions.length).toBeLessThanOrEqual(3);
+      expect(suggestions.length > 0).toBe(tried.some(({ verdict }) => verdict === "helps"));
+      for (const suggestion of suggestions) {
+        const set = listSetArguments(suggestion.change);
+        const file = scenarioOfSetup(setup);
+        const [settings = []] = expandCombinations(set, 1);
+        const changed = applySweptSettings(
+          set.join().includes("workload.") ? withWorkloadSection(file) : file,
+          settings,
+        );
+        if (!changed.ok) throw new Error(changed.problem);
+        const { columns } = await drillSetup(setupOfScenario(changed.value));
+        expect(columns[0]?.cells, set.join(" ")).toEqual(suggestion.own.cells);
+        expect(describeGain(suggestion, failure).length).toBeGreaterThan(0);
+        expect(describePrice(suggestion)?.length).toBeGreaterThan(0);
+      }
+    },
+  );
+});
+
+describe("the changes that are tried", () => {
+  it.each(PRESETS.flatMap(({ name }) => [[name], [name, "shards.count=2", "shards.machines=3", "shards.zones=2"]]))(
+    "give the same cluster on the command line for %s %s",
+    (preset, ...sets) => {
+      const build = (all: readonly string[]) => {
+        const flags = all.flatMap((one) => ["--set", one]);
+        return present(buildDrillClusters(readDrillOptions(["--preset", preset, ...flags]))[0], "a cluster").setup;
+      };
+      const changes = listChanges(plan(build(sets)));
+      expect(changes.length).toBeGreaterThanOrEqual(3);
+      expect(new Set(changes.map(({ title }) => title)).size).toBe(changes.length);
+      for (const change of changes) {
+        const own = listSetArguments(change);
+        const kept = sets.filter((one) => !own.some((other) => other.split("=")[0] === one.split("=")[0]));
+        expect(configOfSetup(build([...kept, ...own])), own.join(" ")).toEqual(configOfSetup(change.plan.setup));
+      }
+    },
+  );
+
+  it("keep the user's settings and the name of the database", () => {
+    const regions = ["east", "west"].map((name, at) => ({ name, replicas: [`r${at + 1}`] }));
+    const settings = { ttl: 40, failsafe_mode: true };
+    const changes = listChanges(
+      plan({ cluster: { preset: "patroni", settings, regions, controller: { region: "east" } } }),
+    );
+    expect(changes.map(({ title }) => title)).toEqual(
+      expect.arrayContaining(["Add a replica", "Add a zone", "Run the controller (etcd) on separate machines"]),
+    );
+    for (const { title, plan: changed } of changes.filter((change) => !/ttl|failsafe/.test(change.title)))
+      expect(changed.setup.cluster, title).toMatchObject({ preset: "patroni", settings });
+  });
+
+  it("never move Qdrant's consensus off its nodes", () => {
+    const titles = listChanges(plan({ cluster: { preset: "qdrant" } })).map(({ title }) => title);
+    expect(titles.join()).not.toContain("separate machines");
+  });
+});
+
+describe("the gain and the price", () => {
+  it("of Patroni's settings come from runs", async () => {
+    const { texts } = await suggest({ cluster: { preset: "patroni" } }, "leader-isolated");
+    expect(texts.slice(0, 2).map(({ set }) => set)).toEqual([
+      "synchronous_mode=true",
+      "ttl=20 loop_wait=5 retry_timeout=5",
+    ]);
+    expect(texts[0]?.gain).toMatch(/^No writes are lost\. Writes still stop for \d+ s\.$/);
+    expect(texts[0]?.price).toMatch(
+      /^Writes take 50\.\d ms instead of 25\.\d ms\..* if a follower freezes\. .*until the repair/,
+    );
+    expect(texts[1]?.price).toBe(
+      "A stall of the leader can cause a failover after 15 s instead of 20 s. A stall of the controller can stop writes after 5 s instead of 10 s.",
+    );
+  });
+
+  it("do not count a shorter fault as a gain", async () => {
+    const redis = (wait: number): ClusterSetup => ({
+      cluster: { preset: "redis-sentinel", settings: { "down-after-milliseconds": wait } },
+    });
+    const lost = async (wait: number) =>
+      findResult(await runColumn(plan(redis(wait)), 1, runner), "leader-isolated")?.lostWrites.max ?? 0;
+    // The shorter timeout's own drill isolates the leader for half as long.
+    expect(await lost(3_000)).toBeLessThan(0.8 * (await lost(9_000)));
+    const { search } = await suggest(redis(9_000), "leader-isolated");
+    expect(search.tried).toContainEqual({ title: "Lower down-after-milliseconds to 3000", verdict: "noGain" });
+  });
+
+  it("lead two Patroni machines with etcd to a setup that survives a dead machine", async () => {
+    const two: ClusterSetup = { cluster: { preset: "patroni", controller: { members: "shared" } } };
+    const first = await suggest(two, "disk-loss");
+    expect(first.texts[0]).toMatchObject({
+      set: "cluster.replicas=3",
+      price: expect.stringContaining("one more machine"),
+    });
+    const second = await suggest(present(first.search.suggestions[0], "a suggestion").change.plan.setup, "disk-loss");
+    expect(second.texts).toContainEqual(
+      expect.objectContaining({ set: "synchronous_mode=true", gain: expect.stringContaining("can no longer lose") }),
+    );
+  });
+
+  it("never say that a change is free", async () => {
+    const { texts } = await suggest({ cluster: { preset: "patroni" } }, "controller-down");
+    expect(texts).toEqual([
+      {
+        set: "failsafe_mode=true",
+        gain: "Writes do not stop.",
+        price: expect.stringContaining("does not make the change free"),
+      },
+    ]);
+  });
+
+  it("are absent if nothing helps", async () => {
+    const { search } = await suggest({ cluster: { preset: "patroni" } }, "rolling-restart");
+    expect(search.suggestions).toEqual([]);
+    expect(describeNoSuggestion(search)).toMatch(/^Nothing helps: \d+ single changes were tried/);
+  });
+});
+
+it("reports provisional suggestions first, and ends alike in any order of results", async () => {
+  const column = plan({ cluster: { mode: "async" } });
+  const progress: SuggestionSearch[] = [];
+  const reversed = await findSuggestions(column, "leader-isolated", 2, createReversingRunner(4), (one) =>
+    progress.push(one),
+  );
+  expect(reversed).toEqual(await findSuggestions(column, "leader-isolated", 2, runner));
+  const first = progress.find(({ suggestions }) => suggestions.length > 0)?.suggestions[0];
+  expect(describePrice(present(first, "a provisional suggestion"))).toBeUndefined();
+  expect(reversed.suggestions.map(describePrice)).not.toContain(undefined);
+});
+
+it.each<[ClusterSetup["cluster"], "leader" | "controller", number | null]>([
+  [{ preset: "opensearch" }, "leader", 32],
+  [{ preset: "patroni" }, "controller", 10],
+  [{ preset: "patroni", settings: { failsafe_mode: true } }, "controller", null],
+  [{ preset: "etcd", replicas: 1 }, "leader", null],
+])("finds the shortest harmful stall of %j's %s", (cluster, target, seconds) => {
+  expect(runStallTrial({ kind: "stall", setup: plan({ cluster }).tested, target }).seconds).toBe(seconds);
+});
