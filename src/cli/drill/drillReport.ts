@@ -56,6 +56,7 @@ function reportSuggestion(suggestion: Suggestion, failure: FailureId): DrillSugg
   return {
     title: formatChange(change),
     set: listSetArguments(change),
+    replaces: change.replaces,
     gain: describeGain(suggestion, failure),
     price: present(describePrice(suggestion), "the price of a finished suggestion"),
     ...reportCase(present(findResult(own, failure), "the suggestion's cell")),

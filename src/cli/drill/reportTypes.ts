@@ -45,6 +45,8 @@ export interface DrillSuggestion extends DrillCase {
   readonly title: string;
   /** The `NAME=VALUE` arguments of `--set` that make the change. They replace any argument with the same name. */
   readonly set: readonly string[];
+  /** Other options and settings of the cluster that set the same thing. Leave out any argument for them. */
+  readonly replaces: readonly string[];
   /** Sentences on this failure. */
   readonly gain: readonly string[];
   /** Sentences on everything that gets worse in any failure. Never empty. */

@@ -140,16 +140,21 @@ export function explainRisk(
 export function explainTrial(trial: FailureTrial, column: DrillColumn): TrialExplanation {
   const [context, preset] = [createContext(trial.failure, column), presetOfSetup(column.setup)];
   const sentences = [...explainOutage(trial, context, preset), ...explainLoss(trial, context, preset)];
+  const phases = joinPhases(
+    (trial.outage?.phases ?? []).map((phase) => ({
+      ...phase,
+      seconds: toSeconds(between(phase.from, phase.to)),
+      label: PHASE_WORDING[phase.kind](context).label,
+    })),
+  );
+  const last = phases.at(-1);
   return {
     cause: sentences.map(({ text }) => `${capitalize(text)}.`).join(" ") || undefined,
     blamed: sentences.flatMap(({ blamed }) => blamed),
-    phases: joinPhases(
-      (trial.outage?.phases ?? []).map((phase) => ({
-        ...phase,
-        seconds: toSeconds(between(phase.from, phase.to)),
-        label: PHASE_WORDING[phase.kind](context).label,
-      })),
-    ),
+    phases:
+      trial.recovery === "never" && last
+        ? phases.with(-1, { ...last, label: `${last.label}, until the run ended` })
+        : phases,
     losses: trial.losses.map((loss) => ({ ...loss, label: LOSS_WORDING[loss.kind].label })),
   };
 }

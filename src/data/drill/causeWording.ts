@@ -41,6 +41,12 @@ function describeNoController({ cluster, failure, controllerName }: CauseContext
   return { clause: `${controllerName} ${problem}, so ${effect}`, options };
 }
 
+/** The timeout starts before the fault, so an outage can be shorter than the timeout. */
+function describeSilence({ cluster: { controller } }: CauseContext, replica: string): string {
+  const ping = controller?.silenceFrom === "missedPing" ? "first missed ping" : "last ping";
+  return `${formatSetTime(controller?.failoverAfter)} after ${replica}’s ${ping}`;
+}
+
 /** Why a killed process takes as long to replace as a frozen one. */
 function explainUnnoticedCrash({ cluster: { controller }, failure, controllerName }: CauseContext): string {
   if (failure !== "leader-crash" && failure !== "follower-then-leader") return "";
@@ -115,13 +121,13 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   }),
   leaderTimeout: (context) => ({
     label: "waiting for the failover timeout",
-    clause: `${explainUnnoticedCrash(context)}no follower could take over until the leader had been silent for ${formatSetTime(context.cluster.controller?.failoverAfter)}`,
+    clause: `${explainUnnoticedCrash(context)}no follower could take over until ${describeSilence(context, "the leader")}`,
     options: ["cluster.controller.failoverAfter"],
   }),
-  followerTimeout: ({ cluster: { controller } }) => ({
+  followerTimeout: (context) => ({
     label: "waiting for a silent follower",
-    clause: `every write waited for a follower until that follower ${controller ? `had been silent for ${formatSetTime(controller.failoverAfter)}` : "timed out"}`,
-    options: [controller ? "cluster.controller.failoverAfter" : "cluster.electionTimeout"],
+    clause: `every write waited for a silent follower until ${context.cluster.controller ? describeSilence(context, "that follower") : "the leader gave up on it"}`,
+    options: [context.cluster.controller ? "cluster.controller.failoverAfter" : "cluster.electionTimeout"],
   }),
   followerLag: ({ cluster }) => ({
     label: "waiting for a lagging follower",

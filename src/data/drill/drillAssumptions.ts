@@ -29,7 +29,7 @@ export const DIFFERENCES_TITLE = "How the simulation differs from the real datab
 
 export function describeMethod({ seeds }: DrillTable): string {
   const runs = seeds === 1 ? "Each result comes from one seed." : `Ranges cover ${seeds} seeds.`;
-  return `Times are the longest that a client could not write. “Lost” writes were acknowledged before the client’s timeout. ${runs}`;
+  return `Times are the longest that a client could not write. “Lost” writes were acknowledged before the client’s timeout, and then vanished. ${runs}`;
 }
 
 function describeConditions({ faultLength }: DrillColumn, { cluster, workload }: RunConfig): readonly string[] {

@@ -27,7 +27,9 @@ function summarizeLosses(column: DrillColumn, isComplete: boolean): string {
   const failures = `${plural(results.length, "failure")}${isComplete ? "" : " so far"}`;
   if (losing > 0)
     return `${column.name}: writes lost in ${losing} of ${failures}${late === 0 ? "" : `, and late writes in ${late} more`}.`;
-  return `${column.name}: ${late === 0 ? "no writes lost in" : `only late writes lost, in ${late} of`} ${failures}.`;
+  if (late > 0) return `${column.name}: only late writes lost, in ${late} of ${failures}.`;
+  const stopped = results.filter(({ recovery }) => recovery !== "alone").length;
+  return `${column.name}: no writes lost in ${failures}${stopped === 0 ? "" : `, but no recovery by itself in ${stopped}`}.`;
 }
 
 function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
@@ -40,7 +42,7 @@ function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
   const lengths = [
     ["alone", `for up to ${formatOutage(longest)} s`],
     ["afterRepair", "until the repair"],
-    ["never", "even beyond the repair"],
+    ["never", "for good"],
   ] as const;
   const parts = lengths.flatMap(([recovery, words]) => {
     const count = ending(recovery).length;

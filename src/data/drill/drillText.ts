@@ -111,6 +111,8 @@ export function mayLoseWrites(id: FailureId, { guaranteesWrites, tested, setup }
   const { cluster } = configOfSetup(tested);
   if (id === "rolling-restart") return forcesHandover(cluster);
   if (id === "leader-restart") return !cluster.rules.persistLog;
+  // A single replica has no successor that could lack a write.
+  if (cluster.replicaCount === 1 && cluster.rules.persistLog) return id === "disk-loss";
   if (!guaranteesWrites) return RISKY_FAILURES.has(id);
   // The simulated leader is fenced, but a database in which any replica takes writes has no such protection.
   if (id === "leader-isolated") return hasLeader(cluster) && presetOfSetup(setup)?.database.whoWrites === "anybody";

@@ -1,4 +1,5 @@
 /** The causes and the suggestions of a whole column, as the terminal and Markdown list them. */
+import { formatList } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import { describeCause, explainTrial, formatPhase, listVisiblePhases } from "./causeText.ts";
 import type { DrillColumn } from "./drillTypes.ts";
@@ -55,11 +56,16 @@ function listChanges(searches: ColumnSuggestions): readonly TextItem[] {
   const changes = groupBy(all, ({ one }) => one.change.title).map((same): TextItem => {
     const [{ one: first }] = same;
     const gains = same.map(({ failure, one }) => `${FAILURE_TITLES[failure]}: ${describeGain(one, failure).join(" ")}`);
+    const { replaces } = first.change;
     const price = describePrice(first)?.join(" ") ?? "Not known yet.";
     return {
       title: formatChange(first.change),
       flags: listSetArguments(first.change).map(formatFlag).join(" "),
-      lines: [...gains, `Price: ${price}`],
+      lines: [
+        ...(replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`]),
+        ...gains,
+        `Price: ${price}`,
+      ],
     };
   });
   const helpless = [...searches]

@@ -3,11 +3,13 @@ import * as z from "zod/mini";
 import { deepEqual } from "../../base/equality.ts";
 import { formatCount, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import { checkSetup } from "./clusterSetup.ts";
 import { formatOutage, formatRange } from "./drillText.ts";
 import type { CellResult, ClusterSetup, Range } from "./drillTypes.ts";
+import type { FailureId } from "./failures.ts";
 import recordings from "./recordedRuns.json" with { type: "json" };
-import { configWithoutVectors, presetOfSetup } from "./setupChanges.ts";
+import { configWithoutVectors } from "./setupChanges.ts";
 
 /** Each run is its recovery, its outage in seconds, and its lost writes. */
 const runsSchema = z.array(z.tuple([z.enum(["alone", "afterRepair", "never"]), z.number(), z.number()]));
@@ -34,28 +36,43 @@ function describeRuns(runs: RecordedRuns): string {
   return `${outcomes.join(" or ")}, and ${lost.max === 0 ? "none were" : `${formatRange(lost, formatCount)} ${lost.max === 1 ? "was" : "were"}`} lost`;
 }
 
-/** One sentence for each version of the server that was recorded in this failure, with exactly this setup. */
-export function describeRecordedRuns(
-  setup: ClusterSetup,
-  { worst: { failure }, lostWrites }: CellResult,
-): readonly string[] {
-  const { database } = presetOfSetup(setup) ?? {};
-  const config = configWithoutVectors(setup);
-  const matching = recordings.filter((recording) => {
-    const recorded = database && failure in recording.failures ? checkSetup(recording.setup) : undefined;
-    return (
-      recorded?.ok &&
-      presetOfSetup(recorded.value)?.database === database &&
-      deepEqual(configWithoutVectors(recorded.value), config)
-    );
+let configs: readonly (RunConfig | undefined)[] | undefined;
+
+/** The recordings of this failure with exactly this setup, however it is spelled. */
+function findRecordings(setup: ClusterSetup, failure: FailureId): Readonly<typeof recordings> {
+  configs ??= recordings.map((recording) => {
+    const checked = checkSetup(recording.setup);
+    return checked.ok ? configWithoutVectors(checked.value) : undefined;
   });
-  return groupBy(matching, ({ server }) => server).map((same) => {
-    const listRuns = (some: Readonly<typeof matching>): RecordedRuns =>
-      some.flatMap(({ failures }) => runsSchema.parse(Reflect.get(failures, failure)));
-    const [runs, busy] = [listRuns(same), listRuns(same.filter(({ busyMachine }) => busyMachine)).length];
+  const config = configWithoutVectors(setup);
+  return recordings.filter(({ failures }, at) => failure in failures && deepEqual(configs?.[at], config));
+}
+
+function listRuns(some: Readonly<typeof recordings>, failure: FailureId): RecordedRuns {
+  return some.flatMap(({ failures }) => runsSchema.parse(Reflect.get(failures, failure)));
+}
+
+function isLossMissed(runs: RecordedRuns, { lostWrites }: CellResult): boolean {
+  return lostWrites.max === 0 && runs.some(([, , lost]) => lost > 0);
+}
+
+/** True if real servers with this setup lost writes in a failure in which the simulation loses none. */
+export function missesRealLoss(setup: ClusterSetup, result: CellResult): boolean {
+  const { failure } = result.worst;
+  return isLossMissed(listRuns(findRecordings(setup, failure), failure), result);
+}
+
+/** One sentence for each version of the server that was recorded. */
+export function describeRecordedRuns(setup: ClusterSetup, result: CellResult): readonly string[] {
+  const { failure } = result.worst;
+  return groupBy(findRecordings(setup, failure), ({ server }) => server).map((same) => {
+    const runs = listRuns(same, failure);
+    const busy = listRuns(
+      same.filter(({ busyMachine }) => busyMachine),
+      failure,
+    ).length;
     const load = busy === 0 ? "" : `${busy < runs.length ? `, ${busy} of them` : ""} on a busy machine`;
-    const source = `${same[0].server}, ${plural(runs.length, "run")}${load}`;
-    const isMissed = lostWrites.max === 0 && runs.some(([, , lost]) => lost > 0);
-    return `On real servers (${source}), ${describeRuns(runs)}.${isMissed ? " The simulation misses that loss." : ""}`;
+    const miss = isLossMissed(runs, result) ? " The simulation misses that loss." : "";
+    return `On real servers (${same[0].server}, ${plural(runs.length, "run")}${load}), ${describeRuns(runs)}.${miss}`;
   });
 }

@@ -1,12 +1,16 @@
 /** Finds by bisection the shortest stall that costs the leader its office. That is the price of a shorter timeout. */
 import { present } from "../../base/assert.ts";
 import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
-import { later, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
+import { after, later, type Micros, micros, millis, toSeconds, ZERO } from "../../base/units.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
 import { addObserver } from "../../model/observers/combineObservers.ts";
-import { configOfSetup } from "./clusterSetup.ts";
+import { electionTimeoutOf } from "../../model/protocol/effectiveConfig.ts";
+import { expandSettings } from "../scenarios/databaseSettings.ts";
+import { serializeDuration } from "../scenarios/duration.ts";
+import { withOption } from "../scenarios/optionPaths.ts";
+import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
 import { chooseFaultTime, chooseSettlingTime, findFailoverTime } from "./drillTiming.ts";
-import type { StallTask, StallTrial } from "./drillTypes.ts";
+import type { ClusterSetup, StallTask, StallTrial } from "./drillTypes.ts";
 import { aimAt, listRoles } from "./faultTargets.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
 
@@ -16,8 +20,16 @@ const WORST_PHASE = 0.99;
 /** The longest stall that is tried, as a multiple of the failover timeout. */
 const MAX_STALL_FACTOR = 2;
 
+/** The worst case of a random timeout. */
+function withShortestElectionTimeout(setup: ClusterSetup): ClusterSetup {
+  const { min } = electionTimeoutOf(configOfSetup(setup).cluster) ?? {};
+  if (min === undefined) return setup;
+  const range = [min, after(min, millis(1))].map(serializeDuration);
+  return withOption(setupOfScenario(expandSettings(scenarioOfSetup(setup)).file), "cluster.electionTimeout", range);
+}
+
 function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
-  const script = new ScriptedRun(setup, SEED);
+  const script = new ScriptedRun(withShortestElectionTimeout(setup), SEED);
   const { run, config } = script;
   const { state } = present(run.clusters[0], "the first shard");
   let [pingedAt, isDeposed] = [ZERO, false];
@@ -29,10 +41,9 @@ function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
     // A leader that loses its lease and is appointed again has stopped writes, but has not been replaced.
     fact: (event) => {
       if (event.source !== "replica") return;
-      isDeposed ||=
-        target === "leader"
-          ? event.fact.kind === "becameLeader" && event.replicaId !== first
-          : event.fact.kind === "steppedDown";
+      const { kind } = event.fact;
+      if (target === "controller") isDeposed ||= kind === "steppedDown";
+      else isDeposed ||= event.replicaId !== first && (kind === "becameLeader" || kind === "electionStarted");
     },
   });
   script.wait(chooseFaultTime(config));

@@ -80,12 +80,14 @@ export class ObstacleRecorder {
     const absence = absences.get(replica);
     if (absence === undefined) return;
     absences.delete(replica);
-    const { controller, heartbeatInterval } = this.#state.config.cluster;
+    const { controller, heartbeatInterval, electionTimeout } = this.#state.config.cluster;
     const timeout = kind === "followerLag" ? controller?.maxLag : controller && silenceLimitOf(controller);
     const isRestarted = kind === undefined && (this.#state.controller?.timersSince ?? 0) > absence.since;
     // A timeout takes effect with the next heartbeat and its round trip.
-    const isOverdue = at - absence.since > (timeout ?? 0) + 2 * heartbeatInterval;
-    endings.push({ at, replica, kind, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
+    const isOverdue = at - absence.since > (timeout ?? electionTimeout.max) + 2 * heartbeatInterval;
+    // A controller that hears nobody declares nobody down, however long a replica stays away.
+    const ending = kind === "replicaRestart" && isOverdue ? undefined : kind;
+    endings.push({ at, replica, kind: ending, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
   }
 
   #review(client: ClientId, at: Micros): void {

@@ -141,6 +141,13 @@ describe("causes in random clusters", () => {
         ({ kind, seconds }) => seconds > (kind === "unknown" ? 0.05 : kind === "writeInFlight" ? 1 : Infinity),
       );
       expect([...vague, ...losses.filter(({ kind }) => kind === "unknown")], context).toEqual([]);
+      // No replica restarts in less than a timeout in the other failures, and none takes more than 3 s.
+      const restarts = phases.filter(({ kind }) => kind === "replicaRestart");
+      const longestRestart = /restart|follower-then-leader/.test(task.failure) ? 3.1 : 0;
+      expect(
+        restarts.filter((phase) => phase.seconds > longestRestart),
+        context,
+      ).toEqual([]);
       expect(listInnocent(task, trial, blamed), context).toEqual([]);
     }
   });
@@ -163,7 +170,11 @@ function runCell(setup: ClusterSetup, failure: FailureId) {
 
 describe("the sentence of a cause", () => {
   it.each<[ClusterSetup["cluster"], FailureId, RegExp]>([
-    [{ preset: "patroni" }, "leader-crash", /^A lease must run out even after a crash, .* 30 s \(ttl\)\.$/],
+    [
+      { preset: "patroni" },
+      "leader-crash",
+      /^A lease must run out even after a crash, .* 30 s after the leader’s last ping \(ttl\)\.$/,
+    ],
     [
       { preset: "patroni" },
       "leader-isolated",
@@ -184,6 +195,7 @@ describe("the sentence of a cause", () => {
       "follower-pause",
       /^The controller \(etcd\) had no majority/,
     ],
+    [{ preset: "patroni", replicas: 1 }, "leader-pause", /^The clients could reach no running replica/],
     [{ preset: "opensearch" }, "leader-crash", /^The closed connection gave the crash away at once/],
     [
       { preset: "opensearch", replicas: 3, controller: { members: "shared" } },

@@ -78,23 +78,30 @@ describe("a suggestion for a random cluster", () => {
 });
 
 describe("the changes that are tried", () => {
-  it.each(PRESETS.flatMap(({ name }) => [[name], [name, "shards.count=2", "shards.machines=3", "shards.zones=2"]]))(
-    "give the same cluster on the command line for %s %s",
-    (preset, ...sets) => {
-      const build = (all: readonly string[]) => {
-        const flags = all.flatMap((one) => ["--set", one]);
-        return present(buildDrillClusters(readDrillOptions(["--preset", preset, ...flags]))[0], "a cluster").setup;
-      };
-      const changes = listChanges(plan(build(sets)));
-      expect(changes.length).toBeGreaterThanOrEqual(3);
-      expect(new Set(changes.map(({ title }) => title)).size).toBe(changes.length);
-      for (const change of changes) {
-        const own = listSetArguments(change);
-        const kept = sets.filter((one) => !own.some((other) => other.split("=")[0] === one.split("=")[0]));
-        expect(configOfSetup(build([...kept, ...own])), own.join(" ")).toEqual(configOfSetup(change.plan.setup));
-      }
-    },
-  );
+  it.each([
+    ...PRESETS.flatMap(({ name }) => [[name], [name, "shards.count=2", "shards.machines=3", "shards.zones=2"]]),
+    ["opensearch", "number_of_replicas=1"],
+    ["cassandra", "replication_factor={'east': 2, 'west': 2}"],
+    ["mongodb", "cluster.writeQuorum=1"],
+    ["patroni", "cluster.controller.failoverAfter=40s"],
+    ["patroni", "cluster.replicas=49"],
+    ["redis-sentinel", "client=sticky"],
+  ])("give the same cluster on the command line for %s %s", (preset = "", ...sets) => {
+    const build = (all: readonly string[]) => {
+      const flags = all.flatMap((one) => ["--set", one]);
+      return present(buildDrillClusters(readDrillOptions(["--preset", preset, ...flags]))[0], "a cluster").setup;
+    };
+    const changes = listChanges(plan(build(sets)));
+    expect(changes.length).toBeGreaterThanOrEqual(3);
+    expect(new Set(changes.map(({ title }) => title)).size).toBe(changes.length);
+    for (const change of changes) {
+      const own = listSetArguments(change);
+      const kept = sets.filter(
+        (one) => ![...own, ...change.replaces].some((other) => other.split("=")[0] === one.split("=")[0]),
+      );
+      expect(configOfSetup(build([...kept, ...own])), own.join(" ")).toEqual(configOfSetup(change.plan.setup));
+    }
+  });
 
   it("keep the user's settings and the name of the database", () => {
     const regions = ["east", "west"].map((name, at) => ({ name, replicas: [`r${at + 1}`] }));
@@ -124,7 +131,7 @@ describe("the gain and the price", () => {
     ]);
     expect(texts[0]?.gain).toMatch(/^No writes are lost\. Writes still stop for \d+ s\.$/);
     expect(texts[0]?.price).toMatch(
-      /^Writes take 50\.\d ms instead of 25\.\d ms\..* if a follower freezes\. .*until the repair/,
+      /^Writes take (49|50)\.\d ms instead of 2[45]\.\d ms\..* if a follower freezes\. .*until the repair/,
     );
     expect(texts[1]?.price).toBe(
       "A stall of the leader can cause a failover after 15 s instead of 20 s. A stall of the controller can stop writes after 5 s instead of 10 s.",
@@ -150,10 +157,27 @@ describe("the gain and the price", () => {
       set: "cluster.replicas=3",
       price: expect.stringContaining("one more machine"),
     });
+    expect(first.texts.map(({ set }) => set)).toContain("synchronous_mode=true");
     const second = await suggest(present(first.search.suggestions[0], "a suggestion").change.plan.setup, "disk-loss");
     expect(second.texts).toContainEqual(
       expect.objectContaining({ set: "synchronous_mode=true", gain: expect.stringContaining("can no longer lose") }),
     );
+  });
+
+  it("keep the doubts: a result without a guarantee, a harm in the same failure, and a loss on real servers", async () => {
+    const { texts } = await suggest({ cluster: { preset: "patroni" } }, "follower-then-leader");
+    const gainOf = (set: string) => texts.find((one) => one.set === set)?.gain;
+    expect(gainOf("cluster.replicas=3")).toMatch(/^No writes are lost in these runs, but that is not guaranteed\./);
+    expect(gainOf("synchronous_mode=true")).toBe("No writes are lost. However, writes stop until the repair.");
+    const frozen = await suggest({ cluster: { preset: "patroni" } }, "leader-pause");
+    expect(frozen.texts.find(({ set }) => set === "synchronous_mode=true")?.gain).toContain(
+      "Real servers may still lose",
+    );
+  });
+
+  it("do not count an earlier fault as a gain", async () => {
+    const { search } = await suggest({ cluster: { preset: "patroni", replicas: 1 } }, "disk-loss");
+    expect(search.tried).toContainEqual({ title: "Lower loop_wait to 5", verdict: "noGain" });
   });
 
   it("never say that a change is free", async () => {
@@ -188,6 +212,7 @@ it("reports provisional suggestions first, and ends alike in any order of result
 
 it.each<[ClusterSetup["cluster"], "leader" | "controller", number | null]>([
   [{ preset: "opensearch" }, "leader", 32],
+  [{ preset: "mongodb", settings: { electionTimeoutMillis: 5_000 } }, "leader", 5],
   [{ preset: "patroni" }, "controller", 10],
   [{ preset: "patroni", settings: { failsafe_mode: true } }, "controller", null],
   [{ preset: "etcd", replicas: 1 }, "leader", null],

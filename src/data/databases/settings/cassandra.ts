@@ -122,6 +122,8 @@ const WRITES: SettingGroup<{ consistency: (typeof LEVELS)[number] }> = {
       ? "Each zone counts as a data centre, so LOCAL_QUORUM waits for only one replica. If your zones are racks of one data centre, choose QUORUM."
       : undefined;
   },
+  // Of levels that are equal now, this one stays a majority when replicas are added.
+  listAlternatives: () => [{ consistency: "QUORUM" }],
   write: ({ consistency }, { cluster }) => ({
     "cluster.writeQuorum": Math.max(...listQuorums(consistency, cluster)),
     "cluster.leaderless.quorumOf": consistency.startsWith("LOCAL") && cluster.regions.length > 0 ? "region" : "all",

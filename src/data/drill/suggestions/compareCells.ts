@@ -4,7 +4,7 @@ import { mayLoseWrites } from "../drillText.ts";
 import type { CellResult, DrillColumn, Recovery } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 
-const ASPECTS = ["loss", "guarantee", "recovery", "outage", "searches", "latency", "completion"] as const;
+const ASPECTS = ["loss", "guarantee", "recovery", "outage", "searches", "staleness", "latency", "completion"] as const;
 
 export type Aspect = (typeof ASPECTS)[number];
 
@@ -46,6 +46,12 @@ function measureGain(before: number, after: number, least: number, share = NOTAB
   return Math.abs(before - after) >= Math.max(least, share * larger) ? (before - after) / larger : 0;
 }
 
+/** Such a loss counts all writes since the start, so it only reflects when the fault came. */
+function losesEverything(result: CellResult | undefined): boolean {
+  const kind = result?.worst.losses[0]?.kind;
+  return kind === "diskLost" || kind === "emptyRestart";
+}
+
 function measureOutageGain(before: CellResult | undefined, after: CellResult): number {
   if (!before?.hasOutage && !after.hasOutage) return 0;
   const compare = (read: (result: CellResult) => number, least: number, share?: number): number => {
@@ -76,12 +82,16 @@ export function compareCells(original: DrillColumn, changed: DrillColumn, failur
     result ? result.failedSearches.max + result.partialSearches.max : 0;
   const latency = (result?: CellResult): number => result?.worst.baseline?.writeLatencyMs ?? 0;
   const gains: Readonly<Record<Aspect, number>> = {
-    loss: measureGain(before?.lostWrites.max ?? 0, after.lostWrites.max, guarantee === 0 ? NOTABLE_WRITES : 1),
+    loss:
+      losesEverything(before) && losesEverything(after)
+        ? 0
+        : measureGain(before?.lostWrites.max ?? 0, after.lostWrites.max, guarantee === 0 ? NOTABLE_WRITES : 1),
     guarantee,
     recovery: Math.sign(BEST_RECOVERY_FIRST.indexOf(recovery) - BEST_RECOVERY_FIRST.indexOf(after.recovery)),
     // An outage that waits for the repair lasts as long as the drill chooses.
     outage: recovery === "alone" && after.recovery === "alone" ? measureOutageGain(before, after) : 0,
     searches: measureGain(searches(before), searches(after), NOTABLE_SEARCHES),
+    staleness: measureGain(before?.staleAnswers.max ?? 0, after.staleAnswers.max, NOTABLE_SEARCHES),
     latency: latency(before) && latency(after) && measureGain(latency(before), latency(after), NOTABLE_LATENCY_MS),
     completion: Number(after.isFinished) - Number(isFinished),
   };
@@ -95,6 +105,7 @@ const WEIGHTS: Readonly<Record<Aspect, number>> = {
   recovery: 3,
   outage: 2,
   searches: 0,
+  staleness: 0,
   latency: 0,
   completion: 0,
 };

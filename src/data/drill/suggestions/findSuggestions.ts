@@ -11,7 +11,7 @@ import { planColumn } from "../drillPlan.ts";
 import type { DrillColumn, StallTask, TrialRunner } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { runColumn } from "../runDrill.ts";
-import { compareCells, type Difference, isGain, scoreDifferences } from "./compareCells.ts";
+import { compareCells, type Difference, findResult, isGain, scoreDifferences } from "./compareCells.ts";
 import { listChanges } from "./listChanges.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
 
@@ -41,6 +41,21 @@ function rank(helpful: readonly Suggestion[], failure: FailureId): readonly Sugg
     .slice(0, MAX_SUGGESTIONS);
 }
 
+/** Without `failure`, runs all cells. */
+function runCells(
+  column: DrillColumn,
+  failure: FailureId | undefined,
+  seeds: number,
+  runner: TrialRunner,
+): Promise<DrillColumn> {
+  return runColumn({ ...column, cells: column.cells.filter(({ id }) => id === (failure ?? id)) }, seeds, runner);
+}
+
+function listProblems(column: DrillColumn | undefined, failure: FailureId): readonly unknown[] {
+  const result = column && findResult(column, failure);
+  return [result?.hasOutage, result?.recovery, result?.lostWrites.max === 0];
+}
+
 async function tryChange(
   plan: DrillColumn,
   change: Change,
@@ -48,8 +63,7 @@ async function tryChange(
   seeds: number,
   runner: TrialRunner,
 ): Promise<Suggestion> {
-  const run = (column: DrillColumn): Promise<DrillColumn> =>
-    runColumn({ ...column, cells: column.cells.filter(({ id }) => id === (failure ?? id)) }, seeds, runner);
+  const run = (column: DrillColumn): Promise<DrillColumn> => runCells(column, failure, seeds, runner);
   const [original, judged] = await Promise.all([run(plan), run({ ...change.plan, faultLength: plan.faultLength })]);
   // The second run is not worth its time for a change that does not help.
   const isNeeded =
@@ -121,7 +135,10 @@ export async function findSuggestions(
   };
   onProgress?.(summarize());
   await advance(changes, (change) => tryChange(plan, change, failure, 1, runner));
-  const promising = changes.filter((change) => helps(latest.get(change)));
+  // A change cannot show its worth with a seed that lacks the problem.
+  const [first, all] = await Promise.all([1, seeds].map((count) => runCells(plan, failure, count, runner)));
+  const isTypical = deepEqual(listProblems(first, failure), listProblems(all, failure));
+  const promising = changes.filter((change) => !isTypical || helps(latest.get(change)));
   await advance(promising, (change) => tryChange(plan, change, failure, seeds, runner));
   // One after another, so that the best change gets its price first.
   for (const { change } of summarize().suggestions)

@@ -1,15 +1,17 @@
 /** Proposes more replicas, another zone, and other places for the controller. */
-import { isReplica, nameOf, replicaIds } from "../../../base/ids.ts";
+import { isReplica, MAX_REPLICAS, nameOf, replicaIds } from "../../../base/ids.ts";
 import type { Region, RunConfig } from "../../../model/protocol/config.ts";
 import { listControllerMembers } from "../../../model/protocol/controllerMembers.ts";
 import { spreadOverZones } from "../../../model/protocol/shards.ts";
 import type { Preset } from "../../databases/presets.ts";
+import { findRow } from "../../databases/settings/settingTable.ts";
 import type { SweptSetting } from "../../scenarios/applySettings.ts";
 import { parseDuration } from "../../scenarios/duration.ts";
 import { nameMember } from "../clusterSetup.ts";
 import { nameController } from "../controllerText.ts";
 import { listZoneNames } from "../drillPlan.ts";
 import type { ClusterSetup } from "../drillTypes.ts";
+import { presetOfSetup } from "../setupChanges.ts";
 import { chooseDistinctName } from "../setupText.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";
 
@@ -23,9 +25,20 @@ function setRegions(regions: readonly Region[]): SweptSetting {
   };
 }
 
+/** The database's own setting for the number of replicas, raised by `count`, if the setup has that setting as a number. */
+function spellReplicas(setup: ClusterSetup, count: number): SweptSetting | undefined {
+  const table = presetOfSetup(setup)?.database.settings;
+  const [key, value] =
+    Object.entries(setup.cluster?.settings ?? {}).find(
+      ([name]) => table && findRow(table, name)?.options[0] === "cluster.replicas",
+    ) ?? [];
+  return key === undefined || Number.isNaN(Number(value)) ? undefined : { key, value: Number(value) + count };
+}
+
 /** Each new replica goes to the region that has the fewest. */
-function addReplicas({ cluster, shards }: RunConfig, count: number): ProposedChange {
+function addReplicas(setup: ClusterSetup, { cluster, shards }: RunConfig, count: number): readonly ProposedChange[] {
   const total = cluster.replicaCount + count;
+  if (total > MAX_REPLICAS) return [];
   const regions = cluster.regions.map(({ name, replicas }) => ({ name, replicas: [...replicas] }));
   for (const id of replicaIds(total).slice(-count))
     regions.toSorted((a, b) => a.replicas.length - b.replicas.length)[0]?.replicas.push(id);
@@ -34,17 +47,19 @@ function addReplicas({ cluster, shards }: RunConfig, count: number): ProposedCha
     ...(shards === undefined ? [] : [`Every shard is stored ${total} times instead of ${cluster.replicaCount}.`]),
     ...(machines === 0 ? [] : [`It takes ${machines === 1 ? "one more machine" : "two more machines"}.`]),
   ];
-  return {
-    title: count === 1 ? "Add a replica" : "Add two replicas",
-    detail: `for ${total} in all`,
-    family: "replicas",
-    cost: costs.join(" "),
-    settings: [
-      { key: "cluster.replicas", value: total },
-      ...(regions.length === 0 ? [] : [setRegions(regions)]),
-      ...(shards === undefined || machines === 0 ? [] : [{ key: "shards.machines", value: total }]),
-    ],
-  };
+  return [
+    {
+      title: count === 1 ? "Add a replica" : "Add two replicas",
+      detail: `for ${total} in all`,
+      family: "replicas",
+      cost: costs.join(" "),
+      settings: [
+        spellReplicas(setup, count) ?? { key: "cluster.replicas", value: total },
+        ...(regions.length === 0 ? [] : [setRegions(regions)]),
+        ...(shards === undefined || machines === 0 ? [] : [{ key: "shards.machines", value: total }]),
+      ],
+    },
+  ];
 }
 
 /** The new zone is as far from the others as the two that are furthest apart. */
@@ -70,7 +85,10 @@ function addZone(setup: ClusterSetup, config: RunConfig): readonly ProposedChang
   }));
   const byName = spread.map((zone) => [zone.name, zone.replicas.map((id) => nameMember(config, id))]);
   const settings = [
-    ...(total > before ? [{ key: shards ? "shards.machines" : "cluster.replicas", value: total }] : []),
+    // A database setting can give both the regions and the number of replicas, and is replaced as a whole.
+    ...(total > before || shards === undefined
+      ? [{ key: shards ? "shards.machines" : "cluster.replicas", value: total }]
+      : []),
     shards ? { key: "shards.zones", value: Object.fromEntries(byName) } : setRegions(spread),
     ...extendLatencies(setup, zones, name),
   ];
@@ -119,7 +137,7 @@ function moveController(config: RunConfig, preset: Preset | undefined): readonly
     ...(preset?.cluster.controller?.members === undefined
       ? [...(zones.length >= ENOUGH_ZONES ? [spread] : []), separate]
       : []),
-  ];
+  ].map((change) => ({ ...change, family: "placement" }));
 }
 
 export function listLayoutChanges(
@@ -127,5 +145,10 @@ export function listLayoutChanges(
   config: RunConfig,
   preset: Preset | undefined,
 ): readonly ProposedChange[] {
-  return [addReplicas(config, 1), ...addZone(setup, config), ...moveController(config, preset), addReplicas(config, 2)];
+  return [
+    ...addReplicas(setup, config, 1),
+    ...addZone(setup, config),
+    ...moveController(config, preset),
+    ...addReplicas(setup, config, 2),
+  ];
 }

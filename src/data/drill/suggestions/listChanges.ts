@@ -24,6 +24,20 @@ function applyChange(setup: ClusterSetup, { settings }: ProposedChange): Cluster
   return checked.ok ? checked.value : undefined;
 }
 
+/** Every option of a setup, and each database setting by its name. */
+function listKeys(section: unknown, path = ""): readonly string[] {
+  if (typeof section !== "object" || section === null || Array.isArray(section))
+    return [path.replace(/^\.(cluster\.settings\.)?/, "")];
+  return Object.entries(section).flatMap(([key, inner]) => listKeys(inner, `${path}.${key}`));
+}
+
+function listRemovedKeys(setup: ClusterSetup, changed: ClusterSetup, { settings }: ProposedChange): readonly string[] {
+  const kept = listKeys(changed);
+  return listKeys(setup).filter(
+    (key) => !kept.includes(key) && !settings.some((one) => `${key}.`.startsWith(`${one.key}.`)),
+  );
+}
+
 /** Warnings about values, such as a timeout that is too short for the network, or a setting without effect. */
 function countWarnings({ tested }: DrillColumn): number {
   const compiled = compileScenario(scenarioOfSetup(tested));
@@ -49,7 +63,9 @@ export function listChanges(column: DrillColumn): readonly Change[] {
       if (seen.some((other) => deepEqual(other, result))) return [];
       seen.push(result);
       const plan = planColumn({ name: nameSetup(changed), setup: changed });
-      return countWarnings(plan) > warnings ? [] : [{ ...proposed, plan }];
+      return countWarnings(plan) > warnings
+        ? []
+        : [{ ...proposed, plan, replaces: listRemovedKeys(setup, changed, proposed) }];
     },
   );
 }

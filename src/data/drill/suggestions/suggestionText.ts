@@ -5,9 +5,10 @@ import { groupBy } from "../../../base/groupBy.ts";
 import { toSeconds } from "../../../base/units.ts";
 import { formatLatencyMs } from "../../metricText.ts";
 import { formatSweptValue } from "../../scenarios/applySettings.ts";
-import { formatOutage, formatRange } from "../drillText.ts";
+import { formatOutage, formatRange, mayLoseWrites } from "../drillText.ts";
 import type { CellResult } from "../drillTypes.ts";
 import { FAILURE_CONDITIONS, type FailureId } from "../failures.ts";
+import { missesRealLoss } from "../recordedRuns.ts";
 import { type Aspect, compareCells, findResult } from "./compareCells.ts";
 import { listGains } from "./findSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
@@ -65,6 +66,8 @@ function describeEffect(aspect: Aspect, before: CellResult | undefined, after: C
         : `Writes stop for ${formatSeconds(after)}${instead(formatSeconds, before?.hasOutage)}`;
     case "searches":
       return "More searches fail or are incomplete";
+    case "staleness":
+      return "More answers are stale";
     case "latency": {
       const format = ({ worst }: CellResult): string => formatLatencyMs(worst.baseline?.writeLatencyMs ?? null);
       return `Writes take ${format(after)}${instead(format)}`;
@@ -81,15 +84,25 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
   const gains = listGains(suggestion, failure).map(({ aspect }) => aspect);
   const changed = compareCells(original, judged, failure).map(({ aspect }) => aspect);
   const effects = gains.flatMap((aspect) => {
-    if (aspect !== "guarantee") return `${describeEffect(aspect, before, after)}.`;
-    return gains.includes("loss") ? [] : "This failure can no longer lose an acknowledged write.";
+    if (aspect === "guarantee")
+      return gains.includes("loss") ? [] : "The simulation can no longer lose a write in this failure.";
+    const isLucky = aspect === "loss" && after.lostWrites.max === 0 && mayLoseWrites(failure, own);
+    return `${describeEffect(aspect, before, after)}${isLucky ? " in these runs, but that is not guaranteed" : ""}.`;
   });
+  const harms = compareCells(original, own, failure)
+    .filter(({ aspect, gain }) => gain < 0 && (aspect === "loss" || aspect === "recovery" || aspect === "outage"))
+    .map(({ aspect }) => describeEffect(aspect, before, after).replace(/^./, (first) => first.toLowerCase()));
+  const isDoubtful =
+    gains.includes("guarantee") &&
+    ((before && missesRealLoss(original.setup, before)) || missesRealLoss(own.setup, after));
   const atOriginal = findResult(judged, failure);
   const dependsOnLength =
     gains.includes("loss") && atOriginal && compareCells(judged, own, failure).some(({ aspect }) => aspect === "loss");
   const isSameOutage = after.hasOutage && !changed.includes("outage") && !changed.includes("recovery");
   return [
     ...effects,
+    ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
+    ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
     ...(dependsOnLength
       ? [
           `Its failures last ${toSeconds(own.faultLength)} s; in ${toSeconds(judged.faultLength)} s it loses ${formatLost(atOriginal)}.`,

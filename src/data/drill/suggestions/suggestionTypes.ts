@@ -18,6 +18,8 @@ export interface ProposedChange {
 export interface Change extends ProposedChange {
   /** The changed cluster, before any run. */
   readonly plan: DrillColumn;
+  /** The options and settings of the original that set the same thing under another name, and are therefore removed. */
+  readonly replaces: readonly string[];
 }
 
 /** The shortest stall that deposes the leader, in seconds; null if none does. */

@@ -40,7 +40,7 @@ function SuggestionItem({ table: { columns }, selected, suggestion }: Suggestion
   const price = describePrice(suggestion);
   const existing = columns.findIndex(({ setup }) => deepEqual(setup, plan.setup));
   const isFull = columns.length === MAX_DRILL_CLUSTERS;
-  const target = { ...selected, column: existing >= 0 ? existing : isFull ? selected.column : columns.length };
+  const target = { ...selected, column: existing >= 0 ? existing : Math.min(columns.length, MAX_DRILL_CLUSTERS - 1) };
   const compare = (): void => {
     flushSync(() => {
       if (existing < 0) drill.setClusters(withCluster(columns, target.column, { name: "", setup: plan.setup }));
@@ -63,7 +63,7 @@ function SuggestionItem({ table: { columns }, selected, suggestion }: Suggestion
         <dd className="quiet">{price?.join(" ") ?? "Not known until the other failures have run."}</dd>
       </dl>
       <Button onClick={compare}>
-        {existing >= 0 ? "Show its column" : isFull ? "Replace this column" : "Add as a column"}
+        {existing >= 0 ? "Show its column" : isFull ? "Replace the last column" : "Add as a column"}
         <span className="only-read">: {title}</span>
       </Button>
     </li>

@@ -1,16 +1,22 @@
 /** Adds and replaces the table's clusters, and keeps their names distinct. */
 import { plural } from "../../../base/formatText.ts";
 import type { ClusterSetup, DrillCluster } from "../../../data/drill/drillTypes.ts";
-import { configWithoutVectors } from "../../../data/drill/setupChanges.ts";
+import { configWithoutVectors, presetOfSetup } from "../../../data/drill/setupChanges.ts";
 import { chooseDistinctName, nameSetup } from "../../../data/drill/setupText.ts";
 
 /** What tells a default name from the same name of another column. */
 const DISTINCTION = /(, \d+ replicas?)?( \(\d\))?$/;
 
+/** A column names its number of replicas if the first column has the same database with another number. */
 function nameAmong(setup: ClusterSetup, others: readonly DrillCluster[]): string {
   const name = nameSetup(setup);
   const count = (one: ClusterSetup): number => configWithoutVectors(one).cluster.replicaCount;
-  const isResized = others.some((other) => other.name === name && count(other.setup) !== count(setup));
+  const isResized = others
+    .slice(0, 1)
+    .some(
+      (other) =>
+        presetOfSetup(other.setup)?.database === presetOfSetup(setup)?.database && count(other.setup) !== count(setup),
+    );
   return isResized ? `${name}, ${plural(count(setup), "replica")}` : name;
 }
 

@@ -121,8 +121,9 @@ export class DrillSession {
     const key = column && isBadCell(column, selected.failure) ? suggestionKey(column, selected.failure) : undefined;
     if (key === this.#suggestingFor) return;
     this.#suggestingFor = key;
-    this.cancelSuggestions();
+    // A search that replaces another keeps its workers.
     if (key !== undefined && suggestions.get(key)?.status !== "complete") this.suggest();
+    else this.cancelSuggestions();
   }
 
   #dropSearch(key: string): void {

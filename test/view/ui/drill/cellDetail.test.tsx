@@ -56,18 +56,18 @@ it("explains a cell, and adds a suggestion as a column that has the promised res
   expect(screen.getAllByRole("columnheader")).toHaveLength(2);
 });
 
-it("replaces the selected column if the table is full", async () => {
+it("replaces the last column if the table is full", async () => {
   const { user } = await renderDrill([
     ASYNC,
     { ...ASYNC, name: "B", selected: "leader-isolated" },
     { ...ASYNC, name: "C" },
   ]);
   await searched();
-  await user.click(button(/^Replace this column.*Set mode to quorum/));
+  await user.click(button(/^Replace the last column.*Set mode to quorum/));
   expect(screen.getAllByRole("columnheader").map(({ textContent }) => textContent)).toEqual([
     "Async",
+    "B",
     "Quorum, W = 2",
-    "C",
   ]);
 });
 
