@@ -140,6 +140,10 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     // The drill itself chooses how long the other restarts take.
     options: failure === "rolling-restart" ? ["cluster.restartTime"] : [],
   }),
+  catchUp: () => ({
+    label: "while a follower copies the data",
+    clause: "writes waited for a follower that had to copy the data first",
+  }),
   disconnect: ({ controllerName }) => ({
     label: "to notice the closed connection",
     clause: `${controllerName} had to hear of the closed connection`,

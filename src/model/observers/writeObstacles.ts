@@ -58,6 +58,11 @@ function listLeaderObstacles({ access, leader }: Situation, takeover: PhaseKind)
   return [...listIf(takesOver, takeover), ...listIf(handsOver, "handover")];
 }
 
+/** A follower that runs but stores no writes has an empty disk, and must copy the data first. */
+function awaitFollower(reached: readonly Member[], replica: ReplicaId): Obstacle {
+  return reached.some(({ id }) => id === replica) ? { kind: "catchUp" } : { kind: "followerTimeout", replica };
+}
+
 function findLeaderlessObstacles({ cluster, access, reached }: Situation): readonly Obstacle[] {
   const rules = quorumRulesOf(cluster.config.cluster, committedMembers(cluster));
   const canStore = (one: Member): boolean => meetsQuorum(rules.writeQuorum(one.id, []), access.listStoring(one));
@@ -73,7 +78,7 @@ function findElectionObstacles(situation: Situation): readonly Obstacle[] {
       ? undefined
       : cluster.members.find(({ id }) => !access.listStoring(leader).includes(id))?.id;
     const own = listLeaderObstacles(situation, "predecessorWait");
-    return replica === undefined ? own : [...own, { kind: "followerTimeout", replica }];
+    return replica === undefined ? own : [...own, awaitFollower(reached, replica)];
   }
   const electable = reached.filter((one) => meetsQuorum(rules.electionQuorum(), access.listStoring(one)));
   const canWrite = (one: Member): boolean => rules.canAcknowledge(one.id, access.listStoring(one));
@@ -146,7 +151,7 @@ function findPendingSteps({ access, reached, leader }: Situation, controller: Ho
   }
   const { awaited = [], takesOver, handsOver } = access.leadershipOf(leader) ?? {};
   const replica = awaited.find(isUnnoticed);
-  if (replica !== undefined) return [{ kind: "followerTimeout", replica }];
+  if (replica !== undefined) return [awaitFollower(reached, replica)];
   return listIf(!(takesOver || handsOver) || awaited.some((id) => !present.includes(id)), "inSyncChange");
 }
 

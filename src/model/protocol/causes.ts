@@ -30,6 +30,7 @@ export type PhaseKind =
   | "followerTimeout"
   | "followerLag"
   | "replicaRestart"
+  | "catchUp"
   | "disconnect"
   | "appointment"
   | "inSyncChange"
