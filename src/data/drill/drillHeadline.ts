@@ -29,7 +29,7 @@ function summarizeLosses(column: DrillColumn, isComplete: boolean): string {
     return `${column.name}: writes lost in ${losing} of ${failures}${late === 0 ? "" : `, and late writes in ${late} more`}.`;
   if (late > 0) return `${column.name}: only late writes lost, in ${late} of ${failures}.`;
   const stopped = results.filter(({ recovery }) => recovery !== "alone").length;
-  return `${column.name}: no writes lost in ${failures}${stopped === 0 ? "" : `, but no recovery by itself in ${stopped}`}.`;
+  return `${column.name}: no writes lost in ${failures}${stopped === 0 ? "" : `, but ${plural(stopped, "needs", "need")} a repair`}.`;
 }
 
 function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
@@ -42,7 +42,7 @@ function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
   const lengths = [
     ["alone", `for up to ${formatOutage(longest)} s`],
     ["afterRepair", "until the repair"],
-    ["never", "for good"],
+    ["never", "without resuming"],
   ] as const;
   const parts = lengths.flatMap(([recovery, words]) => {
     const count = ending(recovery).length;

@@ -1,6 +1,8 @@
 /** The story of an unchanged run from the failover drill: it names the cell's cause, and follows the experiment. */
 import { selectDrillResult } from "../store/drillResult.ts";
+import { countWritesAtRisk } from "../store/lostWrites.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { formatWriteCount } from "./storyPhrases.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
 
 const TABLE_BUTTON: StoryButton = { label: "Return to the table", action: { kind: "showDrill" } };
@@ -17,8 +19,11 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   if (next === undefined)
     return { sentence: headline, reason: cause ?? lesson?.about ?? "", ...link, step: TABLE_BUTTON };
   const phase = outage && now >= outage.from ? outage.phases.find(({ to }) => now < to) : undefined;
+  // The run pauses at the repair, just before the rollback that the ordinary story already reports.
+  const atRisk = countWritesAtRisk(state);
+  const isAhead = atRisk > 0 && /(was|were) lost\.$/.test(story.sentence);
   return {
-    sentence: story.sentence,
+    sentence: isAhead ? `${formatWriteCount(atRisk, "acknowledged")} will be rolled back.` : story.sentence,
     reason: phase?.text ?? story.reason,
     ...(story.warnsOfLoss && { warnsOfLoss: true }),
     ...link,

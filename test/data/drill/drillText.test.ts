@@ -86,3 +86,8 @@ describe("the drill's Markdown", () => {
     expect(formatMarkdownCode("a`b\nc")).toBe("`` a`b c ``");
   });
 });
+
+it("does not praise a cluster that loses nothing because it stops", async () => {
+  const { headline } = summarizeDrill(await drillSetup({ cluster: { mode: "sync" } }));
+  expect(headline).toMatch(/^Synchronous: no writes lost in 8 failures, but \d need a repair\.$/);
+});

@@ -126,6 +126,8 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
         const isIsolatedLeading =
           isLeaderIsolated && (state.sharded !== undefined || state.replicas[0]?.role === "leader");
         if (isMostFailing || isIsolatedLeading) expect(story.sentence, context).not.toMatch(CLAIMS_AVAILABILITY);
+        if (now < result.endsAt && countWritesAtRisk(state) > 0)
+          expect(story.sentence, context).not.toMatch(/(was|were) lost/);
         expect(story.sentence.length, context).toBeLessThanOrEqual(60);
         expect(story.step?.label.length, context).toBeLessThanOrEqual(28);
         expect(story.step?.action.kind, context).toBe(now < result.endsAt ? "seek" : "showDrill");
