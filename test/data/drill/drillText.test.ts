@@ -7,7 +7,7 @@ import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import { runDrill } from "../../../src/data/drill/runDrill.ts";
 import { describeSetupSize, nameClusters } from "../../../src/data/drill/setupText.ts";
 import { formatMarkdownCode } from "../../../src/data/markdown.ts";
-import { inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
+import { drillSetup, inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
 
 describe("the names of clusters", () => {
   it("follow the preset or the mode, and differ from each other", () => {
