@@ -28,7 +28,7 @@ interface RecordedWrite {
   readonly reached: readonly ReplicaId[];
   /** Why the write is lost if it is: the first reason that the run has shown. */
   risk: LossKind | undefined;
-  /** True once the write's term has begun anew on an empty disk, so that another write can have the same version. */
+  /** True once the write's term has begun again on an empty disk, so that another write can have the same version. */
   isGone: boolean;
 }
 

@@ -11,6 +11,7 @@ import { type Searches, type SelectedCell, searchKey } from "./drillState.ts";
 import { LossSearchCell } from "./LossSearchCell.tsx";
 import { ResultCell } from "./ResultCell.tsx";
 import { fitsStage } from "./watchTrial.ts";
+import "./resultsTable.css";
 
 interface ResultsTableProps extends ColumnActions {
   readonly table: DrillTable;

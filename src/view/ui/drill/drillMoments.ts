@@ -48,7 +48,7 @@ function describeActions([action, ...others]: readonly ActionFile[]): string {
   return ACTION_PHRASES[action.do]?.(String(member)) ?? "a fault";
 }
 
-/** `phases` are those of the cell's outage. The outage ends with a successful write unless `isEndless`. */
+/** `phases` divide the cell's outage. The outage ends with a successful write unless `isEndless`. */
 export function listMoments(
   { actions = [] }: ScenarioFile,
   endsAt: Micros,
