@@ -19,13 +19,17 @@ function computeTrial(task: TrialTask): TrialResult {
 
 /** Workers that finish `allowed` trials and then wait. */
 export function createWorkers(allowed: number = Number.POSITIVE_INFINITY) {
-  const workers = {
+  const changes = new EventTarget();
+  const announce = () => changes.dispatchEvent(new Event("change"));
+  const state = {
     allowed,
     openPools: 0,
     started: 0,
     finished: [] as string[],
     failure: undefined as string | undefined,
   };
+  // A test releases a waiting trial by assigning to `allowed` or `failure`.
+  const workers = new Proxy(state, { set: (...assignment) => Reflect.set(...assignment) && announce() });
   const open: OpenTrialPool = () => {
     workers.openPools += 1;
     const pool = new WorkerPool<TrialTask, TrialResult>(1, () => {
@@ -33,8 +37,10 @@ export function createWorkers(allowed: number = Number.POSITIVE_INFINITY) {
       workers.started += 1;
       return {
         run: async (task) => {
-          do await new Promise((resolve) => setTimeout(resolve));
-          while (isAlive && workers.finished.length >= workers.allowed && workers.failure === undefined);
+          // A trial takes one turn of the event loop, as a message to a worker does, so that other tasks can queue up.
+          await new Promise((resolve) => setTimeout(resolve));
+          while (isAlive && workers.finished.length >= workers.allowed && workers.failure === undefined)
+            await new Promise((resolve) => changes.addEventListener("change", resolve, { once: true }));
           if (!isAlive || workers.failure !== undefined) throw new Error(workers.failure ?? "Ended.");
           workers.finished.push(JSON.stringify(task));
           return computeTrial(task);
@@ -42,6 +48,7 @@ export function createWorkers(allowed: number = Number.POSITIVE_INFINITY) {
         isAlive: () => isAlive,
         end: () => {
           isAlive = false;
+          announce();
         },
       };
     });
