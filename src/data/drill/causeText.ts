@@ -93,7 +93,7 @@ function explainOutage(trial: FailureTrial, context: CauseContext, preset: Prese
   const { text, blamed } = join(parts, "; then ");
   const isNoticed =
     trial.outage?.phases.some(({ kind }) => kind === "disconnect") && context.failure === "leader-crash";
-  return [{ text: isNoticed ? `the closed connection gave the crash away at once, but ${text}` : text, blamed }];
+  return [{ text: isNoticed ? `the controller noticed the crash at once, but ${text}` : text, blamed }];
 }
 
 function explainLoss(trial: FailureTrial, context: CauseContext, preset: Preset | undefined): readonly Sentence[] {

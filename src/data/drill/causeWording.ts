@@ -189,7 +189,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   }),
   nextWrite: () => ({
     label: "until the client’s next write",
-    clause: "the client noticed only with its next write that the cluster was ready",
+    clause: "the client did not retry until its next write was due",
     options: ["workload.writesPerSecond"],
   }),
   writeInFlight: () => ({

@@ -196,7 +196,7 @@ describe("the sentence of a cause", () => {
       /^The controller \(etcd\) had no majority/,
     ],
     [{ preset: "patroni", replicas: 1 }, "leader-pause", /^The clients could reach no running replica/],
-    [{ preset: "opensearch" }, "leader-crash", /^The closed connection gave the crash away at once/],
+    [{ preset: "opensearch" }, "leader-crash", /^The controller noticed the crash at once/],
     [
       { preset: "opensearch", replicas: 3, controller: { members: "shared" } },
       "leader-pause",

@@ -15,7 +15,7 @@ import { compareCells, type Difference, findResult, isGain, scoreDifferences } f
 import { listChanges } from "./listChanges.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
 
-export const MAX_SUGGESTIONS = 3;
+const MAX_SUGGESTIONS = 3;
 /** Scores are compared in steps of this size, so that noise does not put a costly change before a cheap one. */
 const SCORE_STEP = 0.25;
 

@@ -16,7 +16,7 @@ import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggest
 export const PRICE_CAVEAT =
   "Prices cover only these failures. Cold caches and new connections after a needless failover are not simulated.";
 
-const NO_PRICE = "None showed in these failures, which does not make the change free.";
+const NO_PRICE = "No price appeared in these failures, but that does not make the change free.";
 
 export function formatChange({ title, detail }: Change): string {
   return detail === undefined ? title : `${title}, ${detail}`;
@@ -101,15 +101,15 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
   const isSameOutage = after.hasOutage && !changed.includes("outage") && !changed.includes("recovery");
   return [
     ...effects,
-    ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
-    ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
     ...(dependsOnLength
       ? [
-          `Its failures last ${toSeconds(own.faultLength)} s; in ${toSeconds(judged.faultLength)} s it loses ${formatLost(atOriginal)}.`,
+          `These figures are for a failure of ${toSeconds(own.faultLength)} s. At the original ${toSeconds(judged.faultLength)} s, the loss is ${formatLost(atOriginal)}.`,
         ]
       : []),
+    ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
+    ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
     ...(isSameOutage
-      ? [after.recovery === "alone" ? `Writes still stop for ${formatSeconds(after)}.` : "The outage stays."]
+      ? [after.recovery === "alone" ? `Writes still stop for ${formatSeconds(after)}.` : "The outage is unchanged."]
       : []),
     ...(after.lostWrites.max > 0 && !changed.includes("loss") ? ["Writes are still lost."] : []),
   ];
