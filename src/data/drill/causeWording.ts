@@ -189,7 +189,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   }),
   nextWrite: () => ({
     label: "until the client’s next write",
-    clause: "the client did not retry until its next write was due",
+    clause: "the client did not try again until its next write was due",
     options: ["workload.writesPerSecond"],
   }),
   writeInFlight: () => ({

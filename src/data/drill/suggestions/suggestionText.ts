@@ -14,7 +14,7 @@ import { listGains } from "./findSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
 
 export const PRICE_CAVEAT =
-  "Prices cover only these failures. Cold caches and new connections after a needless failover are not simulated.";
+  "Prices cover only the drill’s failures. Cold caches and new connections after a needless failover are not simulated.";
 
 const NO_PRICE = "No price appeared in these failures, but that does not make the change free.";
 

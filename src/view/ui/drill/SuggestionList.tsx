@@ -94,7 +94,7 @@ export function SuggestionList({ table, column, selected }: SuggestionListProps)
   return (
     <div className="drill-suggestions">
       <h4 ref={heading} className="small quiet" tabIndex={-1}>
-        Changes that help, each tried against every failure
+        Changes that help
       </h4>
       {suggestions.length === 0 ? null : (
         <ul>
