@@ -3,12 +3,16 @@
  * JavaScript, which is used where the engine lacks SIMD or the page's security policy forbids compiling.
  */
 import { installKernels, type Kernel, type KernelFactory, scalarKernel } from "../model/vector/dotProductKernel.ts";
+import { poolKernels } from "../model/vector/kernelPool.ts";
 import { KERNEL_CODE } from "./kernelCode.ts";
 
 const FLOAT_BYTES = Float32Array.BYTES_PER_ELEMENT;
 const WASM_PAGE_BYTES = 65_536;
 /** Padding after the vectors, because the kernel reads past their end. */
 const READ_AHEAD_BYTES = 1_024;
+
+/** Begins the console message about a slower search. The benchmarks count these messages. */
+export const FALLBACK_NOTICE = "Vector search falls back to JavaScript";
 
 type Loop = (query: number, row: number, stride: number, count: number, results: number) => void;
 
@@ -45,13 +49,18 @@ class SimdKernel implements Kernel {
   }
 }
 
+function reportFallback(reason: string): void {
+  console.warn(`${FALLBACK_NOTICE}: ${reason}`);
+}
+
 /** A kernel with SIMD, or one in JavaScript when the engine has no address space for another memory. */
 function instantiateKernel(module: WebAssembly.Module): Kernel {
   try {
     return new SimdKernel(module);
   } catch (error) {
-    if (error instanceof RangeError) return scalarKernel();
-    throw error;
+    if (!(error instanceof RangeError)) throw error;
+    reportFallback(error.message);
+    return scalarKernel();
   }
 }
 
@@ -61,7 +70,7 @@ export function compileSimdKernel(): KernelFactory | undefined {
   if (typeof WebAssembly === "undefined" || !WebAssembly.validate(code)) return undefined;
   try {
     const module = new WebAssembly.Module(code);
-    return () => instantiateKernel(module);
+    return poolKernels(() => instantiateKernel(module));
   } catch (error) {
     // A content security policy without 'wasm-unsafe-eval' forbids compiling.
     if (error instanceof WebAssembly.CompileError) return undefined;
@@ -69,7 +78,14 @@ export function compileSimdKernel(): KernelFactory | undefined {
   }
 }
 
+let fastestKernel: KernelFactory | undefined;
+
 /** Lets the vector searches of this thread use SIMD where that is possible. */
 export function installFastestKernel(): void {
-  installKernels(compileSimdKernel() ?? scalarKernel);
+  if (fastestKernel === undefined) {
+    const simdKernel = compileSimdKernel();
+    if (simdKernel === undefined) reportFallback("WebAssembly with SIMD is unavailable or forbidden.");
+    fastestKernel = simdKernel ?? scalarKernel;
+  }
+  installKernels(fastestKernel);
 }

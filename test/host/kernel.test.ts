@@ -1,8 +1,8 @@
 // The SIMD and scalar kernels must be bit-identical, or run hashes would depend on the kernel.
 import fc from "fast-check";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { present } from "../../src/base/assert.ts";
-import { installFastestKernel } from "../../src/host/kernel.ts";
+import { compileSimdKernel, FALLBACK_NOTICE, installFastestKernel } from "../../src/host/kernel.ts";
 import { KERNEL_CODE } from "../../src/host/kernelCode.ts";
 import type { Embedding, Item } from "../../src/model/protocol/item.ts";
 import { createKernel, installKernels, scalarKernel } from "../../src/model/vector/dotProductKernel.ts";
@@ -97,9 +97,23 @@ describe("the SIMD kernel", () => {
         for (let at = 0; at < 64; at += 1) numbers[row * 64 + at] = values[(at * (row + 1)) % 64] ?? 0;
       }
       kernel.score(0, 64, 64, 4, 64 * 5);
-      return new Int32Array(numbers.buffer.slice(64 * 5 * 4, (64 * 5 + 4) * 4));
+      return new Int32Array(numbers.slice(64 * 5, 64 * 5 + 4).buffer);
     });
     expect(simd).toEqual(scalar);
+  });
+});
+
+describe("an engine that refuses another memory", () => {
+  afterEach(() => vi.restoreAllMocks());
+
+  it("searches in JavaScript, and says so", () => {
+    const warn = vi.spyOn(console, "warn").mockReturnValue();
+    vi.spyOn(WebAssembly, "Instance").mockImplementation(function refuse() {
+      throw new RangeError("Out of memory");
+    });
+    const matrix = new ItemMatrix(present(compileSimdKernel(), "SIMD in this engine")(), [first]);
+    expect(matrix.nearest(first.embedding, 1)).toMatchObject([{ item: first }]);
+    expect(warn.mock.calls).toEqual([[`${FALLBACK_NOTICE}: Out of memory`]]);
   });
 });
 

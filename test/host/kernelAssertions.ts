@@ -51,11 +51,11 @@ export function expectSameDots(seed: number, stride: number, count: number): voi
   const rows = Int8Array.from({ length: stride * count }, () => Math.round((nextFraction(rng) * 2 - 1) * 127));
   if (count > 1) rows.subarray(stride).set(asked.subarray(0, stride).map((value) => (value < 0 ? -127 : 127)));
   const [scalar, simd] = [scalarKernel(), simdKernel()].map((kernel) => {
-    const buffer = kernel.memory(dots + room).buffer;
-    new Int16Array(buffer, query, stride).set(asked);
-    new Int8Array(buffer, codes * 4).set(rows);
+    const memory = kernel.memory(dots + room);
+    new Int16Array(memory.buffer, memory.byteOffset + query, stride).set(asked);
+    new Int8Array(memory.buffer, memory.byteOffset + codes * 4).set(rows);
     kernel.dots(query, codes, stride, count, dots);
-    return new Int32Array(buffer.slice(dots * 4, (dots + count) * 4));
+    return new Int32Array(memory.slice(dots, dots + count).buffer);
   });
   const exact = Array.from({ length: count }, (_, row) =>
     asked.reduce((sum, value, at) => sum + value * (rows[row * stride + at] ?? 0), 0),

@@ -15,7 +15,10 @@ const BYTES = Float32Array.BYTES_PER_ELEMENT;
 
 /** A memory of float32 numbers, and the loops over it. Positions and lengths are counted in numbers. */
 export interface Kernel {
-  /** The whole memory, enlarged if it has less than `length` numbers. Its content stays; older views are useless. */
+  /**
+   * The whole memory, enlarged if it has less than `length` numbers. Its content stays; older views are useless. The
+   * view may begin in the middle of its buffer.
+   */
   memory(length: number): Float32Array;
   /** Writes the scores of the query and `count` rows of `stride` numbers, which begin at `rows`, to `scores`. */
   score(query: number, rows: number, stride: number, count: number, scores: number): void;

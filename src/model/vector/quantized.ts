@@ -78,7 +78,7 @@ export class QuantizedRows {
     numbers.copyWithin(places.codes, from, from + QuantizedRows.room(this.#stride, this.#coded));
     this.#places = places;
     this.#numbers = numbers;
-    this.#codes = new Int8Array(numbers.buffer);
+    this.#codes = new Int8Array(numbers.buffer, numbers.byteOffset);
     this.#coding.reserve(places.capacity);
   }
 
@@ -103,7 +103,7 @@ export class QuantizedRows {
     const { results, codes } = this.#places;
     const rows = codes + this.#stride / QUERY_CODES_PER_NUMBER;
     this.#kernel.dots(codes, rows, this.#stride, count, results);
-    const dots = new Int32Array(this.#numbers.buffer, this.#numbers.BYTES_PER_ELEMENT * results, count);
+    const dots = new Int32Array(this.#numbers.buffer, this.#byteOffsetOf(results), count);
     return this.#reaching(dots, coded, k);
   }
 
@@ -131,8 +131,12 @@ export class QuantizedRows {
   }
 
   #codeQuery(values: Float32Array): QuantizedQuery | undefined {
-    const at = this.#places.codes * this.#numbers.BYTES_PER_ELEMENT;
+    const at = this.#byteOffsetOf(this.#places.codes);
     return quantizeQuery(values, new Int16Array(this.#numbers.buffer, at, this.#stride));
+  }
+
+  #byteOffsetOf(position: number): number {
+    return this.#numbers.byteOffset + position * this.#numbers.BYTES_PER_ELEMENT;
   }
 
   #code(row: number): void {
