@@ -150,8 +150,12 @@ function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): 
 }
 
 /** True if the run has not reached the given event count and another event is due by `until`. */
-function needsAnotherStep({ event, dueAt }: Pick<Run, "event" | "dueAt">, until: Micros, events: number): boolean {
-  return event < events && dueAt <= until;
+function needsAnotherStep(
+  { totalEvents, dueAt }: Pick<Run, "totalEvents" | "dueAt">,
+  until: Micros,
+  events: number,
+): boolean {
+  return totalEvents < events && dueAt <= until;
 }
 
 /** Receives the current virtual time, up to about 1,000 times per run. */

@@ -28,7 +28,7 @@ import {
   type ReplicaJob,
 } from "../model/cluster/lookaheadWindow.ts";
 import { nextScheduledFaultAt } from "../model/cluster/randomFaults.ts";
-import { ClusterPosition, type LocalCluster, type Run } from "../model/cluster/run.ts";
+import { ClusterPosition, type Run } from "../model/cluster/run.ts";
 import { setStatus } from "../model/cluster/state.ts";
 import type { LifecycleRequest } from "../model/cluster/world.ts";
 import { withUserCommand } from "../model/history/script.ts";
@@ -99,7 +99,9 @@ async function attributeErrors<Result>(id: ReplicaId, work: Promise<Result>): Pr
 
 export class HostedRun extends ClusterPosition {
   /** Contains only this run. A sharded cluster has one entry per shard. */
-  readonly clusters: readonly Pick<LocalCluster, "state">[] = [this];
+  readonly clusters: readonly ClusterPosition[] = [this];
+  /** The shard that frames and queries describe. */
+  readonly shard: number = 0;
   readonly #host: ReplicaHost;
   readonly #scheduling: SchedulingOptions;
   /** All commands of the run: first those that have taken effect, then those still to come. */

@@ -4,7 +4,7 @@
  */
 import { deepEqual } from "../base/equality.ts";
 import type { Micros } from "../base/units.ts";
-import { everyFewEvents, type RunPosition } from "../model/cluster/run.ts";
+import { capturePosition, everyFewEvents, getShard, type RunPosition } from "../model/cluster/run.ts";
 import { buildFrame } from "../model/observers/buildFrame.ts";
 import { listItemCopies } from "../model/observers/itemCopies.ts";
 import type { ChronicleSpan } from "../model/protocol/chronicle.ts";
@@ -39,6 +39,8 @@ interface PreviewRequest {
   readonly span: ChronicleSpan | undefined;
   /** The id of the open run. */
   readonly runId: number;
+  /** The shard that the frame and the queries describe. */
+  readonly shard: number;
 }
 
 /** The thread does other work between the slices. */
@@ -61,17 +63,18 @@ async function createHistoryQueries(
   place: RunPosition & ShownPosition,
   clock: RealClock,
 ): Promise<Partial<RunQueryHandlers>> {
-  const { inputs, dataset, runId, span } = request;
+  const { inputs, dataset, runId, span, shard } = request;
   const travel = () => new RunNavigator(inputs, dataset, clock);
-  const known = span && (await travel().chronicle(span, place, runId));
+  const known = span && (await travel().chronicle(span, place, runId, shard));
   return {
     chronicle: async (asked) =>
-      known && deepEqual(asked, span) ? known : await travel().chronicle(asked, place, runId),
+      known && deepEqual(asked, span) ? known : await travel().chronicle(asked, place, runId, shard),
     itemHistory: async (id) => (await travel().diagrams()).itemHistory(id, place),
-    itemCopies: async (id) => listItemCopies((place.held ?? (await replayInSlices(request, clock)).way.run).state, id),
+    itemCopies: async (id) =>
+      listItemCopies(getShard(place.held ?? (await replayInSlices(request, clock)).way.run, shard).state, id),
     load: async () => (await travel().diagrams()).load(place),
     backups: async (category) => (await travel().diagrams()).backups(category, place),
-    why: (question) => travel().why(question),
+    why: (question) => travel().why(question, shard),
   };
 }
 
@@ -85,21 +88,20 @@ export async function computePreview(
   host: ReplicaHost,
   clock: RealClock,
 ): Promise<PreviewRun> {
-  const { key, inputs, at, runId } = request;
+  const { key, inputs, at, runId, shard } = request;
   const { way, travel } = await replayInSlices(request, clock);
-  travel.reached(at);
+  const { run } = way;
+  const place = { ...capturePosition(run), at, shard };
   const stands = { playing: false, playbackRate: 1, reachedRate: 0, failure: undefined };
-  const own = buildFrame(way.run.state, { ...stands, runId, travelled: travel.travelled(way.run) });
+  const own = buildFrame(getShard(run, shard).state, { ...stands, runId, travelled: travel.travelled(place, shard) });
   const frame = { ...own, virtualNow: at, preview: key };
-  if (way.run instanceof ShardedRun)
-    return { frame: { ...frame, ...buildShardedFrame(way.run.sharded, 0, 1, inputs.commands) }, answers: {} };
-  // A message diagram needs no searches, so release the run. Each replica that has searched holds a WebAssembly memory,
-  // and Chromium takes nearly a second to allocate another when many exist.
-  const held = request.span === undefined ? way.run : undefined;
-  const past = await createHistoryQueries(request, { at, event: way.run.event, fact: way.run.fact, held }, clock);
+  if (run instanceof ShardedRun) {
+    const answers = await createHistoryQueries(request, place, clock);
+    return { frame: { ...frame, ...buildShardedFrame(run.sharded, shard, 1, inputs.commands) }, answers };
+  }
+  // A message diagram needs no searches, so release the run and the memory of its search indexes.
+  const held = request.span === undefined ? run : undefined;
+  const past = await createHistoryQueries(request, { ...place, held }, clock);
   if (held === undefined) return { frame, answers: past };
-  return {
-    frame,
-    answers: { ...past, ...createSearchQuery(new HostedRun(host, { lookahead: true }, inputs, way.run)) },
-  };
+  return { frame, answers: { ...past, ...createSearchQuery(new HostedRun(host, { lookahead: true }, inputs, run)) } };
 }

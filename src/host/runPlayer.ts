@@ -196,7 +196,8 @@ export class RunPlayer {
         const { run, travel } = this.#opened;
         const end = this.#clock.now() + SLICE_MS;
         const isBuilt = await this.guard(run, () => run.buildIndexes(() => this.#clock.now() >= end));
-        if (isBuilt !== true || !travel.catchUp(travel.travelled(run).end, SLICE_MS)) this.#scheduleIdleWork();
+        if (isBuilt !== true || !travel.catchUp(travel.travelled(run, run.shard).end, SLICE_MS))
+          this.#scheduleIdleWork();
       });
     });
   }

@@ -9,6 +9,7 @@ import { lazyModule } from "../base/lazyModules.ts";
 import { SerialQueue } from "../base/serialQueue.ts";
 import { earlier, type Micros, NEVER, seconds } from "../base/units.ts";
 import { freeOtherIndexes } from "../model/cluster/indexBuilding.ts";
+import { capturePosition } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
 import { buildFrame } from "../model/observers/buildFrame.ts";
 import type { ChronicleSpan } from "../model/protocol/chronicle.ts";
@@ -16,15 +17,16 @@ import type { UserCommand } from "../model/protocol/commands.ts";
 import type { ShopEmbedding } from "../model/protocol/config.ts";
 import type { DatasetContent, DatasetName } from "../model/protocol/dataset.ts";
 import type { Frame } from "../model/protocol/frame.ts";
-import type {
-  ClusterSession,
-  CommandOutcome,
-  QueryRun,
-  RunInputs,
-  RunQueryHandlers,
-  SeekableEvent,
-  SeekDestination,
-  SeekResult,
+import {
+  type ClusterSession,
+  type CommandOutcome,
+  type QueryRun,
+  type RunInputs,
+  type RunQueryHandlers,
+  type SeekableEvent,
+  type SeekDestination,
+  type SeekResult,
+  totalEvents,
 } from "../model/protocol/session.ts";
 import { HostedRun, type SchedulingOptions } from "./hostedRun.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
@@ -147,8 +149,8 @@ export class HostedSession implements ControllableSession {
   }
 
   seekNext(next: SeekableEvent, until: Micros): Promise<SeekResult> {
-    return this.#seek((travel, { event, fact }) =>
-      travel.way({ next, after: { event, fact }, until: earlier(until, this.#player.limit) }),
+    return this.#seek((travel, run) =>
+      travel.way({ next, after: capturePosition(run).clusters, until: earlier(until, this.#player.limit) }),
     );
   }
 
@@ -174,8 +176,8 @@ export class HostedSession implements ControllableSession {
   }
 
   async stepBack(): Promise<void> {
-    const { event } = this.#player.requireRun().run;
-    if (event > 0) await this.seek({ event: event - 1 });
+    const { run } = this.#player.requireRun();
+    if (run.totalEvents > 0) await this.seek({ totalEvents: totalEvents(run.totalEvents - 1) });
   }
 
   #startReplay(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
@@ -186,11 +188,12 @@ export class HostedSession implements ControllableSession {
 
   async preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void> {
     const { workload } = inputs.config;
-    const order = { key, inputs, at, span, runId: this.#runId };
+    const order = { key, inputs, at, span, runId: this.#runId, shard: this.#player.opened?.run.shard ?? 0 };
     await this.#loadDataset?.(workload.dataset);
     const dataset = this.#datasetByName(workload.dataset, workload.embedding);
     const preview = await (await previews.load()).computePreview({ ...order, dataset }, this.#host, this.#clock);
-    if (order.runId === this.#runId) this.#previews.keep(key, preview);
+    if (order.runId === this.#runId && order.shard === (this.#player.opened?.run.shard ?? 0))
+      this.#previews.keep(key, preview);
   }
 
   async showPreview(key: string | undefined): Promise<boolean> {
@@ -229,7 +232,7 @@ export class HostedSession implements ControllableSession {
       shardedModule.loaded?.hostShardedRun(this.#shardHosts, this.#scheduling, inputs, way.run) ??
       new HostedRun(this.#host, this.#scheduling, inputs, way.run);
     run.showShard?.(this.#selectedShard);
-    travel.reached(run.at);
+    travel.arrived(run);
     this.#player.load({ run, travel });
     return run;
   }
@@ -237,12 +240,12 @@ export class HostedSession implements ControllableSession {
   pull(): Promise<Frame> {
     return this.#queue.take(async () => {
       const { run, travel } = this.#player.requireRun();
-      const preview = this.#previews.pull(travel.travelled(run).branch, this.#player.rate);
+      const preview = this.#previews.pull(travel.travelled(run, run.shard).branch, this.#player.rate);
       if (preview !== undefined) return preview;
       await this.#player.advanceForFrame();
       travel.pulled(run);
       const frame = buildFrame(run.state, {
-        travelled: { ...travel.travelled(run), scriptEnd: run.scriptEnd },
+        travelled: { ...travel.travelled(run, run.shard), scriptEnd: run.scriptEnd },
         opening: this.#replayRunner.progress,
         indexing: this.#prebuilder.indexing(this.#replayRunner.indexing, run.indexing),
         runId: this.#runId,
@@ -255,6 +258,7 @@ export class HostedSession implements ControllableSession {
   showShard(shard: number): Promise<void> {
     this.#endPreview();
     return this.#queue.take(async () => {
+      if (shard !== this.#selectedShard) this.#previews.clear();
       this.#selectedShard = shard;
       this.#player.opened?.run.showShard?.(shard);
     });
@@ -310,7 +314,7 @@ export class HostedSession implements ControllableSession {
   async step(): Promise<void> {
     const { held, dueAt = NEVER } = this.#player.opened?.run ?? {};
     if (held !== undefined && dueAt >= this.#player.limit) await this.seek(this.#player.limit);
-    else if (held !== undefined) await this.seek({ event: held.event + 1 });
+    else if (held !== undefined) await this.seek({ totalEvents: totalEvents(held.totalEvents + 1) });
     else await this.#whilePaused((run) => run.step(this.#player.limit));
   }
 

@@ -50,9 +50,9 @@ function createRunWithDiagrams(): Advance {
   const play = createPlainRun();
   const queries = new DiagramQueries(new Checkpointer(inputs, dataset, systemClock), dataset, systemClock);
   return async (at) => {
-    await queries.itemHistory("p-001", { at });
-    await queries.load({ at });
-    await queries.backups("Tents", { at });
+    await queries.itemHistory("p-001", { at, shard: 0 });
+    await queries.load({ at, shard: 0 });
+    await queries.backups("Tents", { at, shard: 0 });
     return await play(at);
   };
 }

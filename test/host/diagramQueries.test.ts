@@ -130,7 +130,7 @@ describe.each(Object.entries(CLUSTERS))("diagrams of a cluster with %s", (_, clu
         if (kind === "seekNext") {
           const { virtualNow: landed, counters } = await session.pull();
           // A leaderless cluster has no commits to land on.
-          const to = landed > at && landed < at + millis(300) ? { event: counters.eventsProcessed } : landed;
+          const to = landed > at && landed < at + millis(300) ? { shard: 0, event: counters.eventsProcessed } : landed;
           expect(await askAll(session, id)).toEqual(replayAfresh((await session.inputs()).inputs, to, id));
           await session.seek(micros(at + millis(400)));
         }
@@ -158,9 +158,9 @@ describe.each(Object.entries(CLUSTERS))("diagrams of a cluster with %s", (_, clu
       );
       const at = millis(time);
       expect({
-        load: await queries.load({ at }),
-        backups: await queries.backups(CATEGORY, { at }),
-        history: await queries.itemHistory(ITEMS[0], { at }),
+        load: await queries.load({ at, shard: 0 }),
+        backups: await queries.backups(CATEGORY, { at, shard: 0 }),
+        history: await queries.itemHistory(ITEMS[0], { at, shard: 0 }),
       }).toEqual(replayAfresh(inputs, at, ITEMS[0]));
     }
     expect(timeline.size.checkpoints).toBeGreaterThan(5);
@@ -211,8 +211,8 @@ describe("the work for a diagram", () => {
     const checkpointer = new Checkpointer(inputs, dataset, clock, timeline);
     const queries = new DiagramQueries(checkpointer, dataset, clock);
     const at = seconds(3);
-    await queries.load({ at });
-    expect(await queries.load({ at })).toEqual(replayAfresh(branch, at, ITEMS[0]).load);
+    await queries.load({ at, shard: 0 });
+    expect(await queries.load({ at, shard: 0 })).toEqual(replayAfresh(branch, at, ITEMS[0]).load);
   });
 
   it("shows the event that a step back ends on", async () => {
@@ -220,7 +220,7 @@ describe("the work for a diagram", () => {
     const session = await open(inputs, seconds(1));
     await session.stepBack();
     const event = (await session.pull()).counters.eventsProcessed;
-    expect(await askAll(session, ITEMS[0])).toEqual(replayAfresh(inputs, { event }, ITEMS[0]));
+    expect(await askAll(session, ITEMS[0])).toEqual(replayAfresh(inputs, { shard: 0, event }, ITEMS[0]));
   });
 });
 

@@ -31,7 +31,7 @@ it("cannot seek or step past the hold time", async () => {
   await session.seek(seconds(60));
   expect((await session.pull()).virtualNow).toBe(STOP);
   expect(await session.seekNext("leader", seconds(60))).toBe("nothing");
-  await session.seek({ at: seconds(30), sequence: 1_000_000 });
+  await session.seek({ shard: 0, at: seconds(30), sequence: 1_000_000 });
   expect((await session.pull()).virtualNow).toBe(STOP);
   await session.seek(micros(STOP - 10));
   for (let steps = 0; steps < 20; steps += 1) await session.step();

@@ -140,7 +140,7 @@ describe("a run opened right after one event", () => {
       live.verdicts.find(({ count }) => count > 0),
       "a verdict that broke",
     );
-    const moment = { at: present(verdict.at, "when"), sequence: present(verdict.sequence, "which fact") };
+    const moment = { shard: 0, at: present(verdict.at, "when"), sequence: present(verdict.sequence, "which fact") };
     expect(await session.open(inputs, moment)).toBe(true);
     const shown = await session.pull();
     expect(shown).toMatchObject({ virtualNow: verdict.at, playing: false });

@@ -132,7 +132,7 @@ describe("seeking", () => {
       expect(since?.at).toBeGreaterThan(seconds(20));
       expect(since?.at).toBeLessThanOrEqual(seconds(50));
       const facts = picture.events.map(({ sequence }) => sequence);
-      expect(facts[0]).toBe((since?.fact ?? 0) + 1);
+      expect(facts[0]).toBe((since?.facts[0] ?? 0) + 1);
       expect(facts.at(-1)).toBe(straight.state.facts.last);
       expect(facts).toEqual(facts.map((_, at) => (facts[0] ?? 0) + at));
       expect(picture.lanes.every(({ at }) => at > (since?.at ?? 0))).toBe(true);
@@ -206,7 +206,7 @@ describe("seeking", () => {
       const { counters, virtualNow: at, travelled } = there;
       // A commit has no reported sequence number, and a command does not count as a processed event.
       const place = what === "commit" ? { event: counters.eventsProcessed } : { at, sequence: travelled.fact };
-      const straight = replay(inputs, dataset, place);
+      const straight = replay(inputs, dataset, { shard: 0, ...place });
       expect(straight.hash()).toBe(there.runHash);
     }
     await session.seek(seconds(7));

@@ -1,4 +1,5 @@
 /** The tests that every session must pass, whether its replicas run inline, over MessageChannels or in real workers. */
+
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
@@ -10,6 +11,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import type { Frame, ReplicaFrame } from "../../src/model/protocol/frame.ts";
 import { INITIAL_HOLDINGS_CURSOR, REPLICA_ITEM_STATES } from "../../src/model/protocol/replicaContents.ts";
+import { totalEvents } from "../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { computeReferenceHashes, type HashAt, type ReferenceRun, referenceRuns } from "./referenceRuns.ts";
 
@@ -65,7 +67,7 @@ export async function pullUntil(session: ControllableSession, what: (frame: Fram
 export async function expectReplayable(session: ControllableSession, events?: number): Promise<void> {
   const found = await session.ask("hashNow");
   const { inputs } = await session.inputs();
-  const to = events === undefined ? found.at : { event: events };
+  const to = events === undefined ? found.at : { totalEvents: totalEvents(events) };
   const run = replay(inputs, datasetByName(inputs.config.workload.dataset), to);
   expect(found).toEqual({ at: found.at, runHash: run.hash() });
 }

@@ -20,7 +20,7 @@ import { parseScenarioText } from "../../src/data/scenarios/scenarioText.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
-import type { RunInputs, SeekDestination } from "../../src/model/protocol/session.ts";
+import { type RunInputs, type SeekDestination, totalEvents } from "../../src/model/protocol/session.ts";
 import { RunStorage } from "../../src/view/storage/runStorage.ts";
 import { compileTestScenario } from "../cli/scenarioHelpers.ts";
 import record from "./browser-record.json";
@@ -41,7 +41,7 @@ function runAt(inputs: RunInputs, to: SeekDestination): Run {
 /** Returns the hash at the saved position, which may lie between simultaneous events. */
 function hashOf({ inputs, place: { at, events = 0 } }: RunContent): string {
   const run = runAt(inputs, at);
-  return (run.event < events ? runAt(inputs, { event: events }) : run).hash();
+  return (run.totalEvents < events ? runAt(inputs, { totalEvents: totalEvents(events) }) : run).hash();
 }
 
 /** A virtual time as the page shows it. */

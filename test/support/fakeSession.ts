@@ -87,7 +87,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
   }
 
   open(inputs: RunInputs, to: SeekDestination): Promise<boolean> {
-    const at = typeof to === "number" ? to : "at" in to ? to.at : micros(to.event);
+    const at = typeof to === "number" ? to : "at" in to ? to.at : micros("event" in to ? to.event : to.totalEvents);
     this.opened.push({ inputs, at });
     this.show({ runId: this.#frame.runId + 1, config: inputs.config, virtualNow: at });
     return Promise.resolve(true);
@@ -151,7 +151,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
   }
 
   seek(to: SeekDestination): Promise<boolean> {
-    const at = typeof to === "number" ? to : "at" in to ? to.at : micros(to.event);
+    const at = typeof to === "number" ? to : "at" in to ? to.at : micros("event" in to ? to.event : to.totalEvents);
     this.sought.push(to);
     this.show({ playing: false, virtualNow: at });
     return Promise.resolve(true);

@@ -1,14 +1,17 @@
 // The app's services without a UI: an in-process session whose frames feed the view state until the test ends.
-import { onTestFinished } from "vitest";
+
+import { expect, onTestFinished, vi } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
 import { type RealClock, systemClock } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";
+import type { AppServices } from "../../src/view/controllers/services.ts";
 import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
+import { pullFrame } from "../../src/view/ui/startup/frameLoop.ts";
 import { InlineHost } from "./inlineHost.ts";
 import { inlineServices } from "./inlineServices.ts";
 
@@ -35,7 +38,7 @@ export async function createHeadlessPage(clock = systemClock) {
   let isOver = false;
   const loop = async () => {
     while (!isOver) {
-      const frame = await session.pull();
+      const frame = await pullFrame(session, store);
       collector.add(frame);
       frames.publish(frame);
       const batch = collector.take();
@@ -61,3 +64,9 @@ export async function createHeadlessPage(clock = systemClock) {
 }
 
 export type HeadlessPage = Awaited<ReturnType<typeof createHeadlessPage>>;
+
+/** Opens a shard, and waits until the store has its first frame. */
+export async function openShard({ store }: Pick<AppServices, "store">, shard: number): Promise<void> {
+  store.getState().showShard(shard);
+  await vi.waitFor(() => expect(store.getState()).toMatchObject({ sharded: { shown: shard }, allShards: undefined }));
+}

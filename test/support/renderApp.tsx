@@ -2,6 +2,7 @@
  * Renders the app on a fake session, so that a test can act as a user and inspect the commands sent. There is no
  * animation loop or clock: the test emits each frame.
  */
+
 import { act, render } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import type { ReactNode } from "react";
@@ -14,6 +15,7 @@ import { FrameSource } from "../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
 import { App } from "../../src/view/ui/App.tsx";
 import { AppContext, type AppServices } from "../../src/view/ui/hooks/appContext.ts";
+import { pullFrame } from "../../src/view/ui/startup/frameLoop.ts";
 // Preload the lazy modules, so that tests do not have to wait for them.
 import "../../src/view/ui/toolbar/ModePopup.tsx";
 import "../../src/view/ui/toolbar/MenuPopup.tsx";
@@ -106,7 +108,7 @@ export async function renderApp(parts: RenderAppOptions = {}) {
   const emit = (change: Partial<Frame> = {}) =>
     act(async () => {
       session.show(change);
-      const frame = await session.pull();
+      const frame = await pullFrame(session, store);
       collector.add(frame);
       services.frames.publish(frame);
       const batch = collector.take();

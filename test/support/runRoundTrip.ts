@@ -5,7 +5,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import type { RunContent } from "../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../src/data/link/runDocument.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { type RunInputs, totalEvents } from "../../src/model/protocol/session.ts";
 import { InlineHost } from "./inlineHost.ts";
 
 /** Opens the run and seeks to `to`. */
@@ -47,7 +47,7 @@ export async function hashAfterReopening({ inputs, place }: RunContent): Promise
   const session = await openPausedSession(inputs, place.at);
   const { counters } = await session.pull();
   if (place.events !== undefined && place.events > counters.eventsProcessed)
-    await session.seek({ event: place.events });
+    await session.seek({ totalEvents: totalEvents(place.events) });
   const { runHash } = await session.pull();
   session.close();
   return runHash;

@@ -2,14 +2,13 @@
 import { expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
-import { showShard } from "../../src/view/controllers/showShard.ts";
 import { performStoryAction } from "../../src/view/controllers/storyActions.ts";
 import { type Story, selectStory } from "../../src/view/narration/selectStory.ts";
 import { selectShardedStory } from "../../src/view/narration/shardedStories.ts";
 import { actionById } from "../../src/view/ui/actions/actions.ts";
 import { performAction } from "../../src/view/ui/actions/performAction.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { createHeadlessPage } from "../support/headlessPage.ts";
+import { createHeadlessPage, openShard } from "../support/headlessPage.ts";
 
 const [OFF, ON] = [actionById("powerOff"), actionById("powerOn")];
 const cluster = { mode: "sync", controller: {} };
@@ -27,7 +26,7 @@ it.each([
   const { session, store, frames } = page;
   await session.open(compileInputs({ ...options, until: "60s" }), seconds(3));
   await expect.poll(() => frames.latest?.virtualNow).toBe(seconds(3));
-  if ("shards" in options && "cluster" in options) await showShard(page, 1);
+  if ("shards" in options && "cluster" in options) await openShard(page, 1);
   const listAllowed = (): boolean[] => [OFF, ON].map(({ isAllowed }) => isAllowed(store.getState()));
   expect(listAllowed()).toEqual([true, false]);
   await session.play();

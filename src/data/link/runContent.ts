@@ -11,7 +11,7 @@ import type { SavedSelection } from "./savedSelection.ts";
 /** An exact position in a run: a time and the number of events processed by then. */
 export interface SavedRunPosition {
   readonly at: Micros;
-  /** Number of events of replicas and clients before this point; undefined for the point before all events at `at`. */
+  /** Number of events in all shards before this point; undefined for the point before all events at `at`. */
   readonly events: number | undefined;
   /** The run hash at this point, which is compared after the run was replayed. */
   readonly hash: HashText | undefined;

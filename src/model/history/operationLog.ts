@@ -9,8 +9,11 @@ import type { OperationStep } from "../observers/operationSteps.ts";
 import type { Item } from "../protocol/item.ts";
 import { PACK_RULES } from "./copyRun.ts";
 
-/** An operation has two or three steps. Later steps are dropped, and the log counts as truncated. */
-const MAX_LOGGED_STEPS = 200_000;
+/**
+ * The limit for the logs of all shards together. An operation has two or three steps. Later steps are dropped, and the
+ * log counts as truncated.
+ */
+export const MAX_LOGGED_STEPS = 200_000;
 const MAX_SEGMENT_STEPS = 1_024;
 /** Every leaderless replica stores the same version. A repetition within this many steps is left out. */
 const DEDUPLICATED_STEPS = 16;

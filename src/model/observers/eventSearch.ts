@@ -1,7 +1,7 @@
 /** Looks for the next fact of a kind, like a commit, while a run is computed event by event. It changes nothing. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { RunObserver } from "../cluster/observer.ts";
-import type { Run } from "../cluster/run.ts";
+import { getShard, type Run } from "../cluster/run.ts";
 import { type ClusterEvent, isKeyEvent } from "../protocol/events.ts";
 import type { NextEventRequest, SeekableEvent } from "../protocol/session.ts";
 import { combineObservers } from "./combineObservers.ts";
@@ -40,11 +40,14 @@ export class EventSearch {
   constructor(run: Run, to: NextEventRequest) {
     this.#run = run;
     this.#to = to;
-    const fact = (event: ClusterEvent) => {
-      if (run.fact > to.after.fact && isWantedEvent(to.next, event)) this.#hasSeen = true;
-    };
     this.#observers = run.clusters.map(({ state }) => state.observer);
-    for (const { state } of run.clusters) state.observer = combineObservers([state.observer ?? {}, { fact }]);
+    for (const [shard, cluster] of run.clusters.entries()) {
+      const after = getShard({ clusters: to.after }, shard);
+      const fact = (event: ClusterEvent) => {
+        if (cluster.fact > after.fact && isWantedEvent(to.next, event)) this.#hasSeen = true;
+      };
+      cluster.state.observer = combineObservers([cluster.state.observer ?? {}, { fact }]);
+    }
     this.#commits = run.clusters.map(
       ({ replicas }) => new Map([...replicas.values()].map(({ id, commitIndex }) => [id, commitIndex])),
     );
@@ -61,8 +64,8 @@ export class EventSearch {
   }
 
   #lookForCommit(): void {
-    const isBehind = this.#run.event > this.#to.after.event;
-    for (const [at, { replicas }] of this.#run.clusters.entries()) {
+    for (const [at, { replicas, event }] of this.#run.clusters.entries()) {
+      const isBehind = event > getShard({ clusters: this.#to.after }, at).event;
       const known = this.#commits[at];
       for (const { id, commitIndex, role } of replicas.values()) {
         if (role === "leader" && commitIndex > (known?.get(id) ?? 0) && isBehind) this.#hasSeen = true;

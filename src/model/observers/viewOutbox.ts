@@ -30,16 +30,31 @@ export interface Outbox {
 export interface ViewCursor {
   /** The sequence number of the last event received. */
   readonly fact: number;
+  readonly at: Micros;
   /** Time of the last known sample of lag and queue depth. Recall is sampled at some of the same instants. */
   readonly sampleAt: Micros;
 }
 
 /** The value for a view that has seen nothing of the run yet. */
-export const INITIAL_VIEW_CURSOR: ViewCursor = { fact: 0, sampleAt: ZERO };
+export const INITIAL_VIEW_CURSOR: ViewCursor = { fact: 0, at: ZERO, sampleAt: ZERO };
 
 /** An empty outbox. It keeps facts and samples only if a view awaits them, and only those after `known`. */
 export function createOutbox(awaited: boolean, known: ViewCursor = INITIAL_VIEW_CURSOR): Outbox {
   return { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [], awaited, known };
+}
+
+/**
+ * Takes over what the view has not yet pulled from `earlier`, as far as `outbox` counts it as known. A frame carries the
+ * events of only one shard, so those of the other shards must survive a seek.
+ */
+export function inheritBacklog(outbox: Outbox, earlier: Outbox): void {
+  if (outbox === earlier) return;
+  const { fact, at, sampleAt } = outbox.known;
+  outbox.events = [...earlier.events.filter(({ sequence }) => sequence <= fact), ...outbox.events];
+  outbox.eventsOmitted += earlier.eventsOmitted;
+  outbox.lanes = [...earlier.lanes.filter((sample) => sample.at <= sampleAt), ...outbox.lanes];
+  outbox.recalls = [...earlier.recalls.filter((sample) => sample.at <= sampleAt), ...outbox.recalls];
+  outbox.writes = [...earlier.writes.filter((sample) => sample.at <= at), ...outbox.writes];
 }
 
 /** Adds a fact to the outbox, unless the view knows the fact already. */

@@ -400,7 +400,8 @@ export interface RunExtent {
   /** The latest time that the run has reached; `virtualNow` is earlier if the user went back. */
   readonly end: Micros;
   /**
-   * The sequence number of the last event up to `virtualNow`. After a rewind, the view may already have later events.
+   * The sequence number of the shown shard's last event up to `virtualNow`. After a rewind, the view may already have
+   * later events.
    */
   readonly fact: number;
   /** Number of the branch. It rises when a command is given before `end`, which makes later events outdated. */
@@ -413,8 +414,8 @@ export interface RunExtent {
 
 /** The point at which two branches of a run separate. */
 export interface BranchPoint {
-  /** The sequence number of the last event that both branches share. */
-  readonly fact: number;
+  /** For each shard, the sequence number of the last event that both branches share. */
+  readonly facts: readonly number[];
   readonly at: Micros;
 }
 

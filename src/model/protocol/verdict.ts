@@ -95,6 +95,8 @@ export interface Verdict {
   readonly at: Micros | undefined;
   /** The sequence number of the event that reported this violation, for seeking. */
   readonly sequence: number | undefined;
+  /** In a verdict on all shards, the shard in which `sequence` counts. */
+  readonly shard?: number;
   /** Describes the first violation; empty if there was none. */
   readonly message: string;
   /** Replicas that had any of the lost writes when these were lost; undefined for all other properties. */

@@ -34,9 +34,10 @@ import { collectRequestStreams } from "./shardedRequests.ts";
 /** Number of answers to searches in a frame: the newest ones. */
 const MAX_ANSWERS_PER_FRAME = 8;
 
-/** Commands for a single write, search or message. They get no mark on the timeline. */
+/** Commands for a single write, read, search or message. They get no mark on the timeline. */
 const COMMANDS_WITHOUT_MARKER: ReadonlySet<TimedCommand["command"]["kind"]> = new Set([
   "write",
+  "read",
   "search",
   "retry",
   "message",
@@ -64,7 +65,7 @@ function shardFrame(
   const machines = present(state.table[shard], "the machines of a shard");
   const monitor = monitorOf(cluster);
   const losses = computeLosses(cluster, monitor);
-  const verdicts = monitor.judged(cluster, losses);
+  const verdicts = monitor.judged(cluster, losses).map((verdict) => ({ ...verdict, shard }));
   const frame = {
     copies: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
       machine: machines[slot],

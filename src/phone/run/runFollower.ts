@@ -10,7 +10,7 @@ import { readLink } from "../../data/link/link.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { createRun, replay } from "../../model/history/replay.ts";
 import { type MonitorOptions, PAGE_MONITORING } from "../../model/observers/monitor.ts";
-import type { RunInputs } from "../../model/protocol/session.ts";
+import { type RunInputs, totalEvents } from "../../model/protocol/session.ts";
 
 /** A phone shows neither guarantees nor recall, so it saves the work of computing them. */
 const PHONE_MONITORING: MonitorOptions = { ...PAGE_MONITORING, verdicts: false, recall: false };
@@ -26,7 +26,7 @@ export interface FollowResult {
 /** True if the existing run is a prefix of the run up to the mark. */
 function canResume({ run, inputs: taken }: FollowResult, inputs: RunInputs, { at, stand }: CommitMark): boolean {
   const count = taken.commands.length;
-  if (run.at > at || (stand !== null && run.event > stand.events)) return false;
+  if (run.at > at || (stand !== null && run.totalEvents > stand.events)) return false;
   if ((inputs.commands[count]?.at ?? NEVER) < run.nextCommandAt) return false;
   return deepEqual(taken.config, inputs.config) && deepEqual(taken.commands, inputs.commands.slice(0, count));
 }
@@ -38,10 +38,10 @@ function replayToMark(inputs: RunInputs, { at, commands, stand }: CommitMark, fr
   if (from === undefined || run.at < at || run.commands.length < commands) replay(inputs, dataset, micros(at), run);
   if (stand === null) return { run, inputs, check: undefined };
   // After single-stepping, the lecturer's run may be paused between two events with the same timestamp.
-  replay(inputs, dataset, { event: stand.events }, run);
+  replay(inputs, dataset, { totalEvents: totalEvents(stand.events) }, run);
   // A step may also have taken a message to a dead replica, which changes the hash and is not counted as an event.
-  while (run.hash() !== stand.hash && run.event === stand.events && run.dueAt <= at) run.step();
-  const found = [run.at, run.event, run.commands.length, run.hash()];
+  while (run.hash() !== stand.hash && run.totalEvents === stand.events && run.dueAt <= at) run.step();
+  const found = [run.at, run.totalEvents, run.commands.length, run.hash()];
   return { run, inputs, check: deepEqual(found, [at, stand.events, commands, stand.hash]) ? "same" : "other" };
 }
 

@@ -62,8 +62,8 @@ function searchReplicas({ state, replicas }: Run, words: string): Promise<Search
   return compareSearch(state, stores, query.vector, PHONE_SEARCH_RESULT_COUNT);
 }
 
-function buildRunFrame({ state, at, fact }: Run): Frame {
-  const travelled = { end: at, fact, branch: 0 };
+function buildRunFrame({ state, at }: Run): Frame {
+  const travelled = { end: at, fact: state.facts.last, branch: 0 };
   return buildFrame(state, {
     runId: 0,
     playing: false,

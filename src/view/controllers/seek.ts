@@ -9,6 +9,7 @@ import { getEventContext } from "../store/clusterKind.ts";
 import { findSkipTarget, type Wait } from "../store/countdowns.ts";
 import { findNextKeyEvent, findPreviousKeyEvent } from "../store/keyEvents.ts";
 import { getLessonPauseReason } from "../store/lessonProgress.ts";
+import { getShownShard, isShardOverview } from "../store/shardSelection.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 
@@ -106,11 +107,11 @@ export async function stepBack({ session, store }: AppServices): Promise<void> {
 async function seekToKeyEvent(services: AppServices, turn: ClusterEvent): Promise<void> {
   const { store } = services;
   const { at, sequence } = turn;
-  const { sharded: shards } = store.getState();
-  // Sequence numbers are per shard, so a sharded run seeks by time alone.
-  await seekTo(services, shards === undefined ? { at, sequence } : at);
+  const isOverview = isShardOverview(store.getState());
+  // The overview's marks are commands to the whole cluster, which have no sequence number.
+  await seekTo(services, isOverview ? at : { shard: getShownShard(store.getState()), at, sequence });
   const words = describeEvent(turn, getEventContext(store.getState()));
-  const told = shards === undefined ? words : describeShardedKeyEvent(at, words, store.getState());
+  const told = isOverview ? describeShardedKeyEvent(at, words, store.getState()) : words;
   store.getState().notify(`${formatClock(at)}: ${told}.`);
 }
 

@@ -1,6 +1,7 @@
 /** Jumps to the event that violated a guarantee, and back again. A command issued there starts a new branch. */
 import { present } from "../../base/assert.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
+import { getShownShard } from "../store/shardSelection.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 
@@ -19,7 +20,7 @@ export async function showViolation(services: AppServices, verdict: Verdict): Pr
     const wasPlaying = lookBack?.wasPlaying ?? playing;
     const from = lookBack?.from ?? frames.latest?.virtualNow ?? virtualNow;
     store.getState().leaveNotice();
-    if (await session.seek({ at, sequence })) {
+    if (await session.seek({ shard: verdict.shard ?? getShownShard(store.getState()), at, sequence })) {
       store.setState({ lookBack: { verdict: verdict.name, at, message: verdict.message, from, wasPlaying } });
     } else if (wasPlaying && lookBack === undefined) {
       await session.play();

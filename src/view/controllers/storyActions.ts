@@ -11,7 +11,6 @@ import { endScript, restartRun } from "./runLifecycle.ts";
 import { createVectorQuery } from "./searchQueries.ts";
 import { seekTo, skipCountdown } from "./seek.ts";
 import type { AppServices } from "./services.ts";
-import { showShard } from "./showShard.ts";
 import { canShowViolation, showViolation } from "./showViolation.ts";
 import { closeStorefront, openStorefrontForReplica, selectAnsweringReplica } from "./storefront.ts";
 
@@ -62,7 +61,7 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
     case "writeTwice":
       return await (await import("./conflictDemo.ts")).writeTwice(services);
     case "showShard":
-      return await showShard(services, action.shard);
+      return store.getState().showShard(action.shard);
     case "skip":
       return await skipCountdown(services, action.countdown);
     case "seek":

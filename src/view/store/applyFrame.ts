@@ -5,7 +5,6 @@
 
 import { deepEqual, keepIfEqual } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import type { Micros } from "../../base/units.ts";
 import { isDiagramName } from "../../model/protocol/diagrams.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClientFrame, Frame, LagSample, ReplicaFrame } from "../../model/protocol/frame.ts";
@@ -13,8 +12,8 @@ import { isConnected } from "./clusterSelectors.ts";
 import { addConflictMarks } from "./conflictMarks.ts";
 import { findRepeatedElections, getElectionCandidate } from "./electionEvents.ts";
 import { countFailedSearches, countFailedWrites } from "./failedRequests.ts";
-import { whyViewUnavailable } from "./featureSupport.ts";
-import { type BranchStart, type FrameBatch, isBeforeBranch } from "./frameCollector.ts";
+import { isShardView, whyViewUnavailable } from "./featureSupport.ts";
+import { type BranchStart, type FrameBatch, getBranchStart, isBeforeBranch } from "./frameCollector.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membershipView.ts";
 import { listOpenViews, withViews } from "./openViews.ts";
 import { createOutageCollector } from "./outageHistory.ts";
@@ -28,11 +27,12 @@ import {
   type ReplicaSummary,
   type RunState,
 } from "./runState.ts";
-import { isShardOverview, type ShardSelection } from "./shardSelection.ts";
+import { getShownShard, isShardOverview, type ShardSelection } from "./shardSelection.ts";
 import { aggregateShards } from "./shardTotals.ts";
 import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeSeries.ts";
 import { EMPTY_QUERY, type UiState } from "./uiState.ts";
 import type { ViewState, ViewStore } from "./viewStore.ts";
+import type { MainViewName } from "./views.ts";
 
 function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, { controller }: Frame): ReplicaSummary {
   return {
@@ -116,7 +116,10 @@ function selectMarkerEvents(before: RunState, { events }: FrameBatch): readonly 
   return events.filter((event) => !repeated.has(event));
 }
 
-function truncateAtBranch(before: RunState, cut: BranchStart): Pick<RunState, "feed" | "lanes"> {
+function truncateAtBranch(
+  before: Pick<RunState, "feed" | "lanes">,
+  cut: BranchStart,
+): Pick<RunState, "feed" | "lanes"> {
   const feed = before.feed.filter((event) => isBeforeBranch(cut, event));
   return { feed: feed.length === before.feed.length ? before.feed : feed, lanes: truncateLanes(before.lanes, cut) };
 }
@@ -124,7 +127,7 @@ function truncateAtBranch(before: RunState, cut: BranchStart): Pick<RunState, "f
 /** Returns totals over all shards in the shard overview, and otherwise the values of the visible shard or cluster. */
 function shardFacts(before: RunState & ShardSelection, frame: Frame) {
   const { sharded, counters, doomedWrites, verdicts, cuts } = frame;
-  const isWhole = sharded !== undefined && isShardOverview({ sharded, shard: before.shard });
+  const isWhole = sharded !== undefined && isShardOverview({ ...before, sharded });
   const all = isWhole ? aggregateShards(frame, sharded, before) : undefined;
   return {
     sharded: keepIfEqual(before.sharded, sharded),
@@ -200,13 +203,15 @@ function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: 
   });
 }
 
-/** A diagram that is shown stays open, because it says itself why it cannot show the new run. */
+/**
+ * A diagram that is shown stays open, because it says itself why it cannot show the new run. A sharded run starts with
+ * its overview.
+ */
 function closeUnavailableViews(before: ViewState, frame: Frame): Partial<UiState> {
   const open = listOpenViews(before);
-  const kept = open.filter(
-    (picture) =>
-      (picture === before.picture && isDiagramName(picture)) || whyViewUnavailable(frame, picture) === undefined,
-  );
+  const isAvailable = (picture: MainViewName): boolean =>
+    (picture === before.picture && isDiagramName(picture)) || whyViewUnavailable(frame, picture) === undefined;
+  const kept = open.filter((picture) => isAvailable(picture) && !(frame.sharded && isShardView(picture)));
   return kept.length === open.length ? {} : withViews(kept, before);
 }
 
@@ -215,7 +220,6 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   const hasOtherItems = !deepEqual(before.config?.workload.dataset, frame.config.workload.dataset);
   return {
     selection: undefined,
-    shard: undefined,
     storeSearch: undefined,
     heldAnswer: undefined,
     supposed: undefined,
@@ -228,6 +232,7 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     // In a sharded cluster, an open storefront sends a search that changes the run, so only the user may open it.
     ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
     ...closeUnavailableViews(before, frame),
+    shard: undefined,
     ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),
   };
 }
@@ -250,25 +255,19 @@ class HistoryCache {
       this.#byShard.clear();
       return noHistory();
     }
-    if (cut !== undefined) for (const [shard, kept] of this.#byShard) this.#byShard.set(shard, before(cut.at, kept));
     const { feed, feedOmitted, lacksElections, lanes, furthest } = state;
     const own = { feed, feedOmitted, lacksElections, lanes, furthest };
     if (frame.preview !== state.preview) {
       if (state.preview === undefined) this.#behindPreview = own;
       return frame.preview === undefined ? this.#behindPreview : noHistory();
     }
-    const [shown, next] = [state.sharded?.shown, frame.sharded?.shown];
-    if (shown === next || shown === undefined || next === undefined) return own;
-    this.#byShard.set(shown, own);
-    return this.#byShard.get(next) ?? noHistory();
+    const [shown, next] = [getShownShard(state), getShownShard(frame)];
+    if (shown !== next) this.#byShard.set(shown, own);
+    if (cut !== undefined)
+      for (const [shard, kept] of this.#byShard)
+        this.#byShard.set(shard, { ...kept, ...truncateAtBranch(kept, getBranchStart(cut, shard)) });
+    return shown === next ? own : (this.#byShard.get(next) ?? noHistory());
   }
-}
-
-/** Truncates a history at the branch point `at`. Uses time alone, because sequence numbers are per shard. */
-function before(at: Micros, history: History): History {
-  const feed = history.feed.filter((event) => event.at <= at);
-  const sequence = (feed.at(-1)?.sequence ?? -1) + 1;
-  return { ...history, feed, lanes: truncateLanes(history.lanes, { at, sequence }) };
 }
 
 /** Returns a function that updates the store from the frames that were collected since its last call. */
@@ -279,7 +278,8 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const before = store.getState();
     const isNewRun = batch.frame.runId !== before.runId;
     const known = { ...before, ...histories.before(before, batch) };
-    const kept = batch.cut === undefined ? known : { ...known, ...truncateAtBranch(known, batch.cut) };
+    const cut = batch.cut && getBranchStart(batch.cut, getShownShard(batch.frame));
+    const kept = cut === undefined ? known : { ...known, ...truncateAtBranch(known, cut) };
     const { virtualNow, travelled } = batch.frame;
     // After rewinding, a frame does not list the leaders that were elected later.
     const looksBack = virtualNow < travelled.end && kept.lanes.leaderships.length > 0 && batch.cut === undefined;

@@ -4,7 +4,8 @@
  */
 import type { Micros } from "../../base/units.ts";
 import { type ClusterEvent, OBSERVER_SEQUENCE_STEP } from "../../model/protocol/events.ts";
-import type { Frame, LagSample, RecallSample, WriteSample } from "../../model/protocol/frame.ts";
+import type { BranchPoint, Frame, LagSample, RecallSample, WriteSample } from "../../model/protocol/frame.ts";
+import { getShownShard } from "./shardSelection.ts";
 
 /** Where a new branch starts. Any history already recorded after this point belongs to the previous branch. */
 export interface BranchStart {
@@ -18,14 +19,9 @@ export function isBeforeBranch(cut: BranchStart, { sequence }: ClusterEvent): bo
   return sequence < cut.sequence;
 }
 
-/** The beginning of a branch that `frame` is the first to show. Its first event is the command that started it. */
-function findBranchPoint({ events, travelled, virtualNow }: Frame): BranchStart {
-  const [first] = events;
-  if (travelled.since !== undefined)
-    return { sequence: travelled.since.fact + OBSERVER_SEQUENCE_STEP, at: travelled.since.at };
-  return first === undefined
-    ? { sequence: travelled.fact + OBSERVER_SEQUENCE_STEP, at: virtualNow }
-    : { sequence: first.sequence, at: first.at };
+/** Where the branch starts in the history of one shard. */
+export function getBranchStart({ at, facts }: BranchPoint, shard: number): BranchStart {
+  return { at, sequence: (facts[shard] ?? 0) + OBSERVER_SEQUENCE_STEP };
 }
 
 /** The newest frame, and the events and samples of all frames since the last update of the store. */
@@ -37,7 +33,7 @@ export interface FrameBatch {
   readonly recalls: readonly RecallSample[];
   readonly writes: readonly WriteSample[];
   /** The beginning of a new branch since the last update; the earliest one if there were several. */
-  readonly cut: BranchStart | undefined;
+  readonly cut: BranchPoint | undefined;
 }
 
 /** Limit of events that wait for an update of the store. Beyond it, the oldest are dropped and counted. */
@@ -50,15 +46,16 @@ export class FrameCollector {
   #lanes: LagSample[] = [];
   #recalls: RecallSample[] = [];
   #writes: WriteSample[] = [];
-  #branchPoint: BranchStart | undefined;
+  #branchPoint: BranchPoint | undefined;
   #place: { readonly runId: number; readonly branch: number } | undefined;
 
   /** Adds one frame. Content that was collected from another run or branch is dropped. */
   add(frame: Frame): void {
     const before = this.#place;
-    this.#place = { runId: frame.runId, branch: frame.travelled.branch };
+    const { branch, since } = frame.travelled;
+    this.#place = { runId: frame.runId, branch };
     if (before?.runId !== frame.runId) this.#clear();
-    else if (before.branch !== frame.travelled.branch) this.#branch(findBranchPoint(frame));
+    else if (before.branch !== branch && since !== undefined) this.#branch(since, getShownShard(frame));
     this.#frame = frame;
     for (const event of frame.events) this.#events.push(event);
     for (const sample of frame.lanes) this.#lanes.push(sample);
@@ -89,8 +86,9 @@ export class FrameCollector {
     return batch;
   }
 
-  #branch(cut: BranchStart): void {
-    if (this.#branchPoint === undefined || cut.sequence < this.#branchPoint.sequence) this.#branchPoint = cut;
+  #branch(point: BranchPoint, shard: number): void {
+    if (this.#branchPoint === undefined || point.at < this.#branchPoint.at) this.#branchPoint = point;
+    const cut = getBranchStart(point, shard);
     this.#events = this.#events.filter((event) => isBeforeBranch(cut, event));
     this.#lanes = this.#lanes.filter(({ at }) => at <= cut.at);
     this.#recalls = this.#recalls.filter(({ at }) => at <= cut.at);

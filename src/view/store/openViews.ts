@@ -3,7 +3,9 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/comparison.ts";
-import { getViewName, type MainViewName, type ViewName } from "./views.ts";
+import { findShardFor } from "./featureSupport.ts";
+import type { ShardSelection } from "./shardSelection.ts";
+import { getViewName, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 
 /** The selected event or message in the space-time diagram. */
 export type DiagramSelection = Extract<WhyQuestion, { readonly kind: "event" | "message" }>;
@@ -43,11 +45,21 @@ export function listOpenViews({ picture, coveredViews }: OpenViews): readonly Ma
   return picture === "stage" ? [] : [...coveredViews, picture];
 }
 
-/** Opens exactly these views, without checking that the run supports them. Views that stay open keep their selection. */
-export function withViews(pictures: readonly MainViewName[], before?: OpenViews): OpenViews {
+type ViewsAndShard = OpenViews & ShardSelection;
+
+/**
+ * Opens exactly these views, without checking that the run supports them. Views that stay open keep their selection. A
+ * view that needs a shard opens one.
+ */
+export function withViews(
+  pictures: readonly MainViewName[],
+  before?: ViewsAndShard,
+): OpenViews & Pick<ShardSelection, "shard"> {
   const kept = (name: ViewName): OpenViews | undefined =>
     pictures.map(getViewName).includes(name) ? before : undefined;
+  const features = pictures.map((picture) => VIEWS[getViewName(picture)].feature);
   return {
+    ...(before && { shard: findShardFor(before, features) }),
     picture: pictures.at(-1) ?? "stage",
     coveredViews: pictures.slice(0, -1),
     requestedViews: before?.requestedViews && [],
@@ -60,7 +72,7 @@ export function withViews(pictures: readonly MainViewName[], before?: OpenViews)
 }
 
 /** A view that is already open moves to the top. Showing the stage closes every view. */
-export function withViewOnTop(picture: MainViewName, before: OpenViews): OpenViews {
+export function withViewOnTop(picture: MainViewName, before: ViewsAndShard): ReturnType<typeof withViews> {
   const others = listOpenViews(before).filter((open) => getViewName(open) !== getViewName(picture));
   return withViews(picture === "stage" ? [] : [...others, picture], before);
 }

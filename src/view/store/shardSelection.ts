@@ -1,11 +1,34 @@
-/** Tells whether the UI shows the overview of all shards or a single shard. */
+/** Tells whether the UI shows the overview of all shards or a single shard, and which shard to open. */
 
+import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
+import { countUnsuccessful } from "../../model/protocol/requests.ts";
 import type { RunState } from "./runState.ts";
 import type { UiState } from "./uiState.ts";
 
-export type ShardSelection = Partial<Pick<RunState, "sharded"> & Pick<UiState, "shard">>;
+export type ShardSelection = Partial<Pick<RunState, "sharded" | "allShards"> & Pick<UiState, "shard">>;
 
-/** Stays true after a shard is selected, until the first frame for that shard arrives. */
-export function isShardOverview({ sharded, shard }: ShardSelection): boolean {
-  return sharded !== undefined && sharded.shown !== shard;
+/** The overview stays after a shard is selected, until the first frame for that shard arrives. */
+export function isShardOverview({ sharded, shard, allShards }: ShardSelection): boolean {
+  return sharded !== undefined && (shard === undefined || (sharded.shown !== shard && allShards !== undefined));
+}
+
+/** The shard whose events, numbers and replicas the frame or the store has. An unsharded cluster is shard 0. */
+export function getShownShard({ sharded }: Pick<ShardSelection, "sharded">): number {
+  return sharded?.shown ?? 0;
+}
+
+/** Measures of a shard's trouble, the most serious first. */
+const TROUBLES: readonly ((shard: ShardFrame) => number)[] = [
+  ({ broken }) => broken.filter(({ brokenPromise }) => brokenPromise).length,
+  ({ strength }) => Number(strength.isBlocked === true || strength.together < strength.needed),
+  ({ counters, doomedWrites, stranded }) => counters.acknowledgedWritesLost + doomedWrites + (stranded?.count ?? 0),
+  ({ leader, leaderships }) => Number(leader === undefined && leaderships.length > 0),
+  ({ requests }) => countUnsuccessful(requests.writes),
+  ({ strength }) => strength.voters - strength.together,
+];
+
+/** The shard that is in the most serious trouble, or else the first shard. */
+export function findTroubledShard({ shards }: ShardedClusterFrame): number {
+  const amounts = TROUBLES.map((measure) => shards.map(measure)).find((all) => Math.max(...all) > 0);
+  return amounts?.indexOf(Math.max(...amounts)) ?? 0;
 }

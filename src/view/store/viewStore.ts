@@ -7,9 +7,16 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { Branch, BranchName } from "./branch.ts";
-import { FEATURE_OF_DIALOG, selectUnsupportedReason, whyViewUnavailable } from "./featureSupport.ts";
-import { withViewOnTop, withViews } from "./openViews.ts";
+import {
+  FEATURE_OF_DIALOG,
+  findShardFor,
+  isShardView,
+  selectUnsupportedReason,
+  whyViewUnavailable,
+} from "./featureSupport.ts";
+import { listOpenViews, withViewOnTop, withViews } from "./openViews.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
+import { getShownShard } from "./shardSelection.ts";
 import {
   INITIAL_UI_STATE,
   type Notice,
@@ -47,8 +54,13 @@ interface ViewActions {
   readonly showPicture: (picture: MainViewName) => void;
   /** Closes the view that is shown, and uncovers the previous view. */
   readonly closeView: () => void;
-  /** Asks why an event happened: the space-time diagram answers, and a dialog closes. Undefined removes the answer. */
-  readonly askWhy: (why: WhyQuestion | undefined) => void;
+  /** Shows one shard in the open view and in the panels. Undefined returns to the overview of all shards. */
+  readonly showShard: (shard: number | undefined) => void;
+  /**
+   * Asks why an event of `shard` happened, by default of the shard that is shown. The space-time diagram answers, and a
+   * dialog closes. Undefined removes the answer.
+   */
+  readonly askWhy: (why: WhyQuestion | undefined, shard?: number) => void;
   readonly openDialog: (dialog: OpenDialog) => void;
   readonly closeDialog: () => void;
   readonly ask: (question: SearchQuery) => void;
@@ -104,6 +116,31 @@ function withUndoNoticeCleared(after: (state: ViewState) => Partial<UiState>): (
   };
 }
 
+/** The state with another shard open. Selections belong to a shard, and the overview closes the views of a shard. */
+function withShard(state: ViewState, shard: number | undefined): ViewState {
+  if (shard === state.shard || state.sharded === undefined) return state;
+  const views = listOpenViews(state).filter((picture) => shard !== undefined || !isShardView(picture));
+  return {
+    ...state,
+    ...withViews(views, state),
+    shard,
+    why: undefined,
+    spacetimeSelection: undefined,
+    mapReplica: undefined,
+    historyItem: undefined,
+    supposed: undefined,
+    selection: undefined,
+    comparison: undefined,
+    watched: undefined,
+  };
+}
+
+function withWhy(state: ViewState, why: WhyQuestion): ViewState {
+  const view =
+    getViewName(state.picture) === "spacetime" ? {} : { ...withViewOnTop("both", state), isOpenedByWhy: true };
+  return { ...state, ...view, why, dialog: undefined };
+}
+
 function createActions(set: SetState): ViewActions {
   return {
     select: (selection) => set({ selection }),
@@ -113,7 +150,7 @@ function createActions(set: SetState): ViewActions {
       set(
         guard(
           (state) => selectUnsupportedReason(state, FEATURE_OF_DIALOG[dialog.kind]),
-          () => ({ dialog }),
+          (state) => ({ dialog, shard: findShardFor(state, [FEATURE_OF_DIALOG[dialog.kind]]) }),
         ),
       ),
     closeDialog: () => set({ dialog: undefined }),
@@ -130,14 +167,14 @@ function createActions(set: SetState): ViewActions {
         ),
       ),
     closeView: () => set((state) => withViews(state.coveredViews, state)),
-    askWhy: (why) =>
+    showShard: (shard) => set((state) => withShard(state, shard)),
+    askWhy: (why, shard) =>
       set(
         guard(
           (state) => why && whyViewUnavailable(state, "both"),
           (state) => {
             if (why === undefined) return state.isOpenedByWhy ? withViews(state.coveredViews, state) : { why };
-            if (getViewName(state.picture) === "spacetime") return { why, dialog: undefined };
-            return { ...withViewOnTop("both", state), why, dialog: undefined, isOpenedByWhy: true };
+            return withWhy(withShard(state, shard ?? getShownShard(state)), why);
           },
         ),
       ),

@@ -16,7 +16,7 @@ import {
   MODEL_VERSION,
   type ReplicationMode,
 } from "../../../src/model/protocol/config.ts";
-import type { RunInputs, SeekDestination } from "../../../src/model/protocol/session.ts";
+import { type RunInputs, type SeekDestination, totalEvents } from "../../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
@@ -114,12 +114,12 @@ describe("a timeline", () => {
     const room = createCheckpointedTimeline(inputs, END).size.bytes / 4;
     const timeline = new Timeline(inputs, dataset, 100, undefined, room);
     travel(timeline, END);
-    const begins = (event: number) => timeline.replayTo({ event }).run.event;
-    const all = replay(inputs, dataset, END).event;
+    const begins = (event: number) => timeline.replayTo({ shard: 0, event }).run.totalEvents;
+    const all = replay(inputs, dataset, END).totalEvents;
     const ends = Array.from({ length: 20 }, (_, part) => Math.round((all * part) / 20));
     const far = ends.find((event) => event - begins(event) > 700);
     if (far === undefined) throw new Error("no checkpoint is far from the next one");
-    const way = timeline.replayTo({ event: far });
+    const way = timeline.replayTo({ shard: 0, event: far });
     way.advance(() => {
       timeline.look(way.run, way.to);
       return false;
@@ -130,7 +130,9 @@ describe("a timeline", () => {
   it("seeks to the same state as a direct replay under random faults", () => {
     const moment = fc.oneof(
       fc.integer({ min: 0, max: END }).map((at): SeekDestination => micros(at)),
-      fc.integer({ min: 0, max: caseCount(12_000, 3_600) }).map((event): SeekDestination => ({ event })),
+      fc
+        .integer({ min: 0, max: caseCount(12_000, 3_600) })
+        .map((event): SeekDestination => ({ totalEvents: totalEvents(event) })),
     );
     const journey = fc.array(moment, { minLength: 1, maxLength: 4 });
     const property = fc.property(fc.integer({ min: 1, max: 1_000 }), journey, (seed, moments) => {

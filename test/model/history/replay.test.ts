@@ -68,7 +68,7 @@ describe.each(BREAKING.slice(0, caseCount(3, 1)))("the first violation of each g
 
   it("is reached with the original hash and violation count", () => {
     for (const verdict of broken) {
-      const run = replay(inputs, dataset, momentOf(verdict));
+      const run = replay(inputs, dataset, { shard: 0, ...momentOf(verdict) });
       const first = told.broken.get(verdict.name);
       expect(run.hash()).toBe(first?.hash);
       expect(told.hashes).toContain(run.hash());
@@ -83,7 +83,7 @@ describe.each(BREAKING.slice(0, caseCount(3, 1)))("the first violation of each g
   it("is followed by the same history", () => {
     const straight = replay(inputs, dataset, scenario.until).hash();
     for (const verdict of broken) {
-      const run = replay(inputs, dataset, momentOf(verdict));
+      const run = replay(inputs, dataset, { shard: 0, ...momentOf(verdict) });
       for (const timed of inputs.commands.slice(run.state.commands.length)) {
         run.runUntil(timed.at);
         run.take(timed);
@@ -109,7 +109,7 @@ describe("a replay in slices", () => {
 
   it("stops just after the target time if the event never occurs", () => {
     const at = seconds(3);
-    const run = replay(inputs, dataset, { at, sequence: Number.MAX_SAFE_INTEGER });
+    const run = replay(inputs, dataset, { shard: 0, at, sequence: Number.MAX_SAFE_INTEGER });
     expect(run.state.now).toBe(after(at, micros(1)));
   });
 });

@@ -1,12 +1,14 @@
 // Checkpoints, seeking and branching in a sharded cluster.
+
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../src/base/units.ts";
+import { capturePosition } from "../../../src/model/cluster/run.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import type { RunInputs, SeekDestination } from "../../../src/model/protocol/session.ts";
+import { type RunInputs, type SeekDestination, totalEvents } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
 import { randomMachineFaults, shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
@@ -27,7 +29,7 @@ function inputsOf(seed: number, trouble = seed): RunInputs {
 
 function observableState(run: Replay["run"]) {
   const shards = run.clusters.map(({ state }) => ({ now: state.now, counters: state.counters, facts: state.facts }));
-  return { at: run.at, event: run.event, fact: run.fact, hash: run.hash(), shards };
+  return { at: run.at, events: run.totalEvents, hash: run.hash(), shards };
 }
 
 function createCheckpointedTimeline(inputs: RunInputs, until: Micros): Timeline {
@@ -47,17 +49,18 @@ describe("the timeline of a sharded cluster", () => {
       const inputs = inputsOf(seed);
       const timeline = createCheckpointedTimeline(inputs, END);
       expect(timeline.size.checkpoints).toBeGreaterThan(2);
-      const half = Math.floor(replay(inputs, tinyDataset, END).event / 2);
+      const half = Math.floor(replay(inputs, tinyDataset, END).totalEvents / 2);
       const places: readonly SeekDestination[] = [
         micros(3_456_789),
-        { event: half },
-        { event: half + 1 },
+        { totalEvents: totalEvents(half) },
+        { totalEvents: totalEvents(half + 1) },
+        { shard: 1, event: Math.floor(half / 4) },
         seconds(8),
         END,
       ];
       for (const to of places.slice(0, caseCount(5, 1))) {
         const way = timeline.replayTo(to);
-        expect(way.run.event).toBeGreaterThan(0);
+        expect(way.run.totalEvents).toBeGreaterThan(0);
         way.advance();
         expect(observableState(way.run)).toEqual(observableState(replay(inputs, tinyDataset, to)));
       }
@@ -65,7 +68,7 @@ describe("the timeline of a sharded cluster", () => {
       const branch = { ...inputs, commands: [...inputs.commands.filter(({ at }) => at < seconds(5)), ...own] };
       timeline.follow(branch);
       const way = timeline.replayTo(END);
-      expect(way.run.event).toBeGreaterThan(0);
+      expect(way.run.totalEvents).toBeGreaterThan(0);
       way.advance();
       expect(observableState(way.run)).toEqual(observableState(replay(branch, tinyDataset, END)));
     },
@@ -76,11 +79,12 @@ describe("the timeline of a sharded cluster", () => {
       ...inputsOf(2),
       commands: [{ at: seconds(2), command: { kind: "crash", replicaId: 3 } as never }],
     };
-    const way = new Replay(inputs, tinyDataset, { next: "leader", after: { event: 0, fact: 0 }, until: END });
+    const after = Array.from({ length: inputs.config.shards?.count ?? 0 }, () => ({ event: 0, fact: 0 }));
+    const way = new Replay(inputs, tinyDataset, { next: "leader", after, until: END });
     way.advance();
     const again = new Replay(inputs, tinyDataset, {
       next: "leader",
-      after: { event: way.run.event, fact: way.run.fact },
+      after: capturePosition(way.run).clusters,
       until: END,
     });
     again.advance();

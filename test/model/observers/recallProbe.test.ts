@@ -178,7 +178,7 @@ describe("the continuous probe", () => {
     expect(last[2]).toBeGreaterThan(0.5);
 
     const again = copyRun(run, datasetByName("products"));
-    monitorOf(again.state).beginWaiting(again.state, { fact: 0, sampleAt: seconds(12) });
+    monitorOf(again.state).beginWaiting(again.state, { fact: 0, at: seconds(12), sampleAt: seconds(12) });
     again.runUntil(seconds(14));
     expect(monitorOf(again.state).outbox.recalls.map(({ at }) => at)).toEqual([seconds(13), seconds(14)]);
   });

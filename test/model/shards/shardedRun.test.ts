@@ -40,7 +40,7 @@ describe("a cluster with one shard", () => {
       }
       for (const run of [store, cluster]) run.runUntil(seconds(12));
       expect(store.shards[0]?.hash()).toBe(cluster.hash());
-      expect(store.event).toBe(cluster.event);
+      expect(store.totalEvents).toBe(cluster.event);
     },
   );
 });
@@ -302,9 +302,9 @@ describe("a machine with replicas of several shards", () => {
     straight.runUntil(seconds(2));
     let last = -1;
     while (stepped.dueAt < seconds(2)) {
-      const before = stepped.event;
+      const before = stepped.totalEvents;
       expect(stepped.step()).toBe(true);
-      expect(stepped.event).toBe(before + 1);
+      expect(stepped.totalEvents).toBe(before + 1);
       expect(stepped.at).toBeGreaterThanOrEqual(last);
       last = stepped.at;
     }

@@ -6,7 +6,6 @@ import { parseRunDocument, serializeRunDocument } from "../../../src/data/link/r
 import { inEveryMode } from "../../../src/model/protocol/comparison.ts";
 import { setTextQuery } from "../../../src/view/controllers/searchQueries.ts";
 import { toggleSharding } from "../../../src/view/controllers/shardSettings.ts";
-import { showShard } from "../../../src/view/controllers/showShard.ts";
 import { saveShownDrill } from "../../../src/view/storage/shownDrill.ts";
 import { listOpenViews, withViews } from "../../../src/view/store/openViews.ts";
 import type { ViewState } from "../../../src/view/store/viewStore.ts";
@@ -19,7 +18,7 @@ import { captureOpenRun, openRunContent } from "../../../src/view/ui/share/runCo
 import { restoreSelection } from "../../../src/view/ui/share/viewSelection.ts";
 import { r2 } from "../../support/frameBuilders.ts";
 import { healthyTrio } from "../../support/frames.ts";
-import { createHeadlessPage } from "../../support/headlessPage.ts";
+import { createHeadlessPage, openShard } from "../../support/headlessPage.ts";
 
 /** Waits for the first frame, which clears every selection. */
 async function openPage(): Promise<AppServices> {
@@ -100,7 +99,7 @@ it("keeps the map's query and the open shard in a link", async () => {
   expect((await openInOtherPage(page)).question).toEqual(page.store.getState().question);
   await toggleSharding(page);
   await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
-  await showShard(page, 2);
+  await openShard(page, 2);
   page.store.getState().showPicture("logs");
   expect(await openInOtherPage(page)).toMatchObject({ shard: 2, picture: "logs" });
 });

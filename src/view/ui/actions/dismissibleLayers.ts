@@ -4,7 +4,6 @@ import { resetWhatIfValues } from "../../controllers/closePreview.ts";
 import { isWatchingDrillRun, showDrill } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { leaveLessons } from "../../controllers/runLifecycle.ts";
-import { showShard } from "../../controllers/showShard.ts";
 import { returnToLive } from "../../controllers/showViolation.ts";
 import { closeStorefront, isStorefrontOpen } from "../../controllers/storefront.ts";
 import { listUserViews } from "../../controllers/viewNavigation.ts";
@@ -68,7 +67,7 @@ const ORDERED_LAYERS: readonly Layer[] = [
     isSubtle: true,
   },
   { isOpen: ({ supposed }) => supposed !== undefined, close: ({ store }) => store.setState({ supposed: undefined }) },
-  { isOpen: ({ shard }) => shard !== undefined, close: (services) => showShard(services, undefined) },
+  { isOpen: ({ shard }) => shard !== undefined, close: (services) => services.store.getState().showShard(undefined) },
   // The storefront keeps its place while a view covers it.
   {
     isOpen: (state) => state.watched !== undefined && isStorefrontOpen({ ...state, picture: "stage" }),

@@ -17,7 +17,6 @@ import { queueConfigChange } from "../../controllers/configQueue.ts";
 import { dispatchCommand, getLatestState } from "../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../controllers/replicationMode.ts";
-import { showShard } from "../../controllers/showShard.ts";
 import { REAL_RATE } from "../../layout/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../narration/replicationModeText.ts";
 import { pickReplicaToKill } from "../../store/clusterSelectors.ts";
@@ -76,7 +75,7 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
   await notifyOnError(services, async () => {
     // Lesson actions name machines. Inside a single shard the same names would mean replicas, so return to the overview
     // first.
-    if (actions.length > 0 && store.getState().shard !== undefined) await showShard(services, undefined);
+    if (actions.length > 0 && store.getState().shard !== undefined) store.getState().showShard(undefined);
     await session.hold(undefined);
     await session.pause();
     if (at !== undefined) await session.seek(at);

@@ -2,7 +2,6 @@
 import { plural } from "../../../base/formatText.ts";
 import { REPLICA_ITEM_STATES } from "../../../model/protocol/replicaContents.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
-import { showShard } from "../../controllers/showShard.ts";
 import { describeNeighbourResult, describeShardProbe, type ShardMapSearch } from "../../narration/shardMapText.ts";
 import { formatCount } from "../../store/format.ts";
 import type { MapModel } from "../embeddingMap/mapModel.ts";
@@ -69,7 +68,7 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
               type="button"
               className="map-item row wide ink fine round target pad-x-1"
               aria-description="Shows this shard’s replicas"
-              onClick={() => void showShard(services, shard)}
+              onClick={() => services.store.getState().showShard(shard)}
             >
               <b>{shardName(shard)}</b>{" "}
               <span className="grow">

@@ -1,5 +1,4 @@
 /** The narration for a sharded cluster, beside the grid or a single shard. */
-import { showShard } from "../../controllers/showShard.ts";
 import { selectShardedStory } from "../../narration/shardedStories.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import { Button } from "../controls/Button.tsx";
@@ -17,7 +16,7 @@ export function ShardNarration() {
 
 export function BackToShards() {
   const services = useServices();
-  return <Button onClick={() => void showShard(services, undefined)}>Back to all shards</Button>;
+  return <Button onClick={() => services.store.getState().showShard(undefined)}>Back to all shards</Button>;
 }
 
 /** The short form for embedded pages. */

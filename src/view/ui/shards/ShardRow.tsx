@@ -13,7 +13,6 @@ import {
   type ReplicaMove,
   shardName,
 } from "../../../model/protocol/shards.ts";
-import { showShard } from "../../controllers/showShard.ts";
 import type { ShardProblems } from "../../narration/shardProblemLabels.ts";
 import { getRebuildProgress } from "../../narration/shardRepairText.ts";
 import { getShardTerm } from "../../store/shardedSelectors.ts";
@@ -144,7 +143,7 @@ export function ShardRow(row: RowProps) {
   const { shard, frame, machines, answer, trouble, supposedDead, healing, isPlanned, moves, moved, children } = row;
   const services = useServices();
   const { copies, leader } = frame;
-  const open = () => void showShard(services, shard);
+  const open = () => services.store.getState().showShard(shard);
   const onClick = ({ target }: MouseEvent) => {
     if (target instanceof Element && target.closest("button") === null) open();
   };

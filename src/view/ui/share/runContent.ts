@@ -5,6 +5,7 @@ import type { RunContent, SavedRunPosition } from "../../../data/link/runContent
 import { loadBuiltInScenario } from "../../../data/scenarios/loadBuiltIn.ts";
 import { MODEL_VERSION } from "../../../model/protocol/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
+import { type TotalEvents, totalEvents } from "../../../model/protocol/session.ts";
 import { builtInToLoadedScenario } from "../../controllers/builtInScenario.ts";
 import { isDrillShown } from "../../controllers/drillNavigation.ts";
 import { preemptRunChange, queueRunChange } from "../../controllers/runChangeQueue.ts";
@@ -45,8 +46,14 @@ export function waitForFreshFrame(frames: FrameSource): Promise<Frame> {
   });
 }
 
-function getPosition({ virtualNow, counters, runHash }: Frame): SavedRunPosition {
-  return { at: virtualNow, events: counters.eventsProcessed, hash: runHash };
+function countEvents(frame: Frame): TotalEvents {
+  return totalEvents(
+    (frame.sharded?.shards ?? [frame]).reduce((sum, { counters }) => sum + counters.eventsProcessed, 0),
+  );
+}
+
+function getPosition(frame: Frame): SavedRunPosition {
+  return { at: frame.virtualNow, events: countEvents(frame), hash: frame.runHash };
 }
 
 /** Only a paused run is captured with its exact event count and run hash. */
@@ -100,9 +107,9 @@ function findBuiltInScenario(name: string | undefined): LoadedScenario | undefin
 /** Falls back to seeking by time if an older model counted events differently. */
 async function seekToExactEvent({ session, frames }: AppServices, { at, events }: SavedRunPosition): Promise<Frame> {
   const frame = await waitForFrame(frames, ({ opening }) => opening === undefined);
-  if (events === undefined || frame.counters.eventsProcessed >= events) return frame;
-  await session.seek({ event: events });
-  const there = await waitForFrame(frames, ({ counters }) => counters.eventsProcessed >= events);
+  if (events === undefined || countEvents(frame) >= events) return frame;
+  await session.seek({ totalEvents: totalEvents(events) });
+  const there = await waitForFrame(frames, (next) => countEvents(next) >= events);
   if (there.virtualNow === at) return there;
   await session.seek(at);
   return waitForFrame(frames, ({ virtualNow }) => virtualNow === at);

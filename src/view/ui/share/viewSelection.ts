@@ -4,7 +4,6 @@ import { micros } from "../../../base/units.ts";
 import type { SavedSelection } from "../../../data/link/savedSelection.ts";
 import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { createSimilarItemsQuery, setTextQuery } from "../../controllers/searchQueries.ts";
-import { showShard } from "../../controllers/showShard.ts";
 import type { CompareChoices } from "../../store/openViews.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { MainViewName } from "../../store/views.ts";
@@ -78,7 +77,7 @@ export async function restoreSelection(
 ): Promise<void> {
   const { store } = services;
   const { sharded, replicas } = store.getState();
-  if (saved.shard !== undefined && saved.shard < (sharded?.shards.length ?? 0)) await showShard(services, saved.shard);
+  if (saved.shard !== undefined && saved.shard < (sharded?.shards.length ?? 0)) store.getState().showShard(saved.shard);
   if (picture === "map") await restoreQuery(services, saved);
   const { spacetime, why } = saved;
   const replicaId = replicas.find((replica) => replica.replicaId === saved.replica)?.replicaId;

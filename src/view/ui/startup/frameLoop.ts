@@ -103,10 +103,17 @@ const browserClock: FrameClock = {
 };
 
 interface FrameLoopOptions {
-  readonly session: Pick<ClusterSession, "pull"> & SessionActivity;
+  readonly session: Pick<ClusterSession, "pull" | "showShard"> & SessionActivity;
   readonly frames: FrameSource;
   readonly store: ViewStore;
   readonly clock?: FrameClock;
+}
+
+/** The session's current frame, about the shard that the user has opened. */
+export async function pullFrame(session: Pick<ClusterSession, "pull" | "showShard">, store: ViewStore): Promise<Frame> {
+  const { shard, sharded } = store.getState();
+  if (shard !== undefined && shard !== sharded?.shown) await session.showShard(shard);
+  return await session.pull();
 }
 
 /** True for a command issued by the user, rather than by a script, random faults or an expiring fault. */
@@ -190,7 +197,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
     isPulling = true;
     if (clock.now() - activeAt >= SETTLE_MS) finalFrames += 1;
     try {
-      const frame = await session.pull();
+      const frame = await pullFrame(session, store);
       if (isStopped) return;
       if (session.isBusy || isInProgress(frame)) wake();
       // The frames collected until now belong to another history, so the store gets them before the new frame.

@@ -13,6 +13,7 @@ import { describeTimelineMark } from "../../narration/shardedEventText.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
 import type { OutageHistory } from "../../store/outageHistory.ts";
 import type { ShardOverviewState } from "../../store/runState.ts";
+import { getShownShard } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { CanvasSurface, fitCanvas } from "../draw/canvasSurface.ts";
 import { setVisible } from "../draw/domUpdates.ts";
@@ -91,7 +92,8 @@ export class AxisView {
       read: (mark) => axis.getState().readInstant(mark.at, this.#now),
       choose: ({ at, event }) => {
         axis.getState().read(undefined);
-        void seekTo(services, this.#state.allShards !== undefined ? at : { at, sequence: event.sequence });
+        const own = { shard: getShownShard(this.#state), at, sequence: event.sequence };
+        void seekTo(services, this.#state.allShards === undefined ? own : at);
       },
       leave: () => axis.getState().read(undefined),
       words: (mark) => describeTimelineMark(mark, getEventContext(this.#state)),
