@@ -2,6 +2,7 @@
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import { later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
+import { isStuckWithoutLeader } from "../../model/cluster/quorumHealth.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
@@ -40,7 +41,13 @@ function measure(
   };
 }
 
-function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
+interface FailureRun {
+  readonly trial: FailureTrial;
+  /** True if some shard could not get a leader before the repair. Even a rebuild needs one, so waiting cannot help. */
+  readonly wasStuck: boolean;
+}
+
+function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const { setup, failure, zone, absence, leadsController, seed } = task;
   const script = new ScriptedRun(setup, seed);
   const { run, config } = script;
@@ -54,6 +61,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
   const isStopped = (): boolean => haveWritesStopped(readRequests(run), fault);
   const repairAt = script.now;
   const needsRepair = repair.length > 0 && isStopped();
+  const wasStuck = run.clusters.some(({ state }) => isStuckWithoutLeader(state));
   script.act(...repair);
   script.settle(faultLength);
   const isRestart = failure === "rolling-restart" || failure === "leader-restart";
@@ -85,20 +93,20 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
     };
   };
   const trial = conclude();
-  if (trial.recovery !== "never" || failure === "none" || !wasHealthy) return trial;
+  if (trial.recovery !== "never" || failure === "none" || !wasHealthy) return { trial, wasStuck };
   // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
   script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
-  return isStopped() ? trial : conclude();
+  return { trial: isStopped() ? trial : conclude(), wasStuck };
 }
 
 /** If writes resume only with the repair, a second run checks whether they would have resumed by themselves later. */
 export function runFailureTrial(task: FailureTask): FailureTrial {
   const config = configOfSetup(task.setup);
   const restart = ENDED_BY_RESTART.includes(task.failure) ? restartTimeOf(config.cluster) : ZERO;
-  const trial = runFailure(task, later(task.faultLength, restart));
+  const { trial, wasStuck } = runFailure(task, later(task.faultLength, restart));
   const extended = chooseExtendedLength(config, task.faultLength);
-  if (trial.recovery !== "afterRepair" || extended <= trial.faultLength) return trial;
-  const longer = runFailure(task, extended);
+  if (trial.recovery !== "afterRepair" || wasStuck || extended <= trial.faultLength) return trial;
+  const longer = runFailure(task, extended).trial;
   const warning = `Recovery was slow, so the fault was extended to ${toSeconds(extended)} s`;
   return longer.recovery === "alone" ? { ...longer, warning } : trial;
 }

@@ -1,17 +1,18 @@
 import fc from "fast-check";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
-import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { listCellTasks, planDrill } from "../../../src/data/drill/drillPlan.ts";
 import { describeCell, formatCell } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup, DrillTable, TrialTask } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { readFigures } from "../../../src/data/drill/judgeRequests.ts";
 import { runDrill } from "../../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../../src/data/drill/runTrial.ts";
+import { ScriptedRun } from "../../../src/data/drill/scriptedRun.ts";
 import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { createInThreadPool } from "../../../src/host/workerPool.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
@@ -211,6 +212,18 @@ describe("the drill", () => {
     const trial = runFailureTrial({ kind: "failure", setup, failure: "leader-crash", seed: 1, faultLength });
     expect(trial).toMatchObject({ recovery: "alone", warning: expect.stringContaining("extended to 30 s") });
     expect(trial.figures.writeOutageSeconds).toBeCloseTo(15, 0);
+  });
+
+  it.each([
+    ["no replica may lead", { mode: "sync", replicas: 2, controller: { uncleanElection: false } }, 1],
+    ["a leader waits for its followers", { mode: "sync", replicas: 5 }, 2],
+  ] as const)("repeats a run only if waiting can help: %s", (_, cluster, runs) => {
+    const { columns } = planSetups([{ cluster, shards: { count: 2, machines: 5, healAfter: "15s" } }]);
+    const [task] = columns.flatMap((one) => listCellTasks(one, { id: "follower-then-leader", status: "pending" }, 1));
+    const settle = vi.spyOn(ScriptedRun.prototype, "settle");
+    onTestFinished(() => settle.mockRestore());
+    expect(task && runFailureTrial(task).recovery).toBe("afterRepair");
+    expect(settle).toHaveBeenCalledTimes(runs);
   });
 
   it("says so if a cluster does not work even without a failure", async () => {
