@@ -1,9 +1,9 @@
-/** Preset region layouts, each with its write latency and whether writes survive the loss of the first region. */
+/** Preset region layouts, each with its write latency and what the loss of the first region does to writes. */
 import { deepEqual } from "../../../base/equality.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { formatLatency } from "../../store/format.ts";
 import { applyRegionDraft, createRegionDraft, type RegionDraft, type RegionRow } from "./regionDraft.ts";
-import { estimateWriteLatency, survivesRegionOutage } from "./regionTradeOffs.ts";
+import { describeFailoverTime, estimateWriteLatency, mayLoseWrites, survivesRegionOutage } from "./regionTradeOffs.ts";
 
 interface Preset {
   readonly name: string;
@@ -22,10 +22,18 @@ function formatRegions(rows: readonly RegionRow[]): string {
   return rows.length === 0 ? "identical links" : rows.map(({ name, replicas }) => `${name} ${replicas}`).join(", ");
 }
 
-function describeFirstRegionOutage(run: RunConfig): string {
+/** Every preset has its leader in the first region. */
+function FirstRegionOutage({ run }: { readonly run: RunConfig }) {
   const [first] = run.cluster.regions;
   if (first === undefined) return "–";
-  return survivesRegionOutage(run, first) ? "writes continue" : "writes stop";
+  if (!survivesRegionOutage(run, first)) return "writes stop";
+  const pause = describeFailoverTime(run);
+  return (
+    <>
+      {pause === undefined ? "writes continue" : `writes resume after ${pause}`}
+      {mayLoseWrites(run, first) ? <span className="block small strong"> recent writes may be lost</span> : null}
+    </>
+  );
 }
 
 interface PresetTableProps {
@@ -69,7 +77,9 @@ export function PresetTable({ config, planned, onChoose }: PresetTableProps) {
                 </button>
               </th>
               <td className="to-right">{formatLatency(estimateWriteLatency(run))}</td>
-              <td className="to-right">{describeFirstRegionOutage(run)}</td>
+              <td className="to-right">
+                <FirstRegionOutage run={run} />
+              </td>
             </tr>
           );
         })}

@@ -93,18 +93,20 @@ function RegionsForm({ config, first }: RegionsFormProps) {
   };
   return (
     <>
-      <PresetTable config={config} planned={planned} onChoose={setDraft} />
-      {planned === undefined ? (
-        <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_INTERFACE_REPLICAS}.`}</FieldError>
-      ) : (
-        <TradeOffs planned={planned} />
-      )}
-      {draft.rows.length === 0 ? null : (
-        <details ref={own}>
-          <summary className="strong">Custom regions and latencies</summary>
-          <RegionFields draft={draft} onChange={setDraft} />
-        </details>
-      )}
+      <div className="scrolls dialog-rows rows gap-3">
+        <PresetTable config={config} planned={planned} onChoose={setDraft} />
+        {planned === undefined ? (
+          <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_INTERFACE_REPLICAS}.`}</FieldError>
+        ) : (
+          <TradeOffs planned={planned} />
+        )}
+        {draft.rows.length === 0 ? null : (
+          <details ref={own}>
+            <summary className="strong">Custom regions and latencies</summary>
+            <RegionFields draft={draft} onChange={setDraft} />
+          </details>
+        )}
+      </div>
       <div className="line wrap last">
         <Button onClick={close}>Cancel</Button>
         <Button kind="main" {...ariaButtonProps(!isTooMany, start)}>

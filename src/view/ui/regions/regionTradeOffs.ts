@@ -1,7 +1,7 @@
 /** Estimates a region layout's write latency, and which region outages it survives. */
 
 import { type ReplicaId, replicaId, replicaIds } from "../../../base/ids.ts";
-import { type Micros, ZERO } from "../../../base/units.ts";
+import { after, type Micros, ZERO } from "../../../base/units.ts";
 import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { Region, RunConfig } from "../../../model/protocol/config.ts";
 import { listSinglePointsOfFailure } from "../../../model/protocol/controllerMembers.ts";
@@ -11,8 +11,9 @@ import {
   firstAssignmentOf,
   replicasToAcknowledge,
   silenceLimitOf,
+  usesRegionalQuorums,
 } from "../../../model/protocol/effectiveConfig.ts";
-import { canSustainWrites, quorumRulesOf } from "../../../model/protocol/quorumRules.ts";
+import { canSustainWrites, keepsWritesOnFailover, quorumRulesOf } from "../../../model/protocol/quorumRules.ts";
 import { replicationDelays } from "../../../model/protocol/roundTrips.ts";
 import { describeDuration, formatList } from "../../store/format.ts";
 
@@ -61,6 +62,21 @@ export function survivesRegionOutage(config: RunConfig, { name, replicas }: Regi
   return canSustainWrites(quorumRulesOf(cluster, assignment.members, { controller }), remaining, leader);
 }
 
+/** How long writes pause if the leader's region fails; undefined without a leader. */
+export function describeFailoverTime({ cluster }: RunConfig): string | undefined {
+  const { controller } = cluster;
+  if (controller !== undefined)
+    return `about ${describeDuration(after(silenceLimitOf(controller), controller.promotionTime ?? ZERO))}`;
+  const timeout = electionTimeoutOf(cluster);
+  return timeout && `${describeDuration(timeout.min)} or more`;
+}
+
+/** True if the other regions may carry on without a write that was acknowledged in `region`, where the leader is. */
+export function mayLoseWrites({ cluster }: RunConfig, { replicas }: Region): boolean {
+  if (hasLeader(cluster)) return !keepsWritesOnFailover(cluster);
+  return usesRegionalQuorums(cluster) || replicasToAcknowledge(cluster) <= replicas.length;
+}
+
 /** Sentences about the regions that may fail, and about the election if the leader's region fails. */
 export function describeRegionOutages(config: RunConfig): string {
   const { regions, controller } = config.cluster;
@@ -80,6 +96,8 @@ export function describeRegionOutages(config: RunConfig): string {
       `If ${home.name} fails, a new leader must be elected first. The election starts ${describeDuration(timeout.min)} to ${describeDuration(timeout.max)} later.`,
     );
   }
+  if (home !== undefined && spare.includes(home) && mayLoseWrites(config, home))
+    sentences.push(`Recent writes may be lost if ${home.name} fails.`);
   if (controller !== undefined) {
     const { zones } = listSinglePointsOfFailure(config);
     const place =
