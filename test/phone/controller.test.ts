@@ -50,11 +50,11 @@ it("sketches the in-sync set and an isolated controller", async () => {
   const sides = sketchCluster((await follow()).state).map((side) =>
     side.flatMap(({ name, role }) => (role === "client" ? [] : `${name} ${role}`)),
   );
-  expect(sides).toEqual([["r1 leader", "r2 in sync", "r3 not in sync"], ["controller up"]]);
+  expect(sides).toEqual([["r1 leader", "r2 in sync", "r3 not waited for"], ["controller up"]]);
   expect(buildLogTable(await session.pull()).rows.map(({ note }) => note)).toEqual([
     undefined,
     undefined,
-    "not in sync",
+    "not waited for",
   ]);
 });
 

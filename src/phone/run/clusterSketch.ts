@@ -5,14 +5,15 @@ import { remainingReplicas } from "../../model/cluster/membership.ts";
 import type { ClusterState } from "../../model/cluster/state.ts";
 import type { Member } from "../../model/cluster/world.ts";
 import { conditionOf } from "../../model/protocol/controllerMembers.ts";
+import { getInSyncStatus } from "../../model/protocol/inSyncStatus.ts";
 
 /** The replicas, clients and controller on each side of a partition. A connected cluster has one side. */
 export type ClusterSketch = readonly (readonly { readonly name: string; readonly role: string }[])[];
 
-function describeRole({ id, alive, status: { role } }: Member, { controller }: ClusterState): string {
+function describeRole({ id, alive, status: { role } }: Member, { controller, config }: ClusterState): string {
   if (!alive) return "down";
   if (controller !== undefined && role === "follower")
-    return controller.assignment.inSync.includes(id) ? "in sync" : "not in sync";
+    return getInSyncStatus(id, controller.assignment, config.cluster);
   return role === "peer" ? "replica" : role === "preCandidate" ? "candidate" : role;
 }
 

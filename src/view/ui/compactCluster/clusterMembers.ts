@@ -4,6 +4,7 @@ import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
 import type { ControllerFrame, ControllerGroupView } from "../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { getInSyncStatus } from "../../../model/protocol/inSyncStatus.ts";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import {
   CONDITION_LABELS,
@@ -72,8 +73,9 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
   const { replicaId: id, alive, status, membership } = replica;
   const term = status.role === "peer" ? undefined : status.currentTerm;
   const hue = term === undefined ? findLeaderlessHue(replica, frame) : stageHues(frame)(term);
-  const isOutOfSync =
-    status.role !== "leader" && isVotingMember(replica) && frame.controller?.assignment.inSync.includes(id) === false;
+  const { controller, config } = frame;
+  const isFollowing = controller !== undefined && status.role !== "leader" && isVotingMember(replica);
+  const inSync = isFollowing ? getInSyncStatus(id, controller.assignment, config.cluster) : undefined;
   // The logs have the same short word for a replica that takes no entries.
   const faults = listMachineFaults(replica).map(({ kind, words }) => ({
     kind,
@@ -92,7 +94,7 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
       ? [
           ...faults,
           ...(status.takeover ? [{ words: "taking over" }] : []),
-          ...(isOutOfSync ? [{ words: "not in sync" }] : []),
+          ...(inSync === "not in sync" ? [{ words: inSync }] : []),
         ]
       : [],
   };

@@ -73,7 +73,11 @@ function Row({ row }: { readonly row: LogRow }) {
           <b className="bold">{nameOf(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
         </span>
         <span className="quiet">term {row.term}</span>
-        {row.note === undefined ? null : <span className="logs-note">{row.note}</span>}
+        {row.note === undefined ? null : (
+          <span className="logs-note" data-calm={row.note === "not waited for" ? "" : undefined}>
+            {row.note}
+          </span>
+        )}
       </p>
       {row.cells.map((cell) => (
         <span key={cell.from} className="logs-cell" data-wide={cell.to > cell.from ? "" : undefined}>

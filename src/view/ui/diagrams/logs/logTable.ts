@@ -1,6 +1,7 @@
 /** Arranges the replicas' logs in a frame as a table, with a row for each replica and columns of log indices. */
 import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, ReplicaFrame, TermRange } from "../../../../model/protocol/frame.ts";
+import { getInSyncStatus } from "../../../../model/protocol/inSyncStatus.ts";
 import type { FollowerStatus, Role } from "../../../../model/protocol/step.ts";
 import { stableTermHues } from "../../draw/termHues.ts";
 
@@ -74,7 +75,7 @@ function chooseColumns(
 }
 
 function findNote(
-  { cuts, flights, controller }: Frame,
+  { cuts, flights, controller, config }: Frame,
   replicas: readonly ReplicaFrame[],
   replica: ReplicaFrame,
 ): string | undefined {
@@ -90,7 +91,8 @@ function findNote(
     ({ from, shape, lostAt }) => from === id && shape === "refused" && lostAt === undefined,
   );
   if (isRejecting && status.role === "follower") return "rejects";
-  return controller?.assignment.inSync.includes(id) === false ? "not in sync" : undefined;
+  const inSync = controller && getInSyncStatus(id, controller.assignment, config.cluster);
+  return inSync === "in sync" ? undefined : inSync;
 }
 
 /**
