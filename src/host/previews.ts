@@ -72,6 +72,7 @@ async function createHistoryQueries(
     itemHistory: async (id) => (await travel().diagrams()).itemHistory(id, place),
     itemCopies: async (id) =>
       listItemCopies(getShard(place.held ?? (await replayInSlices(request, clock)).way.run, shard).state, id),
+    writeList: (question) => travel().writeList(question, place),
     load: async () => (await travel().diagrams()).load(place),
     backups: async (category) => (await travel().diagrams()).backups(category, place),
     why: (question) => travel().why(question, shard),

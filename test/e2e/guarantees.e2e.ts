@@ -9,7 +9,7 @@ async function openAfterLostWrites(page: import("@playwright/test").Page): Promi
   await pause(page);
   // Until r1 has followed the new leader, most of the writes are still in its log.
   await seekAndWait(page, 15.5);
-  await expect(page.getByRole("button", { name: /: 40 acknowledged writes lost\. Show all guarantees/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /: 40 acknowledged writes lost\. List the writes/ })).toBeVisible();
 }
 
 test("a loss that the mode allows is counted and shown, and returning restores the run hash", {
@@ -17,11 +17,12 @@ test("a loss that the mode allows is counted and shown, and returning restores t
 }, async ({ page }) => {
   await openAfterLostWrites(page);
   const { instant, hash } = await readSettledState(page);
-  const chip = page.getByRole("button", { name: /Show all guarantees/ });
+  const chip = page.getByRole("banner").getByRole("button", { name: /List the writes/ });
   await expect(chip).toHaveAccessibleName(
     /^40 lost: not guaranteed by asynchronous replication: 40 acknowledged writes lost/,
   );
   await chip.click();
+  await page.getByRole("dialog", { name: "Lost writes" }).getByRole("button", { name: "Show the guarantees" }).click();
   const dialog = page.getByRole("dialog", { name: "Guarantees" });
   await expect(dialog.getByText(/40 acknowledged writes are lost: only r1 had them/)).toBeVisible();
   await dialog.getByRole("button", { name: "Show me: Acknowledged writes lost" }).click();

@@ -214,6 +214,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
       this.conflictsAsked.push(question);
       return this.conflictsNow;
     },
+    writeList: async () => ({ lost: [], failed: [] }),
     itemCopies: async () => [],
     itemHistory: async (id) => ({
       id,

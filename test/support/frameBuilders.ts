@@ -215,7 +215,9 @@ export function aRequestStatus(parts: Partial<RequestStatus> = {}): RequestStatu
   const attempts = succeeded + succeededLate + failed + open;
   const counts = { requests: attempts + skipped, attempts, succeeded, succeededLate, failed, skipped, open };
   const times = { lastSucceededAt: undefined, lastFailedAt: undefined };
-  return { ...counts, ...times, failingClients: [], failuresByClient: {}, ...parts };
+  const failuresByClient =
+    failed + succeededLate + skipped === 0 ? {} : { c1: { failed, unknown: 0, succeededLate, skipped } };
+  return { ...counts, ...times, failingClients: [], failuresByClient, ...parts };
 }
 
 /** The requests that belong to {@link calmCounters}. */

@@ -1,6 +1,6 @@
 import type { ClusterState } from "../../src/model/cluster/state.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import { summarizeRequests } from "../../src/model/observers/requestFigures.ts";
+import { countWriteOutcomes, summarizeRequests } from "../../src/model/observers/requestFigures.ts";
 
 /** What the clients of a cluster or shard have experienced so far. */
 export function clientFiguresOf(state: ClusterState) {
@@ -9,5 +9,5 @@ export function clientFiguresOf(state: ClusterState) {
 
 /** The writes that timed out without an answer, whether or not they were acknowledged later. */
 export function countTimedOutWrites(state: ClusterState): number {
-  return monitorOf(state).requests.unknownWrites + clientFiguresOf(state).writes.succeededLate;
+  return countWriteOutcomes(monitorOf(state).requests).unknown + clientFiguresOf(state).writes.succeededLate;
 }

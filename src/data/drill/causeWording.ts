@@ -11,7 +11,8 @@ import type { OptionPath } from "../databases/settings/settingTable.ts";
 import type { FailureId } from "./failures.ts";
 
 export interface CauseContext extends RunConfig {
-  readonly failure: FailureId;
+  /** Undefined for a run that the drill has not scripted. */
+  readonly failure?: FailureId;
   /** Such as "the controller (etcd)". */
   readonly controllerName: string;
 }

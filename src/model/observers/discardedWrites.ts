@@ -64,7 +64,7 @@ export function countRecoveredWrites({ recovered }: DiscardedWrites): number {
   return countInRanges(recovered);
 }
 
-function findAcknowledgedId(
+export function findAcknowledgedId(
   ids: EntryIds,
   { requestId, version, latency }: Acknowledgement,
   { members, now }: ClusterView,

@@ -68,11 +68,24 @@ export class LossRecorder {
     return mergeLosses(writes < 0 ? [rest] : writes > 0 ? [...known, rest] : known);
   }
 
+  /** Returns a function that tells why a write is lost, if it is. It does not know which writes were overwritten. */
+  indexCauses(): (requestId: RequestId) => LossKind {
+    const writes = new Map(this.#writes.map((write) => [write.requestId, write]));
+    return (requestId) => {
+      const write = writes.get(requestId);
+      return write === undefined ? "unknown" : this.#findCause(write);
+    };
+  }
+
+  #findCause({ risk, at }: RecordedWrite): LossKind {
+    return risk ?? this.#findErasure(at) ?? "unknown";
+  }
+
   #listOverruled(): readonly LossGroup[] {
     const canSurvive = createSurvivalTest(this.#state, monitorOf(this.#state).truth);
     return this.#writes
       .filter(({ version, isGone }) => isGone || !canSurvive(version))
-      .map(({ at, risk }) => ({ kind: risk ?? this.#findErasure(at) ?? "unknown", writes: 1, from: at, to: at }));
+      .map((write) => ({ kind: this.#findCause(write), writes: 1, from: write.at, to: write.at }));
   }
 
   #findErasure(since: Micros, replica?: ReplicaId): LossKind | undefined {

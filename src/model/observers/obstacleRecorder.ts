@@ -61,7 +61,8 @@ export class ObstacleRecorder {
   split(client: ClientId, wait: TimeSpan): readonly OutagePhase[] {
     this.#access.flush();
     const { changes, endings } = this.#recordOf(client);
-    return splitWait(changes, endings, wait);
+    const first = changes.findLastIndex(({ at }) => at <= wait.from);
+    return splitWait(changes.slice(Math.max(0, first)), endings, wait);
   }
 
   #recordOf(client: ClientId): ClientRecord {

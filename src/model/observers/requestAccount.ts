@@ -44,6 +44,8 @@ interface EndedWait extends Readonly<Wait> {
 export interface RequestStream {
   readonly client: ClientId;
   readonly counts: { -readonly [Name in keyof RequestCounts]: number };
+  /** The failed writes that may have taken effect nevertheless. */
+  unknown: number;
   wait: Wait | undefined;
   /** The longest completed wait. */
   longestWait: EndedWait | undefined;
@@ -57,8 +59,6 @@ export interface RequestStream {
 
 /** The streams of each kind are indexed by the client's slot. */
 export interface RequestAccount extends Readonly<Record<RequestKind, readonly RequestStream[]>> {
-  /** The failed writes that may have taken effect nevertheless. */
-  unknownWrites: number;
   readonly writeOutages: OutageHistory;
   /** When a write last failed, if the workload has kept running and no client's write has succeeded since. */
   writesFailingAt: Micros | undefined;
@@ -73,6 +73,7 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
     clientIds(clients).map((client) => ({
       client,
       counts: createRequestCounts(),
+      unknown: 0,
       wait: undefined,
       longestWait: undefined,
       newestStartedAt: ZERO,
@@ -85,7 +86,6 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
     writes: createStreams(),
     reads: createStreams(),
     searches: createStreams(),
-    unknownWrites: 0,
     writeOutages: { spans: [], omitted: 0 },
     writesFailingAt: undefined,
   };
@@ -140,13 +140,13 @@ export function recordRequestEvent(account: RequestAccount, event: RequestEvent,
     case "failed":
     case "unknown":
       counts[step === "skipped" ? step : "failed"] += 1;
-      if (step === "unknown") account.unknownWrites += 1;
+      if (step === "unknown") stream.unknown += 1;
       recordFailure(account, stream, event, workload);
       break;
     case "succeededLate":
     case "reopened":
       counts.failed -= 1;
-      account.unknownWrites -= 1;
+      stream.unknown -= 1;
       // A real client would not see a late acknowledgement, so it ends no outage.
       if (step === "succeededLate") counts.succeededLate += 1;
       else recordOpening(account, stream, event);

@@ -2,7 +2,15 @@
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import { earlier, later, type Micros, micros, seconds, toMillis } from "../../base/units.ts";
 import type { ClientFigures, Report, RequestCounts } from "../protocol/report.ts";
-import { countUnsuccessful, type RequestKind, type RequestStatus, type RequestsFrame } from "../protocol/requests.ts";
+import {
+  addFailures,
+  countUnsuccessful,
+  type FailureCounts,
+  NO_FAILURES,
+  type RequestKind,
+  type RequestStatus,
+  type RequestsFrame,
+} from "../protocol/requests.ts";
 import {
   addOutageSpan,
   createOutageSpan,
@@ -75,9 +83,9 @@ export function buildClientsReport(streams: RequestStreams, now: Micros): Report
 /** The outcomes of writes by what the cluster did: a late acknowledgement counts, and "failed" had no effect. */
 export function countWriteOutcomes({
   writes,
-  unknownWrites: unknown,
 }: RequestAccount): Pick<Report["writes"], "attempted" | "acknowledged" | "failed" | "unknown" | "skipped" | "open"> {
   const { requests, succeeded, succeededLate, failed, skipped, open } = sumRequestCounts(writes);
+  const unknown = writes.reduce((sum, stream) => sum + stream.unknown, 0);
   const acknowledged = succeeded + succeededLate;
   return { attempted: requests, acknowledged, failed: failed - unknown, unknown, skipped, open };
 }
@@ -100,10 +108,11 @@ function pickLatest(a: Micros | undefined, b: Micros | undefined): Micros | unde
 
 function describeStatus(streams: readonly RequestStream[], now: Micros): RequestStatus {
   const failing = streams.filter((stream) => isFailing(stream, now));
-  const failuresByClient: Record<string, number> = {};
-  for (const { client, counts } of streams) {
-    const failures = countUnsuccessful(counts);
-    if (failures > 0) failuresByClient[nameOf(client)] = (failuresByClient[nameOf(client)] ?? 0) + failures;
+  const failuresByClient: Record<string, FailureCounts> = {};
+  for (const { client, counts, unknown } of streams) {
+    if (countUnsuccessful(counts) === 0) continue;
+    const own = { ...counts, failed: counts.failed - unknown, unknown };
+    failuresByClient[nameOf(client)] = addFailures(failuresByClient[nameOf(client)] ?? NO_FAILURES, own);
   }
   return {
     failingClients: listClients(failing),

@@ -28,10 +28,10 @@ export function observeSpanRequests(state: ClusterState): SpanRequests {
   const adoptEarlierWrite = ({ client, requestId, startedAt }: RequestEvent): void => {
     if (startedAt >= from || requestId === undefined || inherited.has(requestId)) return;
     inherited.add(requestId);
-    const { counts } = present(account.writes[clientSlotOf(client)], "the client of a write");
-    counts.requests += 1;
-    counts.failed += 1;
-    account.unknownWrites += 1;
+    const stream = present(account.writes[clientSlotOf(client)], "the client of a write");
+    stream.counts.requests += 1;
+    stream.counts.failed += 1;
+    stream.unknown += 1;
   };
   const observer: Observer = {
     request: (event) => {

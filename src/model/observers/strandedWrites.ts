@@ -10,6 +10,7 @@ import { liveLeader, type Member } from "../cluster/world.ts";
 import { hasLeader } from "../protocol/clusterTraits.ts";
 import type { Frame } from "../protocol/frame.ts";
 import { meetsQuorum, quorumRulesOf } from "../protocol/quorumRules.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { findContenders } from "./logSurvival.ts";
 import type { Losses } from "./lostWrites.ts";
@@ -30,27 +31,37 @@ function findViableLeaders(cluster: ClusterView, truth: GroundTruth, leader: Mem
   });
 }
 
-/** The frame's part about stranded writes; empty if there are none. */
-export function buildStrandedPart(
+function listMembers({ members }: ClusterView, { slots }: GroundTruth): readonly Member[] {
+  return members.filter(({ id }) => slots.includes(slotOf(id)));
+}
+
+export function listStrandedWrites(
   cluster: ClusterView,
   truth: GroundTruth,
   { doomed }: Losses,
-): Pick<Frame, "stranded"> {
-  if (truth.unsettled.size === 0 || !hasLeader(cluster.config.cluster)) return {};
+): readonly AcknowledgedWrite[] {
+  if (truth.unsettled.size === 0 || !hasLeader(cluster.config.cluster)) return [];
   const leader = liveLeader(cluster);
   const viable = findViableLeaders(cluster, truth, leader);
-  if (leader !== undefined && viable.includes(leader)) return {};
+  if (leader !== undefined && viable.includes(leader)) return [];
   const contenders = findContenders(cluster, truth, leader);
-  const members = cluster.members.filter(({ id }) => truth.slots.includes(slotOf(id)));
+  const members = listMembers(cluster, truth);
   const running = listRunningReplicas(cluster);
-  const writes = unsettledWrites(truth).filter((write) => {
+  return unsettledWrites(truth).filter((write) => {
     if (write.lost || doomed.has(write)) return false;
     const rivals = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
     const protects = (one: Member): boolean =>
       viable.includes(one) || (running.includes(one.id) && filterReachable(cluster, one.id, rivals).length > 0);
     return rivals.length > 0 && !members.some((one) => isHeldBy(write, slotOf(one.id)) && protects(one));
   });
+}
+
+/** The frame's part about stranded writes; empty if there are none. */
+export function buildStrandedPart(cluster: ClusterView, truth: GroundTruth, losses: Losses): Pick<Frame, "stranded"> {
+  const writes = listStrandedWrites(cluster, truth, losses);
   if (writes.length === 0) return {};
-  const holders = members.map(({ id }) => id).filter((id) => writes.some((write) => isHeldBy(write, slotOf(id))));
+  const holders = listMembers(cluster, truth)
+    .map(({ id }) => id)
+    .filter((id) => writes.some((write) => isHeldBy(write, slotOf(id))));
   return { stranded: { count: writes.length, holders } };
 }

@@ -29,6 +29,28 @@ export interface RequestEvent {
   readonly requestId?: RequestId;
 }
 
+/** The ways in which a request fails for its client. A write that has `failed` was refused, and took no effect. */
+export const FAILURE_STEPS = [
+  "failed",
+  "unknown",
+  "succeededLate",
+  "skipped",
+] as const satisfies readonly RequestStep[];
+export type FailureStep = (typeof FAILURE_STEPS)[number];
+export type FailureCounts = Readonly<Record<FailureStep, number>>;
+
+export const NO_FAILURES: FailureCounts = { failed: 0, unknown: 0, succeededLate: 0, skipped: 0 };
+
+export function addFailures(a: FailureCounts, b: FailureCounts): FailureCounts {
+  const sum = { ...a };
+  for (const step of FAILURE_STEPS) sum[step] += b[step];
+  return sum;
+}
+
+export function countFailures(counts: FailureCounts): number {
+  return FAILURE_STEPS.reduce((sum, step) => sum + counts[step], 0);
+}
+
 /** The requests that their clients experienced as failures. */
 export function countUnsuccessful({ failed, skipped, succeededLate }: RequestCounts): number {
   return failed + skipped + succeededLate;
@@ -38,8 +60,8 @@ export function countUnsuccessful({ failed, skipped, succeededLate }: RequestCou
 export interface RequestStatus extends RequestCounts {
   /** Clients that are still trying, and have had a failure since their last success in some shard. */
   readonly failingClients: readonly ClientId[];
-  /** {@link countUnsuccessful} for each client that has had a failure, by its name. */
-  readonly failuresByClient: Readonly<Record<string, number>>;
+  /** The failures of each client that has had any, by its name. They add up to {@link countUnsuccessful}. */
+  readonly failuresByClient: Readonly<Record<string, FailureCounts>>;
   readonly lastSucceededAt: Micros | undefined;
   readonly lastFailedAt: Micros | undefined;
 }

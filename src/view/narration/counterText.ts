@@ -1,21 +1,36 @@
 /** Explains the counters of failed requests, and of lost and recovered writes. */
 import { plural } from "../../base/formatText.ts";
-import { REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
-import { countFailedRequests, countFailedWrites, type FailedRequests } from "../store/failedRequests.ts";
+import { countFailures, type FailureCounts, REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
+import { type RunWithHistory, selectDrillResult } from "../store/drillResult.ts";
+import { countFailedRequests, type FailedRequests, selectWriteFailures } from "../store/failedRequests.ts";
 import { formatCount, formatList } from "../store/format.ts";
+import type { LossFigures } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 
-export function describeFailedWrites({ requests }: Pick<RunState, "requests">): string | undefined {
-  const total = countFailedWrites({ requests });
-  if (requests === undefined || total === 0) return undefined;
-  const { failed, skipped, succeededLate } = requests.writes;
+export function describeFailedWrites(state: RunWithHistory & Pick<RunState, "requests">): string | undefined {
+  const counts = selectWriteFailures(state);
+  const total = countFailures(counts);
+  if (total === 0) return undefined;
+  const { failed, unknown, skipped, succeededLate } = counts;
   const parts = [
-    failed > 0 ? plural(failed, "timed out or was refused", "timed out or were refused") : [],
+    failed > 0 ? `${plural(failed, "was", "were")} refused (certainly not applied)` : [],
+    unknown > 0 ? `${plural(unknown, "has", "have")} an unknown outcome (possibly applied)` : [],
     succeededLate > 0 ? `${plural(succeededLate, "was", "were")} acknowledged only after the timeout` : [],
     skipped > 0 ? `${plural(skipped, "was", "were")} not sent because too many requests were waiting` : [],
   ];
-  return `${plural(total, "write")} failed: ${formatList(parts.flat())}.`;
+  const omitted = formatList(selectDrillResult(state)?.isolatedClients ?? []);
+  return `${plural(total, "write")} failed: ${formatList(parts.flat())}.${omitted && ` The drill leaves out ${omitted}.`}`;
+}
+
+/** The note beside the counter of failed writes, such as "5 refused, 2 unknown". */
+export function summarizeFailedWrites(counts: FailureCounts): string | undefined {
+  const { failed, unknown } = counts;
+  const parts = [
+    failed > 0 ? `${formatCount(failed)} refused` : [],
+    unknown > 0 ? `${formatCount(unknown)} unknown` : [],
+  ];
+  return unknown > 0 && unknown === countFailures(counts) ? "outcome unknown" : parts.flat().join(", ") || undefined;
 }
 
 const SINGULAR: Readonly<Record<RequestKind, string>> = { writes: "write", reads: "read", searches: "search" };
@@ -49,20 +64,32 @@ export interface RunSummary extends Omit<GuaranteeSummary, "state"> {
 export function summarizeRun(
   facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
   failed: FailedRequests,
-  isLossPending = false,
+  losses: LossFigures,
   stranded?: number,
 ): RunSummary {
-  const summary = summarizeGuarantees(facts, isLossPending);
+  const summary = summarizeGuarantees(facts, losses);
   if (stranded !== undefined && (summary.state === "intact" || summary.state === "counted")) {
     const sentence = `${plural(stranded, "write")} at risk`;
-    return { state: "failed", note: "", sentence, short: `${formatCount(stranded)} at risk` };
+    return {
+      state: "failed",
+      note: "",
+      sentence,
+      short: `${formatCount(stranded)} at risk`,
+      ...(stranded > 0 && { list: "lost" }),
+    };
   }
   const total = failed.writes + failed.reads + failed.searches;
   if (summary.state === "intact" && total > 0) {
     const failures = listFailures(failed);
     const subject = failures.length === 1 ? formatList(failures) : plural(total, "request");
     const sentence = `${subject} failed, ${total === failed.writes ? "none" : "nothing"} lost`;
-    return { state: "failed", note: "", sentence, short: `${formatCount(total)} failed` };
+    return {
+      state: "failed",
+      note: "",
+      sentence,
+      short: `${formatCount(total)} failed`,
+      ...(failed.writes > 0 && { list: "failed" }),
+    };
   }
   const { writesRecovered, writesDiscarded } = facts.counters ?? {};
   if (summary.state !== "counted" || writesRecovered === undefined || writesDiscarded !== undefined) return summary;

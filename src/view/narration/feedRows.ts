@@ -1,5 +1,5 @@
 /**
- * Groups related events into expandable rows of the event feed. One rollback can lose hundreds of writes, and an
+ * Groups related events into single rows of the event feed. One rollback can lose hundreds of writes, and an
  * isolated replica can start hundreds of elections.
  */
 import { plural } from "../../base/formatText.ts";
@@ -7,10 +7,9 @@ import { nameOf } from "../../base/ids.ts";
 import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
 import { formatCount, formatNames } from "../store/format.ts";
-import { describeEvent, describeWriteVersion, type NarrationContext } from "./eventText.ts";
-import { formatItem } from "./itemNames.ts";
+import { describeEvent, type NarrationContext } from "./eventText.ts";
 
-export type LossEvent = Extract<ClusterEvent, { readonly source: "world" }> & {
+type LossEvent = Extract<ClusterEvent, { readonly source: "world" }> & {
   readonly fact: Extract<WorldEvent, { readonly kind: "writeLost" }>;
 };
 
@@ -187,7 +186,7 @@ function describeElection({ replicaId, elections, isAtLeast }: Extract<FeedRow, 
 function describeUnknown(writes: readonly UnknownEvent[]): string {
   const clients = new Set(writes.map(({ clientId }) => clientId));
   const were = clients.size === 1 ? "was" : "were";
-  return `${formatNames([...clients].sort((a, b) => a - b))} ${were} not told whether ${formatCount(writes.length)} writes took effect: outcome unknown, not failed`;
+  return `${formatNames([...clients].sort((a, b) => a - b))} ${were} not told whether ${formatCount(writes.length)} writes took effect: outcome unknown`;
 }
 
 /** A row as one sentence without a full stop: "172 acknowledged writes lost when r1 rolled back". */
@@ -202,9 +201,4 @@ export function describeFeedRow(row: FeedRow, context: NarrationContext): string
     case "elections":
       return describeElection(row);
   }
-}
-
-/** One lost write in words: "Linen shirt (p-042), entry 42 of term 3". */
-export function describeLostWrite({ fact }: LossEvent, context: NarrationContext): string {
-  return `${formatItem(fact.id, context)}, ${describeWriteVersion(fact.version)}`;
 }

@@ -5,8 +5,9 @@
 import { plural } from "../../base/formatText.ts";
 import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../model/protocol/verdict.ts";
 import { formatCount } from "../store/format.ts";
-import { countLostWrites } from "../store/lostWrites.ts";
+import { countLostWrites, type LossFigures } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
+import type { WriteListName } from "../store/uiState.ts";
 import { RAFT_RULE_LABELS } from "./commandText.ts";
 
 /**
@@ -20,6 +21,8 @@ export interface GuaranteeSummary {
   readonly sentence: string;
   /** A shorter sentence for phones. */
   readonly short: string;
+  /** The list of the writes that the sentence counts, if it counts any. */
+  readonly list?: WriteListName;
 }
 
 const VIOLATION_TEXT: Readonly<Record<VerdictName, string>> = {
@@ -60,6 +63,7 @@ function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state
     note,
     sentence: `${plural(total, "acknowledged write")} ${fate}`,
     short: `${formatCount(total)} ${fate}`,
+    ...(total > 0 && { list: "lost" }),
   };
 }
 
@@ -120,14 +124,14 @@ function summarizeAnomalies({ name, count: times, withdrawnBy }: Verdict, others
 /** Violations take priority, then lost writes, then discarded writes, then other anomalies. */
 export function summarizeGuarantees(
   facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
-  isLossPending = false,
+  { lost, atRisk }: Omit<LossFigures, "omittedLate"> = { lost: countLostWrites(facts).total, atRisk: 0 },
 ): GuaranteeSummary {
   const broken = facts.verdicts.find((verdict) => verdict.brokenPromise);
-  const losses: Losses = { total: countLostWrites(facts).total, fate: isLossPending ? "at risk" : "lost" };
+  const losses: Losses = lost === 0 && atRisk > 0 ? { total: atRisk, fate: "at risk" } : { total: lost, fate: "lost" };
   if (broken !== undefined) return brokenVerdict(broken, losses);
   const kept = facts.verdicts.find((verdict) => verdict.name === "AcknowledgedWritesKept");
   const note = explainNotGuaranteed(kept?.withdrawnBy || "the earlier mode");
-  if (losses.total > 0) return summarizeLosses(losses, "named", note);
+  if (countLostWrites(facts).total > 0) return summarizeLosses(losses, "named", note);
   const discarded = facts.counters?.writesDiscarded;
   if (discarded !== undefined) {
     const sentence = `${plural(discarded, "write")} discarded by a restore`;

@@ -1,8 +1,13 @@
 /** What the failover drill knows about a run that was opened from its table. */
 import type { ClientId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { countUnsuccessful, type RequestStatus } from "../../model/protocol/requests.ts";
-import type { FailedRequests } from "./failedRequests.ts";
+import {
+  countFailures,
+  countUnsuccessful,
+  NO_FAILURES,
+  type RequestKind,
+  type RequestStatus,
+} from "../../model/protocol/requests.ts";
 import type { RunState } from "./runState.ts";
 
 /** A time to which the large button advances. `label` is the button's text until then. */
@@ -40,7 +45,7 @@ interface Run {
   readonly lesson?: { readonly drillResult?: DrillResult | undefined } | undefined;
 }
 
-interface RunWithHistory extends Run {
+export interface RunWithHistory extends Run {
   readonly undoRuns: readonly Run[];
 }
 
@@ -54,11 +59,16 @@ export function selectDrillResult({ lesson, undoRuns }: RunWithHistory): DrillRe
 }
 
 /** The failed requests as the drill counts them; undefined unless its result applies. */
-export function countDrillFailures(state: RunWithHistory & Pick<RunState, "requests">): FailedRequests | undefined {
+export function countDrillFailures(
+  state: RunWithHistory & Pick<RunState, "requests">,
+): Readonly<Record<RequestKind, number>> | undefined {
   const { requests } = state;
   const leftOut = selectDrillResult(state)?.isolatedClients;
   if (requests === undefined || leftOut === undefined) return undefined;
   const count = (status: RequestStatus): number =>
-    leftOut.reduce((rest, name) => rest - (status.failuresByClient[name] ?? 0), countUnsuccessful(status));
+    leftOut.reduce(
+      (rest, name) => rest - countFailures(status.failuresByClient[name] ?? NO_FAILURES),
+      countUnsuccessful(status),
+    );
   return { writes: count(requests.writes), reads: count(requests.reads), searches: count(requests.searches) };
 }

@@ -3,6 +3,7 @@
  * overwritten by the leader, so it does not change when they are.
  */
 import type { Frame } from "../../model/protocol/frame.ts";
+import { type RunWithHistory, selectDrillResult } from "./drillResult.ts";
 import type { RunState } from "./runState.ts";
 
 export interface LossCounts {
@@ -35,4 +36,26 @@ export function areLossesPending(facts: Pick<RunState | Frame, "counters" | "doo
     (one) => one.alive && one.doomedCount >= total && ("role" in one ? one : one.status).role === "leader",
   );
   return total > 0 && (doomed === total || isWithOldLeader);
+}
+
+/** Disjoint counts, which every counter and the list of writes share. */
+export interface LossFigures {
+  readonly lost: number;
+  /** Lost writes that were acknowledged late, if the drill's table counts them separately for this run. */
+  readonly omittedLate: number;
+  readonly atRisk: number;
+}
+
+/** After a recovery, it is unknown how many of the writes that are still lost were acknowledged late. */
+export function countLateLosses({ requests, counters }: Pick<RunState, "requests" | "counters">): number {
+  return counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0;
+}
+
+export function selectLossFigures(state: RunState & RunWithHistory): LossFigures {
+  const { total } = countLostWrites(state);
+  const stranded = state.stranded?.count ?? 0;
+  if (areLossesPending(state)) return { lost: 0, omittedLate: 0, atRisk: total + stranded };
+  const late = countLateLosses(state);
+  const omittedLate = selectDrillResult(state) !== undefined && late < total ? late : 0;
+  return { lost: total - omittedLate, omittedLate, atRisk: stranded };
 }

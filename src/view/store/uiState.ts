@@ -132,6 +132,9 @@ export interface RequiredVectors {
   readonly goOn: (data: ImportedDataset) => Promise<void>;
 }
 
+/** The list of lost writes includes those that are at risk. */
+export type WriteListName = "lost" | "failed";
+
 /** The open dialog. There is never more than one. */
 export type OpenDialog =
   | { readonly kind: "keys" }
@@ -145,6 +148,7 @@ export type OpenDialog =
   | { readonly kind: "machine"; readonly replicaId: ReplicaId }
   | { readonly kind: "gameDay" }
   | { readonly kind: "verdicts" }
+  | { readonly kind: "writes"; readonly list: WriteListName }
   /** The settings of the cluster in the terms of real databases. */
   | { readonly kind: "databases" }
   /** The cluster form. `size` replaces the open run's numbers of shards and machines. */

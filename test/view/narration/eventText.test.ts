@@ -55,7 +55,7 @@ describe("describeEvent", () => {
         "r1 found that record 41 is corrupt: it cannot serve reads or vote until a leader repairs its log",
         "r1 is repaired, and can serve reads and vote again",
         "c1's delete of p-318 is acknowledged after 26 ms: entry 42 of term 3",
-        "c1 was not told whether its delete of p-318 took effect: outcome unknown, not failed",
+        "c1 was not told whether its delete of p-318 took effect: outcome unknown",
         "c1's delete of p-318 failed: nothing was written",
         "r2 redirected c1 to r1",
         "r2 could not tell c1 who the leader is",

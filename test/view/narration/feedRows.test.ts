@@ -4,13 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { logIndex, type ReplicaId, replicaId, term } from "../../../src/base/ids.ts";
 import { type Micros, seconds, ZERO } from "../../../src/base/units.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
-import {
-  buildFeedRows,
-  describeFeedRow,
-  describeLostWrite,
-  getRowBounds,
-  sliceRowsAround,
-} from "../../../src/view/narration/feedRows.ts";
+import { buildFeedRows, describeFeedRow, getRowBounds, sliceRowsAround } from "../../../src/view/narration/feedRows.ts";
 import { acknowledged, aDelete, clientEvent, done, lost, rolledBack, worldEvent } from "../store/eventFixtures.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];
@@ -34,14 +28,6 @@ describe("the rows of the feed", () => {
     const [row] = rows;
     expect(row?.kind === "losses" ? row.losses : []).toHaveLength(172);
     expect(row === undefined ? undefined : getRowBounds(row)).toEqual({ first: events[0], last: events[172] });
-  });
-
-  it("name the product of each loss before its id", () => {
-    const [row] = buildFeedRows([...lossesOf(2), rolledBack(r1, 31, 32)]);
-    expect(row?.kind === "losses" ? row.losses.map((loss) => describeLostWrite(loss, context)) : []).toEqual([
-      "Linen shirt (p-318), entry 31 of term 1",
-      "Linen shirt (p-318), entry 32 of term 1",
-    ]);
   });
 
   it("do not group a single loss", () => {
@@ -92,12 +78,12 @@ describe("the rows of the feed", () => {
 describe("writes with an unknown outcome", () => {
   const unknown = (second: number) =>
     clientEvent({ kind: "writeUnknown", requestId: second, operation: aDelete }, seconds(second));
-  const one = "c1 was not told whether its delete of Linen shirt (p-318) took effect: outcome unknown, not failed";
+  const one = "c1 was not told whether its delete of Linen shirt (p-318) took effect: outcome unknown";
 
   it("are grouped only when consecutive", () => {
     const events = [unknown(1), unknown(2), unknown(3), done({ kind: "heal" }), unknown(4)];
     expect(words(events)).toEqual([
-      "c1 was not told whether 3 writes took effect: outcome unknown, not failed",
+      "c1 was not told whether 3 writes took effect: outcome unknown",
       "You healed the network",
       one,
     ]);
@@ -107,7 +93,7 @@ describe("writes with an unknown outcome", () => {
     const events = [unknown(1), unknown(2), unknown(3)];
     const rows = buildFeedRows(events, { fact: present(events[1], "the second").sequence });
     expect(rows.map((row) => describeFeedRow(row, context))).toEqual([
-      "c1 was not told whether 2 writes took effect: outcome unknown, not failed",
+      "c1 was not told whether 2 writes took effect: outcome unknown",
       one,
     ]);
   });

@@ -94,7 +94,10 @@ describe("the guarantee summary", () => {
   });
 
   it("announces doomed writes before they are lost", () => {
-    const { sentence } = summarizeGuarantees({ counters: calmCounters, verdicts: [], doomedWrites: 7 }, true);
+    const { sentence } = summarizeGuarantees(
+      { counters: calmCounters, verdicts: [], doomedWrites: 7 },
+      { lost: 0, atRisk: 7 },
+    );
     expect(sentence).toBe("7 acknowledged writes at risk");
   });
 

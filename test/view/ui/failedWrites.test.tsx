@@ -22,15 +22,16 @@ it("counts each write once, and keeps the counter of failed writes when rewindin
   const { emit } = await renderApp({ frame: healthyTrio });
   expect(counter(/failed write/)).toBeNull();
   await emit(withWrites({ succeeded: 1, failed: 1 }));
-  for (const name of ["1 write", "1 failed write", /^Nothing lost/]) expect(counter(name)).toBeVisible();
+  for (const name of ["1 write", "1 failed write. List the writes", /^Nothing lost/])
+    expect(counter(name)).toBeVisible();
   await emit(withWrites({ succeeded: 9, failed: 4, succeededLate: 1, skipped: 2 }));
   expect(counter("9 writes")).toBeVisible();
-  expect(counter("7 failed writes")).toHaveAccessibleDescription(
-    /4 timed out or were refused, 1 was acknowledged only after the timeout and 2 were not sent/,
+  expect(counter(/^7 failed writes/)).toHaveAccessibleDescription(
+    /4 were refused \(certainly not applied\), 1 was acknowledged only after the timeout and 2 were not sent/,
   );
   expect(screen.getByRole("status", { name: "Guarantees: 7 writes failed, none lost" })).toBeVisible();
   await emit(withWrites({}));
-  expect(counter("0 failed writes")).toBeVisible();
+  expect(counter(/^0 failed writes/)).toBeVisible();
 });
 
 it("counts failed searches and reads in the toolbar, even if no write has failed", async () => {
@@ -51,6 +52,7 @@ it("says how many lost writes were acknowledged only after their timeout", async
   };
   const { user } = await renderApp({ frame });
   await user.click(screen.getByRole("button", { name: /^5 lost \(2 acknowledged late\)/ }));
+  await user.click(await screen.findByRole("button", { name: "Show the guarantees" }));
   expect(await screen.findByText(/^2 lost writes were acknowledged only after the timeout/)).toBeVisible();
 });
 

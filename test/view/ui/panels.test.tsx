@@ -242,24 +242,18 @@ describe("the events tab", () => {
     expect(body.scrollTop).toBe(0);
   });
 
-  it("groups simultaneous lost writes into a row that expands by keyboard", async () => {
-    const { user, emit } = await renderPanel();
+  it("groups simultaneous lost writes into a row that opens their list", async () => {
+    const { user, emit, store } = await renderPanel();
     await user.click(screen.getByRole("tab", { name: "Events" }));
     const losses = Array.from({ length: 172 }, (_, n) => lost(1, 31 + n, seconds(62), n === 0 ? "p-001" : "my-1"));
     await emit({ events: [...losses, rolledBack(r1, 31, 202, seconds(62))] });
     const list = within(await screen.findByRole("list", { name: "Events, newest first" }));
     expect(list.getAllByRole("listitem")).toHaveLength(2);
-    const fold = list.getByRole("button", { name: "172 acknowledged writes lost when r1 rolled back" });
-    expect(fold).toHaveAttribute("aria-expanded", "false");
+    expect(list.getByText("172 acknowledged writes lost when r1 rolled back")).toBeVisible();
     expect(list.getAllByText("1:02.000")).toHaveLength(2);
-    act(() => fold.focus());
+    act(() => list.getByRole("button", { name: "List all lost writes" }).focus());
     await user.keyboard("{Enter}");
-    const items = within(list.getByRole("list", { name: "Lost writes" })).getAllByRole("listitem");
-    expect(items).toHaveLength(172);
-    expect(items[0]).toHaveTextContent("Larch waterproof trail shoe (p-001), entry 31 of term 1");
-    expect(items[1]).toHaveTextContent("my-1, entry 32 of term 1");
-    await user.keyboard("{Enter}");
-    expect(list.queryByRole("list", { name: "Lost writes" })).toBeNull();
+    expect(store.getState().dialog).toEqual({ kind: "writes", list: "lost" });
   });
 
   it("groups a replica's failed elections into a row that expands by keyboard", async () => {

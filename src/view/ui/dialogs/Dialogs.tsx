@@ -11,6 +11,7 @@ import SavedRunsDialog from "../share/SavedRunsDialog.tsx";
 import ShareDialog from "../share/ShareDialog.tsx";
 import BranchDialog from "../timeline/BranchDialog.tsx";
 import MetricsDialog from "../timeline/MetricsDialog.tsx";
+import { WriteListDialog } from "../writeList/WriteListDialog.tsx";
 import DatabasesDialog from "./DatabasesDialog.tsx";
 import { GlossaryDialog } from "./GlossaryDialog.tsx";
 import { MachineFaultsDialog } from "./MachineFaultsDialog.tsx";
@@ -63,6 +64,8 @@ export default function Dialogs() {
       return <LessonEditorDialog first={open.first} />;
     case "verdicts":
       return <VerdictsDialog />;
+    case "writes":
+      return <WriteListDialog list={open.list} />;
     case "databases":
       return <DatabasesDialog />;
     case "cluster":

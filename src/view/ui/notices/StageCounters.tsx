@@ -1,14 +1,17 @@
 /** The stage's counters of acknowledged and lost writes. Failed writes and other counters appear when needed. */
 import { Check, X } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { nameOf } from "../../../base/ids.ts";
-import { describeFailedWrites } from "../../narration/counterText.ts";
+import { countFailures } from "../../../model/protocol/requests.ts";
+import { describeFailedWrites, summarizeFailedWrites } from "../../narration/counterText.ts";
 import { countDrillFailures, selectDrillResult } from "../../store/drillResult.ts";
-import { countFailedSearches, countFailedWrites } from "../../store/failedRequests.ts";
+import { countFailedSearches, selectWriteFailures } from "../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../store/format.ts";
-import { countLostWrites, countWritesAtRisk } from "../../store/lostWrites.ts";
+import { countLateLosses, countLostWrites, countWritesAtRisk, selectLossFigures } from "../../store/lostWrites.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
+import type { WriteListName } from "../../store/uiState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { Tooltip } from "../controls/Tooltip.tsx";
 import { observeRow } from "../controls/useCollapseLevel.ts";
@@ -25,8 +28,10 @@ interface Counter {
   readonly meaning: string;
   /** Replaces `meaning` with a breakdown of the count, if there is one. */
   readonly detail?: (state: ViewState) => string | undefined;
-  /** True if a count above zero is amber. */
-  readonly isWarning?: boolean;
+  /** Replaces `note` with a few words about the parts of the count. */
+  readonly parts?: (state: ViewState) => string | undefined;
+  /** The list that a click opens. A count above zero is then amber. */
+  readonly list?: WriteListName;
   /** True if a run from the drill leaves its isolated clients out of this count, as the table does. */
   readonly omitsIsolated?: boolean;
   /** The current count, or undefined to hide the counter. */
@@ -67,10 +72,9 @@ const COUNTERS: readonly Counter[] = [
     singular: "failed write",
     meaning: "Writes that were not acknowledged in time.",
     detail: describeFailedWrites,
-    isWarning: true,
-    omitsIsolated: true,
-    value: (state) =>
-      state.furthest.failedWrites > 0 ? (countDrillFailures(state)?.writes ?? countFailedWrites(state)) : undefined,
+    parts: (state) => summarizeFailedWrites(selectWriteFailures(state)),
+    list: "failed",
+    value: (state) => (state.furthest.failedWrites > 0 ? countFailures(selectWriteFailures(state)) : undefined),
   },
   {
     name: "recovered",
@@ -96,15 +100,23 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
       ? (counter.detail?.(state) ?? counter.meaning)
       : `${counter.meaning} The drill leaves out ${omitted}.`,
   );
+  const parts = useView((state) => counter.parts?.(state));
+  const openDialog = useView((state) => state.openDialog);
   if (value === undefined) return null;
+  const { list } = counter;
   const name = value === 1 ? (counter.singular ?? counter.name) : counter.name;
-  const note = value === 1 ? (counter.singularNote ?? counter.note) : counter.note;
-  const isAmber = counter.isWarning === true && value > 0;
+  const note = parts ?? (value === 1 ? (counter.singularNote ?? counter.note) : counter.note);
+  const isAmber = list !== undefined && value > 0;
   return (
-    <dl className={`counters-item ${isAmber ? "warning" : ""}`}>
+    <dl className={`counters-item ${isAmber ? "warning" : ""}`} data-list={list}>
       <dt className={`counters-name ${isAmber ? "strong" : "quiet"}`}>
         <Tooltip text={meaning}>
-          <button type="button" className="unbroken" aria-label={`${formatCount(value)} ${name}`}>
+          <button
+            type="button"
+            className="unbroken"
+            aria-label={`${formatCount(value)} ${name}${list === undefined ? "" : ". List the writes"}`}
+            onClick={list && (() => openDialog({ kind: "writes", list }))}
+          >
             {name}
           </button>
         </Tooltip>
@@ -117,14 +129,13 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
   );
 }
 
-/** Clicking this counter opens the list of guarantees. */
+/** Clicking this counter opens the list of the writes that it counts or, without any, the guarantees. */
 function LostCounter() {
-  const lost = useView((state) => countLostWrites(state).total);
-  const atRisk = useView(countWritesAtRisk);
+  const { lost, omittedLate, atRisk } = useView(useShallow(selectLossFigures));
   // The shard overview does not know which replicas hold the writes.
   const holders = useView((state) =>
     isShardOverview(state)
-      ? "some replicas"
+      ? ""
       : formatList(
           state.replicas.flatMap(({ replicaId, doomedCount }) =>
             doomedCount > 0 || state.stranded?.holders.includes(replicaId) ? [nameOf(replicaId)] : [],
@@ -132,24 +143,19 @@ function LostCounter() {
         ),
   );
   const openDialog = useView((state) => state.openDialog);
-  // After a recovery, some of the late writes may no longer be among those that this counter shows.
-  const late = useView(({ requests, counters }) =>
-    counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0,
-  );
+  const late = useView(countLateLosses);
   const isWarned = useView(({ shownStory }) => shownStory?.warnsOfLoss === true);
-  const isOpen = atRisk > 0 ? holders !== "" : isWarned && lost === 0;
-  // The drill's table counts late acknowledgements separately.
-  const omitsLate = useView((state) => selectDrillResult(state) !== undefined) && late < lost;
-  const count = isOpen ? atRisk : lost - (omitsLate ? late : 0);
+  const isOpen = lost === 0 && (atRisk > 0 || isWarned);
+  const count = isOpen ? atRisk : lost;
   const isWhole = count === 0 && !isOpen;
   const [name, note] = isWhole
     ? ["nothing lost"]
     : isOpen
-      ? ["at risk", count === 0 ? "so far" : `only on ${holders}`]
+      ? ["at risk", count === 0 ? "so far" : `only on ${holders || "some replicas"}`]
       : [
           "lost",
           late > 0
-            ? `(${omitsLate ? "plus " : ""}${formatCount(late)} acknowledged late)`
+            ? `(${omittedLate > 0 ? "plus " : ""}${formatCount(late)} acknowledged late)`
             : `acknowledged ${lost === 1 ? "write" : "writes"}`,
         ];
   const label = isWhole ? "Nothing lost" : `${formatCount(count)} ${name} ${note}`;
@@ -157,8 +163,8 @@ function LostCounter() {
     <button
       type="button"
       className={`counters-lost to-right round ${isWhole ? "" : isOpen ? "warning" : "lost"}`}
-      aria-label={`${label}. Show the guarantees`}
-      onClick={() => openDialog({ kind: "verdicts" })}
+      aria-label={`${label}. ${count === 0 ? "Show the guarantees" : "List the writes"}`}
+      onClick={() => openDialog(count === 0 ? { kind: "verdicts" } : { kind: "writes", list: "lost" })}
     >
       <span className="counters-value row bold unbroken">
         {isWhole ? <Check aria-hidden="true" /> : isOpen ? null : <X aria-hidden="true" />}

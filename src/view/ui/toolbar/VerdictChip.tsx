@@ -5,7 +5,7 @@ import { type RunSummary, summarizeRun } from "../../narration/counterText.ts";
 import { countDrillFailures } from "../../store/drillResult.ts";
 import { countFailedRequests, NO_FAILED_REQUESTS } from "../../store/failedRequests.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
-import { areLossesPending } from "../../store/lostWrites.ts";
+import { selectLossFigures } from "../../store/lostWrites.ts";
 import { useView } from "../hooks/appContext.ts";
 
 /**
@@ -20,7 +20,7 @@ function VerdictIcon({ state }: Pick<RunSummary, "state">) {
 
 const NONE: readonly string[] = [];
 
-/** Clicking the chip opens the list of all verdicts. */
+/** Clicking the chip opens the list of the writes that it counts, or else the list of all verdicts. */
 export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const facts = useView(useShallow(({ counters, verdicts, doomedWrites }) => ({ counters, verdicts, doomedWrites })));
   const openDialog = useView((view) => view.openDialog);
@@ -34,7 +34,8 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const stranded = useView((view) =>
     hasOpenQuestion(view) ? undefined : (view.stranded?.count ?? (view.shownStory?.warnsOfLoss && 0)),
   );
-  const { state, note, sentence: what, short } = summarizeRun(facts, failed, useView(areLossesPending), stranded);
+  const losses = useView(useShallow(selectLossFigures));
+  const { state, note, sentence: what, short, list } = summarizeRun(facts, failed, losses, stranded);
   const where =
     shards.length > 2
       ? `${shards.length} shards`
@@ -48,8 +49,8 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
         type="button"
         className="bar-verdict target row box strong pad-x-3"
         data-state={state}
-        aria-label={`${isShort ? `${short}: ` : ""}${words}. Show all guarantees`}
-        onClick={() => openDialog({ kind: "verdicts" })}
+        aria-label={`${isShort ? `${short}: ` : ""}${words}. ${list === undefined ? "Show all guarantees" : "List the writes"}`}
+        onClick={() => openDialog(list === undefined ? { kind: "verdicts" } : { kind: "writes", list })}
       >
         <VerdictIcon state={state} />
         {isShort || note === "" ? (

@@ -2,35 +2,16 @@
 import { Fragment, useRef } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { getEventImportance, type NarrationContext } from "../../../narration/eventText.ts";
-import {
-  buildFeedRows,
-  describeFeedRow,
-  describeLostWrite,
-  type FeedRow,
-  getRowBounds,
-  type LossEvent,
-  sliceRowsAround,
-} from "../../../narration/feedRows.ts";
+import { buildFeedRows, type FeedRow, getRowBounds, sliceRowsAround } from "../../../narration/feedRows.ts";
 import { selectClusterKindText } from "../../../store/clusterKindText.ts";
 import { formatCount } from "../../../store/format.ts";
 import { SwitchField } from "../../controls/SwitchField.tsx";
-import { WhyButton } from "../../controls/WhyButton.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { useNarrationContext } from "../../hooks/narrationContext.ts";
-import { CollapsibleRow } from "./CollapsibleRow.tsx";
-import { EventRow, LossIcon } from "./EventRow.tsx";
-import { RepeatedRow } from "./RepeatedRow.tsx";
+import { ElectionsRow } from "./ElectionsRow.tsx";
+import { EventRow } from "./EventRow.tsx";
 import { useScrollToPlayhead } from "./useScrollToPlayhead.ts";
-
-function Loss({ loss, context }: { readonly loss: LossEvent; readonly context: NarrationContext }) {
-  const words = describeLostWrite(loss, context);
-  return (
-    <li>
-      {words}
-      <WhyButton question={{ kind: "fact", at: loss.at, sequence: loss.sequence }} about={`${words} is lost`} />
-    </li>
-  );
-}
+import { WritesRow } from "./WritesRow.tsx";
 
 const MAX_VISIBLE_ROWS = 200;
 
@@ -69,20 +50,10 @@ function Row({ row, context, isLater }: RowProps) {
     case "event":
       return <EventRow event={row.event} context={context} isLater={isLater} />;
     case "losses":
-      return (
-        <CollapsibleRow
-          first={row.losses[0]}
-          isLater={isLater}
-          words={describeFeedRow(row, context)}
-          sign={<LossIcon />}
-          name="Lost writes"
-        >
-          {() => row.losses.map((loss) => <Loss key={loss.sequence} loss={loss} context={context} />)}
-        </CollapsibleRow>
-      );
-    case "elections":
     case "unknown":
-      return <RepeatedRow row={row} context={context} isLater={isLater} />;
+      return <WritesRow row={row} context={context} isLater={isLater} />;
+    case "elections":
+      return <ElectionsRow row={row} context={context} isLater={isLater} />;
   }
 }
 

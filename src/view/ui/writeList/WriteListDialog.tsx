@@ -1,0 +1,112 @@
+/** The writes behind the counters of lost, at-risk and failed writes, as of the playhead. */
+import { useCallback } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { countFailures } from "../../../model/protocol/requests.ts";
+import type { ClusterSession } from "../../../model/protocol/session.ts";
+import { shardName } from "../../../model/protocol/shards.ts";
+import { describeFailedQueries, describeFailedWrites } from "../../narration/counterText.ts";
+import { describeLosses, describeUnlisted } from "../../narration/writeListText.ts";
+import { selectDrillResult } from "../../store/drillResult.ts";
+import { selectWriteFailures } from "../../store/failedRequests.ts";
+import { hasOpenQuestion } from "../../store/lessonProgress.ts";
+import { selectLossFigures } from "../../store/lostWrites.ts";
+import { isShardOverview } from "../../store/shardSelection.ts";
+import type { WriteListName } from "../../store/uiState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { Button } from "../controls/Button.tsx";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
+import { FieldError } from "../controls/Field.tsx";
+import { SegmentedControl } from "../controls/SegmentedControl.tsx";
+import { useView } from "../hooks/appContext.ts";
+import { useDiagramLag } from "../hooks/diagramLag.ts";
+import { useRunQuery } from "../hooks/useRunQuery.ts";
+import { usePausedRun } from "./usePausedRun.ts";
+import { FailedWriteRow, LostWriteRow } from "./WriteRow.tsx";
+
+function selectOpenShard(state: ViewState): number | undefined {
+  return isShardOverview(state) ? undefined : state.sharded?.shown;
+}
+
+function countLosses(state: ViewState): number {
+  const { lost, omittedLate, atRisk } = selectLossFigures(state);
+  return lost + omittedLate + atRisk;
+}
+
+function countFailed(state: ViewState): number {
+  return countFailures(selectWriteFailures(state));
+}
+
+function summarizeList(state: ViewState, list: WriteListName): string {
+  if (hasOpenQuestion(state)) return "The list appears once you have answered the question.";
+  if (list === "lost") return describeLosses(selectLossFigures(state));
+  return [describeFailedWrites(state) ?? "No write has failed so far.", describeFailedQueries(state) ?? []]
+    .flat()
+    .join(" ");
+}
+
+function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLeave: () => void }) {
+  const shard = useView(selectOpenShard);
+  const omittedClients = useView((state) => selectDrillResult(state)?.isolatedClients);
+  const total = useView(list === "lost" ? countLosses : countFailed);
+  const { answer, problem } = useRunQuery(
+    useCallback(
+      (session: ClusterSession) => session.ask("writeList", { shard, omittedClients }),
+      [shard, omittedClients],
+    ),
+  );
+  const isOutdated = useDiagramLag() !== "none";
+  if (problem !== undefined) return <FieldError>{problem}</FieldError>;
+  if (answer === undefined || isOutdated) return <p role="status">Replaying the run to find the writes…</p>;
+  const unlisted = describeUnlisted(total, answer[list].length);
+  return (
+    <>
+      {answer[list].length === 0 ? null : (
+        <ol className="scrolls dialog-rows rows gap-0" aria-label="Writes, newest first">
+          {list === "lost"
+            ? answer.lost.map((write) => (
+                <LostWriteRow key={`${write.shard} ${write.ended.sequence}`} write={write} onLeave={onLeave} />
+              ))
+            : answer.failed.map((write) => (
+                <FailedWriteRow key={`${write.shard} ${write.ended.sequence}`} write={write} onLeave={onLeave} />
+              ))}
+        </ol>
+      )}
+      {unlisted === undefined ? null : <p className="note">{unlisted}</p>}
+    </>
+  );
+}
+
+export function WriteListDialog({ list }: { readonly list: WriteListName }) {
+  const openDialog = useView((state) => state.openDialog);
+  const leave = usePausedRun();
+  const shard = useView(selectOpenShard);
+  const isWithheld = useView(hasOpenQuestion);
+  const summary = useView((state) => summarizeList(state, list));
+  const counts = useView(useShallow((state) => ({ lost: countLosses(state), failed: countFailed(state) })));
+  const isOnlyRisk = useView((state) => selectLossFigures(state).lost === 0) && counts.lost > 0;
+  const names = { lost: isOnlyRisk ? "Writes at risk" : "Lost writes", failed: "Failed writes" };
+  return (
+    <DialogFrame
+      title={shard === undefined ? names[list] : `${names[list]} in shard ${shardName(shard)}`}
+      description={summary}
+      focus="dialog"
+      wide
+    >
+      {isWithheld || counts.lost === 0 || counts.failed === 0 ? null : (
+        <SegmentedControl<WriteListName>
+          label="Which writes to list"
+          value={list}
+          choices={[
+            { value: "lost", label: names.lost },
+            { value: "failed", label: names.failed },
+          ]}
+          onChoose={(chosen) => openDialog({ kind: "writes", list: chosen })}
+        />
+      )}
+      {isWithheld || counts[list] === 0 ? null : <Writes list={list} onLeave={leave} />}
+      <div className="last">
+        <Button onClick={() => openDialog({ kind: "verdicts" })}>Show the guarantees</Button>
+      </div>
+    </DialogFrame>
+  );
+}
