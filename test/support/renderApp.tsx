@@ -108,7 +108,7 @@ export async function renderApp(parts: RenderAppOptions = {}) {
   const emit = (change: Partial<Frame> = {}) =>
     act(async () => {
       session.show(change);
-      const frame = await pullFrame(session, store);
+      const frame = await pullFrame(session, services.store);
       collector.add(frame);
       services.frames.publish(frame);
       const batch = collector.take();

@@ -427,6 +427,8 @@ export interface ShardFrame {
     readonly alive: boolean;
     readonly status: ReplicaStatus;
   }[];
+  /** What each replica is called on the page: the name of the machine that has it, or that had it last. */
+  readonly names: readonly string[];
   readonly controller?: ControllerFrame;
   readonly strength: QuorumHealth;
   /** When a controller last changed the leader or the in-sync set. */
@@ -447,6 +449,8 @@ export interface ShardFrame {
 /** The whole sharded cluster, in a frame whose other parts are about one shard. */
 export interface ShardedClusterFrame {
   readonly config: ShardsConfig;
+  /** The whole cluster's current settings with its original machines. A frame's own `config` is about one shard. */
+  readonly runConfig: RunConfig;
   /** Number of the shard that the rest of the frame is about. */
   readonly shown: number;
   readonly machines: readonly {

@@ -1,5 +1,5 @@
 /** Types for a sharded cluster: several replica groups that share machines, clients and a workload. */
-import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
+import { type Address, type ClientId, MAX_REPLICAS, type ReplicaId, replicaId } from "../../base/ids.ts";
 import { type Micros, seconds } from "../../base/units.ts";
 import type { ItemPayload, Neighbour } from "./item.ts";
 
@@ -36,6 +36,8 @@ export interface ShardsConfig {
   readonly by: Sharding;
   /** Number of shards with the nearest centres that a search asks, if items are divided by nearness; undefined: all. */
   readonly nprobe?: number | undefined;
+  /** True: every shard has some items, and the workload's writes go to the shards in turn. */
+  readonly evenLoad?: boolean | undefined;
   readonly placement: Placement;
   /** Number of points that each machine has on the ring of hashes. */
   readonly virtualNodes: number;
@@ -52,7 +54,7 @@ export interface ShardsConfig {
   readonly zones?: readonly MachineZone[] | undefined;
 }
 
-export const MAX_SHARDS = 50;
+export const MAX_SHARDS = 200;
 
 /** The defaults for options that a scenario file omits. */
 export const DEFAULT_SHARDS: ShardsConfig = {
@@ -93,6 +95,22 @@ export function withMachine(config: ShardsConfig, machine: MachineId, running: r
   const [smallest] = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
   const grown = zones.map((zone) => (zone === smallest ? { ...zone, machines: [...zone.machines, machine] } : zone));
   return { ...config, zones: grown };
+}
+
+/** The zones without the machines that {@link withMachine} has added. */
+export function withoutAddedMachines(config: ShardsConfig): ShardsConfig {
+  const zones = config.zones?.map((zone) => ({
+    ...zone,
+    machines: zone.machines.filter((id) => id <= config.machines),
+  }));
+  return zones === undefined ? config : { ...config, zones };
+}
+
+/** Replaces names such as `r2` in a message about one shard. A replica for which `rename` has no name keeps its own. */
+export function renameReplicas(message: string, rename: (id: ReplicaId) => string | undefined): string {
+  return message.replace(/(?<![\w-])r([1-9]\d?)(?![\w-])/g, (name, ordinal: string) =>
+    Number(ordinal) > MAX_REPLICAS ? name : (rename(replicaId(Number(ordinal))) ?? name),
+  );
 }
 
 const LETTERS = 26;

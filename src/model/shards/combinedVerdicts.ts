@@ -37,9 +37,9 @@ export function worstVerdict<Of extends ShardVerdict>(ofShards: readonly Of[]): 
   };
 }
 
-/** The reason from the first shard without the guarantee. Replica names repeat across shards, so the shard is added. */
+/** The reason from the first shard without the guarantee. A name fits several shards, so the shard is added. */
 function firstWithdrawalReason(ofShards: readonly ShardVerdict[]): string {
   const first = ofShards.findIndex(({ promised }) => !promised);
   const because = ofShards[first]?.withdrawnBy ?? "";
-  return /\br\d/.test(because) ? `${because} in shard ${shardName(first)}` : because;
+  return /\b[rm]\d/.test(because) ? `${because} in shard ${shardName(first)}` : because;
 }

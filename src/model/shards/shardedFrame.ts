@@ -4,7 +4,7 @@
  */
 
 import { present } from "../../base/assert.ts";
-import { type Address, CONTROLLER, isReplica } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica, replicaId, slotOf } from "../../base/ids.ts";
 import { between, later, NEVER, seconds } from "../../base/units.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
@@ -20,6 +20,7 @@ import { hasController } from "../protocol/clusterTraits.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { DisconnectedLink, Frame, MessageFrame, ShardedClusterFrame, ShardFrame } from "../protocol/frame.ts";
 import type { MissingReplica } from "../protocol/healing.ts";
+import { machineName, renameReplicas, withoutAddedMachines } from "../protocol/shards.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { worstVerdict } from "./combinedVerdicts.ts";
 import { listMachineGroups, withControllerLinks } from "./controllerMachines.ts";
@@ -56,6 +57,20 @@ function listMarkedCommands(
   return recent.length === 0 ? given : [...given, ...recent].sort((a, b) => a.at - b.at);
 }
 
+/** A machine can get a new replica of a shard after it has lost one. The lost replica is then called "old m2". */
+function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: number): readonly string[] {
+  const lastHosts = present(table[shard], "the machines of a shard").map((machine, slot) => {
+    const id = replicaId(slot + 1);
+    const last = healing.rebuilt.findLast((one) => one.shard === shard && (one.lost === id || one.copy === id));
+    return machine ?? (last?.lost === id ? last.from : last?.to);
+  });
+  return lastHosts.map((host, slot) => {
+    if (host === undefined) return "a former replica";
+    const isReplaced = table[shard]?.[slot] === undefined && table[shard]?.includes(host);
+    return isReplaced ? `old ${machineName(host)}` : machineName(host);
+  });
+}
+
 /** The frame's part about one shard, and all verdicts on it. */
 function shardFrame(
   { clusters, state }: ShardedCluster,
@@ -65,7 +80,11 @@ function shardFrame(
   const machines = present(state.table[shard], "the machines of a shard");
   const monitor = monitorOf(cluster);
   const losses = computeLosses(cluster, monitor);
-  const verdicts = monitor.judged(cluster, losses).map((verdict) => ({ ...verdict, shard }));
+  const names = listReplicaNames(state, shard);
+  const rename = (text: string): string => text && renameReplicas(text, (id) => names[slotOf(id)]);
+  const verdicts = monitor
+    .judged(cluster, losses)
+    .map((one) => ({ ...one, shard, message: rename(one.message), withdrawnBy: rename(one.withdrawnBy) }));
   const frame = {
     copies: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
       machine: machines[slot],
@@ -73,6 +92,7 @@ function shardFrame(
       alive,
       status: { ...status, conditions },
     })),
+    names,
     ...buildControllerPart(cluster),
     ...(cluster.controller && { reassignedAt: cluster.controller.reassignedAt }),
     strength: measureQuorumHealth(cluster),
@@ -145,7 +165,7 @@ export function buildShardedFrame(
   shown: number,
   playbackRate: number,
   inputs: readonly TimedCommand[] = [],
-): Pick<Frame, "virtualNow" | "runHash" | "config" | "gameDay" | "shardFlights" | "sharded"> {
+): Pick<Frame, "virtualNow" | "runHash" | "config" | "verdicts" | "gameDay" | "shardFlights" | "sharded"> {
   const { config, now, machines, lastMachine, arrived, answers, served, table, restarts } = sharded.state;
   const shards = table.map((_, shard) => shardFrame(sharded, shard));
   return {
@@ -157,10 +177,12 @@ export function buildShardedFrame(
       seed: config.seed,
       cluster: config.cluster,
     },
+    verdicts: present(shards[shown], "the shard that is shown").verdicts,
     gameDay: randomFaultsFrame(sharded.state.randomFaults),
     shardFlights: sharded.clusters.map((cluster) => listShardMessages(cluster, playbackRate)),
     sharded: {
       config: config.shards,
+      runConfig: { ...config, shards: withoutAddedMachines(config.shards) },
       shown,
       machines: machines.map((machine) => {
         const { id, processor, isUp, isLeaving, conditions } = machine;

@@ -1,9 +1,11 @@
 /** Sends commands from buttons, shortcuts and menus to the simulation, and notifies the user of errors. */
+
 import type { Command, UserCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { REAL_RATE, SLOW_RATE } from "../layout/playbackSpeeds.ts";
 import { extractFrameState } from "../store/applyFrame.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
+import { withShownNames } from "../store/shownNames.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { type ConfigChangeNotice, queueConfigChange } from "./configQueue.ts";
 import { notifyOnError } from "./notifyOnError.ts";
@@ -53,7 +55,7 @@ export async function dispatchCommand(
   const details = speed === undefined ? options : { ...options, says: speed.says, rate: playbackRate };
   const outcome = await notifyOnError(services, () => tryCommand(services, command, details));
   if (outcome?.taken !== true) {
-    if (outcome !== undefined) notify(outcome.problem.message);
+    if (outcome !== undefined) notify(withShownNames(outcome.problem.message));
     if (speed !== undefined) await session.setPlaybackRate(playbackRate);
     return false;
   }

@@ -1,6 +1,5 @@
 /** Changes how a cluster fails over. That is fixed for the length of a run, so each change starts or replays a run. */
 
-import { comparedSettingsOf } from "../../model/protocol/comparison.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import { removeController } from "../../model/protocol/convertClusterType.ts";
@@ -23,13 +22,8 @@ export async function startConvertedRun(
   notice: string,
 ): Promise<void> {
   await notifyOnError(services, async () => {
-    const { config: initial } = (await services.session.inputs()).inputs;
-    const shown = configForNewRun(services.store.getState()) ?? initial;
-    // A sharded run's frames describe one shard, with its own seed and its share of the workload.
-    const current =
-      initial.shards === undefined
-        ? createPatchedRun(shown, {}).config
-        : { ...initial, cluster: { ...initial.cluster, ...comparedSettingsOf(shown.cluster) } };
+    const shown = configForNewRun(services.store.getState()) ?? (await services.session.inputs()).inputs.config;
+    const { config: current } = createPatchedRun(shown, {});
     await startRun(services, createRunInputs(convert(current)), INITIAL_PLAYHEAD_TIME, notice);
   });
 }

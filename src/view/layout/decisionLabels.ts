@@ -1,18 +1,19 @@
 /** Short labels for the controller's decisions in message diagrams. */
-import { nameOf } from "../../base/ids.ts";
+
 import type { ChronicleEvent } from "../../model/protocol/chronicle.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
+import { shownName } from "../store/shownNames.ts";
 
 export function labelDecision({ fact }: ClusterEvent): string | undefined {
   switch (fact.kind) {
     case "leaderAppointed":
-      return `appoints ${nameOf(fact.leader)}`;
+      return `appoints ${shownName(fact.leader)}`;
     case "inSyncChanged":
-      return `in sync: ${fact.inSync.map(nameOf).join(" ") || "none"}`;
+      return `in sync: ${fact.inSync.map(shownName).join(" ") || "none"}`;
     case "declaredDown":
-      return `${nameOf(fact.replicaId)} down`;
+      return `${shownName(fact.replicaId)} down`;
     case "declaredUp":
-      return `${nameOf(fact.replicaId)} up`;
+      return `${shownName(fact.replicaId)} up`;
     default:
       return undefined;
   }

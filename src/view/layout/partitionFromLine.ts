@@ -1,5 +1,7 @@
 /** Converts a line that the user draws across the stage into a network partition. */
-import { type Address, CONTROLLER, isClient, nameOf } from "../../base/ids.ts";
+
+import { type Address, CONTROLLER, isClient } from "../../base/ids.ts";
+import { shownName } from "../store/shownNames.ts";
 import { centreOf, crossProduct, type Point } from "./geometry.ts";
 import { type StageLayout, undirectedLinkKey } from "./stageLayout.ts";
 
@@ -30,6 +32,6 @@ export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): Dra
   return {
     groups: [near, far],
     crossed: new Set(crossed.map(({ from, to }) => undirectedLinkKey(from, to))),
-    words: [near, far].map((group) => group.map(nameOf).join(" ")).join("  |  "),
+    words: [near, far].map((group) => group.map(shownName).join(" ")).join("  |  "),
   };
 }

@@ -1,7 +1,8 @@
 /** Says whether followers have caught up with the leader. The usual lag of a write in flight does not count. */
-import { nameOf } from "../../base/ids.ts";
+
 import { between, type Micros, seconds } from "../../base/units.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { formatReplicaNames, isOrAre } from "./storyPhrases.ts";
 
@@ -29,7 +30,7 @@ export function describeRestartedFollower(
   follower: ReplicaSummary,
   restartedAt: Micros,
 ): string {
-  const who = nameOf(follower.replicaId);
+  const who = shownName(follower.replicaId);
   const uptime = between(restartedAt, context.facts.virtualNow);
   const isBehind = (follower.lagEntries > 0 && follower.lag >= uptime) || isLagging(context, leader, follower);
   if (!isBehind) return `${who} is back and has caught up.`;

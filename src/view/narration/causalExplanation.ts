@@ -4,10 +4,11 @@
  */
 
 import { capitalize } from "../../base/formatText.ts";
-import { nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
+import type { ReplicaId, Term } from "../../base/ids.ts";
 import type { Claim, Explanation, Reason } from "../../model/protocol/chronicle.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import { describeDuration, formatAddress, formatList, formatNames } from "../store/format.ts";
+import { shownName } from "../store/shownNames.ts";
 import { formatChronologicalExplanation, isChronologicalExplanation } from "./chronologicalExplanation.ts";
 import { describeClaim, describeLostMessages, toMidSentence } from "./claimText.ts";
 import { referBackToStatement } from "./controllerClaimText.ts";
@@ -46,13 +47,13 @@ function isFact({ claim }: Reason, kind: ClusterEvent["fact"]["kind"]): boolean 
 
 function whoOf(fact: ClusterEvent): string {
   if (fact.source === "world") return "";
-  return nameOf(fact.source === "replica" ? fact.replicaId : fact.clientId);
+  return shownName(fact.source === "replica" ? fact.replicaId : fact.clientId);
 }
 
 /** The candidate in a clause about a vote: "it" when the previous clause has just named the candidate. */
 function voteFor({ candidate, term }: { readonly candidate: ReplicaId; readonly term: Term }, parent?: Reason): string {
   const isNamed = parent !== undefined && (isFact(parent, "becameLeader") || isFact(parent, "electionStarted"));
-  return isNamed ? "it" : `${nameOf(candidate)} in term ${term}`;
+  return isNamed ? "it" : `${shownName(candidate)} in term ${term}`;
 }
 
 /** The clause for an event, when it differs from the event's sentence in the feed. */
@@ -75,7 +76,7 @@ function factClause(told: ClusterEvent, { names: items, parent }: ClauseContext)
     case "becameLeader":
       return `${who} became leader in term ${fact.term}`;
     case "declaredDown":
-      return fact.cause === "silence" ? `the controller declared ${nameOf(fact.replicaId)} down` : undefined;
+      return fact.cause === "silence" ? `the controller declared ${shownName(fact.replicaId)} down` : undefined;
     case "inSyncChanged":
       return `the controller ${describeInSyncChange(fact)}`;
     case "voteGranted":
@@ -93,19 +94,19 @@ function unappliedClause({ who, version, id, how }: Extract<Claim, { kind: "unap
   const write = id === "" ? describeWriteVersion(version) : `the write of ${items(id)}`;
   switch (how) {
     case "down":
-      return `${nameOf(who)} does not have ${write}`;
+      return `${shownName(who)} does not have ${write}`;
     case "absent":
-      return `${nameOf(who)} does not have ${write} in its log`;
+      return `${shownName(who)} does not have ${write} in its log`;
     case "unsearchable":
-      return `${nameOf(who)} has applied ${write}, but its searches see that write only after the next refresh`;
+      return `${shownName(who)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
-      return `${nameOf(who)} has ${write} in its log but does not know that it is committed`;
+      return `${shownName(who)} has ${write} in its log but does not know that it is committed`;
   }
 }
 
 function committedClause({ who, index, copies }: Extract<Claim, { kind: "committed" }>): string {
-  if (copies.length === 0) return `${nameOf(who)} learned that everything up to entry ${index} is committed`;
-  return copies.length === 1 ? `${nameOf(who)} needed no other replica` : `${formatNames(copies)} had it`;
+  if (copies.length === 0) return `${shownName(who)} learned that everything up to entry ${index} is committed`;
+  return copies.length === 1 ? `${shownName(who)} needed no other replica` : `${formatNames(copies)} had it`;
 }
 
 /** A clause about hearing nothing or not winning. Its subject is "it" if the last clause had the same subject. */
@@ -122,7 +123,7 @@ function itsClause(
 function askedClause(claim: Extract<Claim, { kind: "asked" }>, { context, names: items }: ClauseContext): string {
   if (claim.id === "") return describeClaim(claim, context);
   const verb = { put: "write", delete: "delete", get: "read", search: "search" }[claim.what];
-  return `${nameOf(claim.client)} asked to ${verb} ${items(claim.id)}`;
+  return `${shownName(claim.client)} asked to ${verb} ${items(claim.id)}`;
 }
 
 function clause(reason: Reason, telling: ClauseContext): string {
@@ -155,11 +156,11 @@ function referBackToEvent(told: ClusterEvent): string | undefined {
     case "voteGranted":
       return told.fact.preVote ? `${who} would` : `${who} voted`;
     case "leaderAppointed":
-      return `${nameOf(told.fact.leader)} was appointed`;
+      return `${shownName(told.fact.leader)} was appointed`;
     case "declaredDown":
-      return `the controller considered ${nameOf(told.fact.replicaId)} down`;
+      return `the controller considered ${shownName(told.fact.replicaId)} down`;
     case "declaredUp":
-      return `${nameOf(told.fact.replicaId)} was heard again`;
+      return `${shownName(told.fact.replicaId)} was heard again`;
     case "inSyncChanged":
       return "the controller changed the set";
     case "takeoverStarted":
@@ -205,15 +206,15 @@ function referBack([first, ...more]: SharedReasons, isNext: boolean): string {
     case "silence":
       return `${formatAddress(claim.who)} heard nothing`;
     case "failedElections":
-      return `${nameOf(claim.who)} did not win`;
+      return `${shownName(claim.who)} did not win`;
     case "beats":
-      return `${nameOf(claim.who)} is the leader`;
+      return `${shownName(claim.who)} is the leader`;
     case "stored":
-      return `${nameOf(claim.who)} stored it`;
+      return `${shownName(claim.who)} stored it`;
     case "committed":
-      return `${nameOf(claim.who)} committed it`;
+      return `${shownName(claim.who)} committed it`;
     case "neverSent":
-      return `${nameOf(claim.from)} had not sent it`;
+      return `${shownName(claim.from)} had not sent it`;
     case "arrived":
     case "sent":
     case "underWay":

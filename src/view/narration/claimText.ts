@@ -1,9 +1,11 @@
 /** Describes each step (claim) of a "Why?" explanation. `causalExplanation.ts` joins the steps into a paragraph. */
+
 import { plural } from "../../base/formatText.ts";
-import { CONTROLLER, nameOf } from "../../base/ids.ts";
+import { CONTROLLER } from "../../base/ids.ts";
 import type { ChronicleMessage, Claim, LossReason } from "../../model/protocol/chronicle.ts";
 import type { MessageShape } from "../../model/protocol/messages.ts";
 import { describeDuration, formatAddress, formatNames } from "../store/format.ts";
+import { shownName } from "../store/shownNames.ts";
 import { describeControllerStatement } from "./controllerClaimText.ts";
 import { describeEvent, describeWriteVersion, type NarrationContext } from "./eventText.ts";
 import { formatItem } from "./itemNames.ts";
@@ -83,36 +85,36 @@ function describeUnapplied(
   const write = id === "" ? entry : `the write of ${formatItem(id, context)}`;
   switch (how) {
     case "down":
-      return `${nameOf(who)} does not have ${write}: it is down`;
+      return `${shownName(who)} does not have ${write}: it is down`;
     case "absent":
-      return `${nameOf(who)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
+      return `${shownName(who)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
     case "unsearchable":
-      return `${nameOf(who)} has applied ${write}, but its searches see that write only after the next refresh`;
+      return `${shownName(who)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
-      return `${nameOf(who)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
+      return `${shownName(who)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
   }
 }
 
 function describeSilence({ who, lasted, leader }: Extract<Claim, { kind: "silence" }>): string {
-  const whom = leader === undefined ? "from no leader" : `nothing from ${nameOf(leader)}`;
+  const whom = leader === undefined ? "from no leader" : `nothing from ${shownName(leader)}`;
   return `${formatAddress(who)} heard ${whom} for ${describeDuration(lasted)}`;
 }
 
 function describeFailedElections({ who, from, to }: Extract<Claim, { kind: "failedElections" }>): string {
   return from === to
-    ? `${nameOf(who)} did not win the election in term ${to}`
-    : `${nameOf(who)} won none of its elections from term ${from} to term ${to}`;
+    ? `${shownName(who)} did not win the election in term ${to}`
+    : `${shownName(who)} won none of its elections from term ${from} to term ${to}`;
 }
 
 function describeCommitted({ who, index, copies }: Extract<Claim, { kind: "committed" }>): string {
-  if (copies.length === 0) return `${nameOf(who)} learned that everything up to entry ${index} is committed`;
+  if (copies.length === 0) return `${shownName(who)} learned that everything up to entry ${index} is committed`;
   const held = copies.length === 1 ? "it needed no other replica" : `${formatNames(copies)} had it`;
-  return `${nameOf(who)} committed up to entry ${index}: ${held}`;
+  return `${shownName(who)} committed up to entry ${index}: ${held}`;
 }
 
 function describeAsked({ client, what, id }: Extract<Claim, { kind: "asked" }>, context: NarrationContext): string {
   const verb = { put: "asked to write", delete: "asked to delete", get: "read", search: "searched" }[what];
-  return `${nameOf(client)} ${verb}${id === "" ? "" : ` ${formatItem(id, context)}`}`;
+  return `${shownName(client)} ${verb}${id === "" ? "" : ` ${formatItem(id, context)}`}`;
 }
 
 /** One step of an explanation as a sentence without a full stop. */
@@ -136,9 +138,9 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "failedElections":
       return describeFailedElections(claim);
     case "beats":
-      return `${nameOf(claim.who)} sends heartbeats as the leader in term ${claim.term}`;
+      return `${shownName(claim.who)} sends heartbeats as the leader in term ${claim.term}`;
     case "stored":
-      return `${nameOf(claim.who)} stored ${describeWriteVersion(claim.version)}`;
+      return `${shownName(claim.who)} stored ${describeWriteVersion(claim.version)}`;
     case "committed":
       return describeCommitted(claim);
     case "asked":
@@ -148,9 +150,9 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "underWay":
       return `the ${describeTracedMessage(claim.message)} was still in flight`;
     case "neverSent":
-      return `${nameOf(claim.from)} had not sent ${describeWriteVersion(claim.version)} to ${nameOf(claim.to)}`;
+      return `${shownName(claim.from)} had not sent ${describeWriteVersion(claim.version)} to ${shownName(claim.to)}`;
     case "refusesWrites":
-      return `${nameOf(claim.who)} rejects replicated writes`;
+      return `${shownName(claim.who)} rejects replicated writes`;
     case "began":
       return "the run had just started and had no leader";
     case "earlier":

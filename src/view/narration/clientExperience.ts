@@ -1,12 +1,12 @@
 /** Collects what `failingClientStories.ts` needs to know about an unsharded cluster. */
 
-import { nameOf } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { supports } from "../../model/protocol/features.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import { searchTime } from "../../model/protocol/searchTime.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 import { isResponsive } from "./clusterHealth.ts";
 import type { ClientExperience } from "./failingClientStories.ts";
 import { CRITICAL_DELAY_SHARE } from "./failureCauses.ts";
@@ -39,7 +39,7 @@ export function assessClientExperience(
     groups: [health],
     hosts: health.alive.filter(isResponsive).map((one) => ({
       id: one.replicaId,
-      name: nameOf(one.replicaId),
+      name: shownName(one.replicaId),
       conditions: one.conditions,
       isOverloaded: isOverloaded(run, one),
     })),

@@ -1,23 +1,24 @@
 /** Describes a search that the user sent through a client: which replicas took part, which one answered, and why. */
+
 import { plural } from "../../base/formatText.ts";
-import { nameOf } from "../../base/ids.ts";
 import type { ClusterKind } from "../../model/protocol/config.ts";
 import type { UserSearch } from "../../model/protocol/receipt.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
+import { shownName } from "../store/shownNames.ts";
 import { describeWriteVersion } from "./eventText.ts";
 
 /** The outcome of a client's search as one sentence. */
 export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours, clientId }: UserSearch): string {
   switch (outcome) {
     case "pending":
-      return `${nameOf(clientId)} is waiting for an answer.`;
+      return `${shownName(clientId)} is waiting for an answer.`;
     case "unanswered":
-      return `${nameOf(clientId)} timed out without an answer.`;
+      return `${shownName(clientId)} timed out without an answer.`;
     case "skipped":
-      return `${nameOf(clientId)} skipped the search: it has too many pending requests.`;
+      return `${shownName(clientId)} skipped the search: it has too many pending requests.`;
     case "answered":
     case "empty": {
-      const who = answeredBy === undefined ? "A replica" : nameOf(answeredBy);
+      const who = answeredBy === undefined ? "A replica" : shownName(answeredBy);
       const found = outcome === "empty" ? "nothing" : plural(neighbours.length, "neighbour");
       return `${who} answered with ${found}${latency === undefined ? "" : ` after ${describeDuration(latency)}`}.`;
     }
@@ -27,7 +28,7 @@ export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours
 function describeQuorumSearch({ coordinator, parts, wanted, waitedFor, answeredBy }: UserSearch): string {
   if (coordinator === undefined) return "";
   const took = parts.map(({ replicaId }) => replicaId);
-  const who = nameOf(coordinator);
+  const who = shownName(coordinator);
   if (parts.length < wanted) {
     return `${who} asked all replicas and needed ${wanted} replies, but only ${formatNames(took)} replied.`;
   }
@@ -36,7 +37,7 @@ function describeQuorumSearch({ coordinator, parts, wanted, waitedFor, answeredB
       ? `${who} needed no other replica`
       : `${who} asked all replicas; the first ${wanted} to reply were ${formatNames(took)}`;
   if (answeredBy === undefined) return `${begun}.`;
-  const answerer = nameOf(answeredBy);
+  const answerer = shownName(answeredBy);
   if (waitedFor !== undefined) {
     return `${begun}. None of them had applied ${describeWriteVersion(waitedFor)}, which was already in a log, so they waited; ${answerer} was first.`;
   }
@@ -49,16 +50,16 @@ function describeSingleReplicaSearch(
 ): string {
   const [first] = sentTo;
   if (first === undefined) return "";
-  const me = nameOf(clientId);
+  const me = shownName(clientId);
   const applied = appliedTo === undefined ? "" : `, and had applied ${describeWriteVersion(appliedTo)}`;
   const asked =
-    sentTo.length > 1 ? `${me} asked ${formatNames(sentTo)}, one after the other` : `${me} asked ${nameOf(first)}`;
+    sentTo.length > 1 ? `${me} asked ${formatNames(sentTo)}, one after the other` : `${me} asked ${shownName(first)}`;
   if (answeredBy === undefined) return `${asked}.`;
   switch (policy) {
     case "leader":
-      return `${asked}. ${nameOf(answeredBy)} believed it was the leader${applied}.`;
+      return `${asked}. ${shownName(answeredBy)} believed it was the leader${applied}.`;
     case "linearizable":
-      return `${asked}. ${nameOf(answeredBy)} confirmed its leadership with ${hasController ? "its in-sync set" : "a majority"}${applied}.`;
+      return `${asked}. ${shownName(answeredBy)} confirmed its leadership with ${hasController ? "its in-sync set" : "a majority"}${applied}.`;
     case "session":
       return `${asked}. The replica needed ${me}’s last write${applied}.`;
     case "monotonic":
@@ -66,17 +67,17 @@ function describeSingleReplicaSearch(
     case "bounded":
       return `${asked}. The replica was within the staleness bound${applied}.`;
     default:
-      return `${asked}. ${nameOf(answeredBy)} answered from its local data${applied}.`;
+      return `${asked}. ${shownName(answeredBy)} answered from its local data${applied}.`;
   }
 }
 
 function describeLeaderlessSearch({ sentTo, answeredBy, clientId, wanted }: UserSearch): string {
   const [first] = sentTo;
   if (first === undefined) return "";
-  const asked = `${nameOf(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : nameOf(first)}`;
+  const asked = `${shownName(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : shownName(first)}`;
   if (answeredBy === undefined) return `${asked}.`;
   const merged = wanted === 1 ? "took the first answer" : `merged the first ${wanted} answers`;
-  return `${asked}. ${nameOf(answeredBy)} asked all replicas, itself included, and ${merged}.`;
+  return `${asked}. ${shownName(answeredBy)} asked all replicas, itself included, and ${merged}.`;
 }
 
 const REASONS: Readonly<Record<ClusterKind, (search: UserSearch, hasController: boolean) => string>> = {

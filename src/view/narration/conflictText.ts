@@ -1,9 +1,11 @@
 /** Describes a write conflict, in which both sides of a partition updated the same product. */
-import { nameOf, type ReplicaId } from "../../base/ids.ts";
+
+import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { PartitionConflict } from "../../model/protocol/conflict.ts";
 import { leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
 import type { ItemPayload } from "../../model/protocol/item.ts";
+import { shownName } from "../store/shownNames.ts";
 import { describeDemoProduct } from "./conflictDemoStories.ts";
 import { selectStoryHistory } from "./storyHistory.ts";
 import { spellNumber } from "./storyPhrases.ts";
@@ -35,7 +37,7 @@ export function nameConflictSides(
 ): readonly string[] {
   const homes = writers.map((writer) => regions.find(({ replicas }) => replicas.includes(writer))?.name);
   const isTold = homes.every((home) => home !== undefined) && new Set(homes).size === writers.length;
-  return writers.map((writer, at) => (isTold ? homes[at] : undefined) ?? nameOf(writer));
+  return writers.map((writer, at) => (isTold ? homes[at] : undefined) ?? shownName(writer));
 }
 
 const DEFAULT_NOUNS: Readonly<Record<ItemPayload["kind"], string>> = {

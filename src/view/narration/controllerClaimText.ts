@@ -1,16 +1,17 @@
 /** Describes the steps of a "Why?" explanation that occur only in a cluster with a controller. */
-import { nameOf } from "../../base/ids.ts";
+
 import type { ControllerStatement } from "../../model/protocol/controllerChronicle.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
+import { shownName } from "../store/shownNames.ts";
 
 function describeWait({ who, follower, lasted, outcome }: Extract<ControllerStatement, { kind: "waited" }>): string {
-  if (outcome === "waiting") return `${nameOf(who)} was still waiting for ${nameOf(follower)}'s confirmation`;
-  const wait = `${nameOf(who)} waited ${describeDuration(lasted)} for ${nameOf(follower)}`;
+  if (outcome === "waiting") return `${shownName(who)} was still waiting for ${shownName(follower)}'s confirmation`;
+  const wait = `${shownName(who)} waited ${describeDuration(lasted)} for ${shownName(follower)}`;
   return outcome === "gaveUp" ? `${wait} before giving up on it` : `${wait}'s confirmation`;
 }
 
 export function describeControllerStatement(statement: ControllerStatement): string {
-  const who = "who" in statement ? nameOf(statement.who) : "";
+  const who = "who" in statement ? shownName(statement.who) : "";
   switch (statement.kind) {
     case "pings":
       return `${who} pings the controller regularly`;
@@ -25,7 +26,7 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "newDisk":
       return `${who} reported an empty or restored disk`;
     case "askedToRemove":
-      return `${who} requested ${nameOf(statement.follower)}'s removal`;
+      return `${who} requested ${shownName(statement.follower)}'s removal`;
     case "lagged":
       return `${who} had been silent or behind for more than ${describeDuration(statement.maxLag)}`;
     case "leaving":
@@ -55,9 +56,9 @@ export function describeControllerStatement(statement: ControllerStatement): str
 export function referBackToStatement(statement: ControllerStatement): string {
   switch (statement.kind) {
     case "askedToRemove":
-      return `${nameOf(statement.who)} gave up on ${nameOf(statement.follower)}`;
+      return `${shownName(statement.who)} gave up on ${shownName(statement.follower)}`;
     case "lagged":
-      return `${nameOf(statement.who)} lagged`;
+      return `${shownName(statement.who)} lagged`;
     case "leaseNotRenewed":
       return "the renewal failed";
     case "vacant":
@@ -67,7 +68,7 @@ export function referBackToStatement(statement: ControllerStatement): string {
     case "notAwaited":
       return "the set had shrunk";
     case "waited":
-      return `${nameOf(statement.who)} ${statement.outcome === "gaveUp" ? "stopped waiting" : "had to wait"} for ${nameOf(statement.follower)}`;
+      return `${shownName(statement.who)} ${statement.outcome === "gaveUp" ? "stopped waiting" : "had to wait"} for ${shownName(statement.follower)}`;
     case "requestUnanswered":
       return "the request was unanswered";
     default:

@@ -1,6 +1,6 @@
 /** The input to the stories of an unsharded cluster with a controller, and the phrases and suggestions that they share. */
 
-import { CONTROLLER, nameOf, type ReplicaId } from "../../base/ids.ts";
+import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { ControllerConfig, ControllerFrame, Countdown } from "../../model/protocol/controller.ts";
 import { conditionOf } from "../../model/protocol/controllerMembers.ts";
@@ -8,6 +8,7 @@ import { silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
 import type { Wait } from "../store/countdowns.ts";
 import { formatNames, formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 import { isResponsive } from "./clusterHealth.ts";
 import { createSkipButton } from "./controllerButtons.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
@@ -85,7 +86,7 @@ export function isRestarted({ past }: ControllerContext, { since }: Countdown): 
 export function describeCountdown(context: ControllerContext, countdown: Countdown): string {
   const { options, controller } = context;
   const { kind, replicaId } = countdown;
-  const who = nameOf(replicaId);
+  const who = shownName(replicaId);
   const silence = formatShortDuration(silenceLimitOf(options));
   switch (kind) {
     case "silence":
@@ -93,7 +94,7 @@ export function describeCountdown(context: ControllerContext, countdown: Countdo
         ? `The controller's election restarted ${who}'s timeout of ${silence}.`
         : `The controller gives up on ${who} after ${silence} of silence.`;
     case "lag":
-      return `${nameOf(controller.assignment.leader)} gives up on ${who} after ${formatShortDuration(options.maxLag)} of lag.`;
+      return `${shownName(controller.assignment.leader)} gives up on ${who} after ${formatShortDuration(options.maxLag)} of lag.`;
     case "lease":
       return `${who} cannot renew its lease (its permission to lead).`;
     case "demotion":

@@ -2,11 +2,12 @@
  * Groups related events into single rows of the event feed. One rollback can lose hundreds of writes, and an
  * isolated replica can start hundreds of elections.
  */
+
 import { plural } from "../../base/formatText.ts";
-import { nameOf } from "../../base/ids.ts";
 import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
 import { formatCount, formatNames } from "../store/format.ts";
+import { shownName } from "../store/shownNames.ts";
 import { describeEvent, type NarrationContext } from "./eventText.ts";
 
 type LossEvent = Extract<ClusterEvent, { readonly source: "world" }> & {
@@ -168,7 +169,7 @@ function describeCause(cause: ClusterEvent | undefined, context: NarrationContex
     return context.hasController ? " at once" : " at once: a majority has different entries in their place";
   if (cause.source === "replica") {
     const did = cause.fact.kind === "rolledBack" ? "rolled back" : "installed a snapshot";
-    return ` when ${nameOf(cause.replicaId)} ${did}`;
+    return ` when ${shownName(cause.replicaId)} ${did}`;
   }
   const sentence = describeEvent(cause, context);
   const subject = SUBJECTS.find((known) => sentence.startsWith(known));
@@ -179,8 +180,8 @@ function describeElection({ replicaId, elections, isAtLeast }: Extract<FeedRow, 
   const { term, preVote } = (elections.at(-1) ?? elections[0]).fact;
   const times = `${isAtLeast ? "at least " : ""}${formatCount(elections.length)} times`;
   return preVote
-    ? `${nameOf(replicaId)} has requested pre-votes ${times} without winning a majority for term ${term}`
-    : `${nameOf(replicaId)} has stood for election ${times} without winning, and is now in term ${term}`;
+    ? `${shownName(replicaId)} has requested pre-votes ${times} without winning a majority for term ${term}`
+    : `${shownName(replicaId)} has stood for election ${times} without winning, and is now in term ${term}`;
 }
 
 function describeUnknown(writes: readonly UnknownEvent[]): string {

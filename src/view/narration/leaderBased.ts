@@ -1,7 +1,8 @@
 /** Chooses the highest-priority story for a leader-based cluster. */
 
-import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import type { ReplicaId } from "../../base/ids.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 import { narrateBulkDelete, narrateRestore } from "./backupText.ts";
 import {
   canAcknowledgeWrites,
@@ -28,7 +29,7 @@ import type { Story } from "./storyTypes.ts";
 import { narrateUnavailableReplicas } from "./unavailableReplicaStories.ts";
 
 function narrateLeadershipTransfer(context: StoryContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
-  const [from, next] = [nameOf(replicaId), nameOf(to)];
+  const [from, next] = [shownName(replicaId), shownName(to)];
   return {
     explains: "writeOutage",
     sentence: `Writes wait while ${from} transfers leadership to ${next}.`,

@@ -4,12 +4,12 @@
  */
 
 import { capitalize } from "../../base/formatText.ts";
-import { nameOf } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
 import { HINT_AFTER, type LeaderlessConfig } from "../../model/protocol/leaderless.ts";
 import { formatList } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 import { narrateAllDown } from "./allDownStory.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {
@@ -74,7 +74,7 @@ function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] 
 function explainWriteFailure({ config }: StoryContext, { best }: ClientAvailability): string {
   const { writeQuorum, readQuorum } = config;
   if (best === undefined) return "The clients cannot reach any replica.";
-  const who = nameOf(best.replicaId);
+  const who = shownName(best.replicaId);
   if (best.copies < writeQuorum) {
     return `A write needs ${formatReplicaCount(writeQuorum)}, and ${who} ${best.copies === 0 ? "cannot write to any" : `can only write to ${spellNumber(best.copies)}`}.`;
   }
@@ -202,13 +202,13 @@ function findSkewedClocks({ health: { alive, config } }: StoryContext): readonly
 
 function describeClock(context: StoryContext): string | undefined {
   const [first] = findSkewedClocks(context);
-  return first === undefined ? undefined : `${nameOf(first.replicaId)}'s clock is wrong, so an older write may win.`;
+  return first === undefined ? undefined : `${shownName(first.replicaId)}'s clock is wrong, so an older write may win.`;
 }
 
 function narrateClockSkew(context: StoryContext): Story | undefined {
   const [first] = findSkewedClocks(context);
   if (first === undefined) return undefined;
-  const who = nameOf(first.replicaId);
+  const who = shownName(first.replicaId);
   return {
     sentence: `${who}'s clock is wrong.`,
     reason: "When two writes conflict, the older one may win.",
@@ -285,7 +285,7 @@ function describeRecovery(context: StoryContext): Pick<Story, "sentence" | "reas
   const last = context.past.done.at(-1)?.command;
   if (context.losses.total > 0 || !getTriedFaults(context.past).hasKilled) return undefined;
   if (last?.kind === "restart") {
-    return { sentence: `${nameOf(last.replicaId)} is back and accepting writes.`, reason: describeRepair(context) };
+    return { sentence: `${shownName(last.replicaId)} is back and accepting writes.`, reason: describeRepair(context) };
   }
   return last?.kind === "heal"
     ? { sentence: "The partition has healed. Nothing was lost.", reason: describeRepair(context) }

@@ -2,11 +2,11 @@
 
 import { plural } from "../../base/formatText.ts";
 import { formatClock } from "../../base/formatTime.ts";
-import { nameOf } from "../../base/ids.ts";
 import { type Micros, micros, millis } from "../../base/units.ts";
 import type { Claim } from "../../model/protocol/chronicle.ts";
 import type { LeaderlessClaim, Remedy } from "../../model/protocol/leaderlessChronicle.ts";
 import { describeDuration, formatCount, formatList, formatNames } from "../store/format.ts";
+import { shownName } from "../store/shownNames.ts";
 import { formatItem, type ItemNameContext } from "./itemNames.ts";
 
 type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;
@@ -39,7 +39,7 @@ function describeClockSkew(clockAhead: Micros): string {
 }
 
 function describeStamped({ which, who, takenAt, stamp, clockAhead }: ClaimOfKind<"stamped">): string {
-  const took = `${nameOf(who)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
+  const took = `${shownName(who)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
   // The time stamp of a coordinator is always higher than all that it has given or received.
   const above = stamp > takenAt + clockAhead + MILLISECOND ? ", later than any timestamp it had seen" : "";
   return `${took} and timestamped it ${formatClock(stamp)}${above}`;
@@ -106,7 +106,7 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "copied":
       return describeCopied(claim);
     case "diskLost":
-      return `${nameOf(claim.who)} lost it ${DISK_LOSSES[claim.how]}`;
+      return `${shownName(claim.who)} lost it ${DISK_LOSSES[claim.how]}`;
     case "counted":
       return describeCounted(claim);
     case "missedBy":
@@ -116,11 +116,11 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "modelsMixed":
       return describeMixed(claim);
     case "lacked":
-      return `${nameOf(claim.who)} does not have the latest write of ${formatItem(claim.id, context)}`;
+      return `${shownName(claim.who)} does not have the latest write of ${formatItem(claim.id, context)}`;
     case "keptFor":
-      return `${nameOf(claim.who)} holds it as a hint until ${nameOf(claim.to)} is reachable again`;
+      return `${shownName(claim.who)} holds it as a hint until ${shownName(claim.to)} is reachable again`;
     case "cameBack":
-      return `${nameOf(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${describeDuration(claim.remembered)}`;
+      return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${describeDuration(claim.remembered)}`;
     case "remedies":
       return `${formatList(claim.remedies.map(describeRemedy), "or")} would have prevented it`;
   }

@@ -103,6 +103,12 @@ function describeRecovery(shard: number, health: ClusterHealth): string {
   return `${shardName(shard)} waits for the controller to ${keepsLeader(health) ? "change its in-sync set" : "appoint a leader"}.`;
 }
 
+/** Why a shard with a controller accepts no writes. */
+export function explainStoppedShard(shard: number, health: ClusterHealth): string {
+  const explain = acceptsClientWrites(health, "next") ? describeRecovery : explainStop;
+  return explainLeaderObstacle(shard, health) ?? explain(shard, health);
+}
+
 /** Ends the story about shards that accept no writes. Undefined without a controller. */
 export function suggestControllerRecovery(
   context: ShardedStoryContext,

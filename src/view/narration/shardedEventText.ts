@@ -1,17 +1,14 @@
 /** Describes commands and timeline marks in a sharded cluster, naming machines and shards instead of replicas. */
+
 import type { Micros } from "../../base/units.ts";
 import { shardName } from "../../model/protocol/shards.ts";
 import { selectHasController } from "../store/clusterKind.ts";
 import type { RoutedCommand } from "../store/machineCommands.ts";
 import type { LaneMark, RunState } from "../store/runState.ts";
 import type { ShardSelection } from "../store/shardSelection.ts";
+import { nameAsMachines } from "../store/shownNames.ts";
 import { formatBranchName, type NarrationContext } from "./commandText.ts";
 import { describeEvent } from "./eventText.ts";
-
-/** Replaces replica names with machine names: `r2` becomes `m2`. */
-export function withMachineNames(sentence: string): string {
-  return sentence.replace(/\br(?=\d+\b)/g, "m");
-}
 
 function inShard(shard: number | undefined, words: string): string {
   return shard === undefined ? words : `Shard ${shardName(shard)}: ${words}`;
@@ -25,17 +22,16 @@ export function formatRoutedCommandName(
   context: NarrationContext,
 ): string {
   if (sharded === undefined || command.kind === "write") return formatBranchName(command, at, context);
-  const name = formatBranchName(command, at, { ...context, leaderships: [], isSharded: true });
-  return shard === undefined ? withMachineNames(name) : inShard(shard, name);
+  const describe = (): string => formatBranchName(command, at, { ...context, leaderships: [], isSharded: true });
+  return shard === undefined ? nameAsMachines(describe) : inShard(shard, describe());
 }
 
 export function describeTimelineMark({ event, words, ofStore }: LaneMark, context: NarrationContext): string {
   if (ofStore === undefined) return words ?? describeEvent(event, context);
   const { shard, isAimed } = ofStore;
-  const done = isAimed
-    ? "The script targeted a machine"
-    : describeEvent(event, { ...context, leaderships: [], isSharded: true });
-  return shard === undefined ? withMachineNames(done) : inShard(shard, done);
+  const describe = (): string =>
+    isAimed ? "The script targeted a machine" : describeEvent(event, { ...context, leaderships: [], isSharded: true });
+  return shard === undefined ? nameAsMachines(describe) : inShard(shard, describe());
 }
 
 /** Describes the cluster-wide mark at time `at`. If there is none, prefixes `words` with the visible shard. */

@@ -24,10 +24,11 @@ export function describeLimitedAccess({ sharded, cluster, facts }: ShardedStoryC
     : describeStalledClients({ clients: facts.clients, requests: sharded.requests });
 }
 
-/** The story while an isolated leader acknowledges writes that its successor will not have. */
-export function narrateIsolatedLeaders(context: ShardedStoryContext): Story | undefined {
+/** The story while an isolated leader acknowledges writes that its successor will not have, in any shard or in `only`. */
+export function narrateIsolatedLeaders(context: ShardedStoryContext, only?: number): Story | undefined {
   const { sharded, cluster, facts } = context;
   const risky = sharded.shards.flatMap((_, shard) => {
+    if (shard !== (only ?? shard)) return [];
     const health = assessShardHealth(sharded, shard, cluster, facts.clients);
     const [leader, rival] = findWritableReplicas(health, "now");
     if (leader === undefined || rival !== undefined || !isWritingAtRisk(health, leader)) return [];

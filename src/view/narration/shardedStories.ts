@@ -4,22 +4,20 @@
  */
 
 import { capitalize, plural } from "../../base/formatText.ts";
-import type { ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
-import { explainLostMajority } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { countLostWrites } from "../store/lostWrites.ts";
-import { listShardCountdowns, summarizeController } from "../store/shardedController.ts";
+import { listShardCountdowns } from "../store/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { narratePowerOutage } from "./allDownStory.ts";
 import { describeNprobe } from "./commandText.ts";
 import { createSkipButton } from "./controllerButtons.ts";
-import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
+import { narrateOpenShard } from "./openShardStory.ts";
 import { narrateOutagePreview } from "./outagePreviewStory.ts";
 import { canAddMachine } from "./rebalancePlan.ts";
 import { narrateRebalance, narrateRebalancePreview } from "./rebalanceStories.ts";
@@ -36,7 +34,7 @@ import {
   type ShardedStoryState,
   type ShardReplicaFrame,
 } from "./shardAvailability.ts";
-import { assessShardedExperience, putShardedClientsFirst } from "./shardedClientExperience.ts";
+import { putShardedClientsFirst } from "./shardedClientExperience.ts";
 import {
   explainLeaderObstacle,
   narrateControllerOutage,
@@ -64,8 +62,6 @@ interface KindSpecifics {
   readonly savers: string;
   /** Explains why shards that have no leader cannot accept writes. */
   readonly noLeaderReason: string;
-  /** The sentence about the shard with this name; `leader` is undefined if it has no leader. */
-  readonly shard: (name: string, leader: ReplicaId | undefined) => string;
 }
 
 const KINDS: Readonly<Record<ClusterKind, KindSpecifics>> = {
@@ -74,7 +70,6 @@ const KINDS: Readonly<Record<ClusterKind, KindSpecifics>> = {
     killKey: { key: "k" },
     savers: " and its own leader",
     noLeaderReason: "They have no leader yet.",
-    shard: (name, leader) => (leader === undefined ? `${name} has no leader.` : `${name}: r${leader} is the leader.`),
   },
   leaderless: {
     // The key K kills the machine that took the last write, and so a different one each time. The button always names
@@ -83,7 +78,6 @@ const KINDS: Readonly<Record<ClusterKind, KindSpecifics>> = {
     killKey: {},
     savers: " and no leader",
     noLeaderReason: TOO_FEW,
-    shard: (name) => `${name} needs no leader.`,
   },
 };
 
@@ -307,40 +301,12 @@ function narrateMachines(context: ShardedStoryContext): Story {
     : { explains: "strayRequests", ...narrateUnavailableMachines(context, away), ...offerShorterWait(context) };
 }
 
-/** The story of the single shard that the stage shows. */
-function narrateSingleShard(facts: ShardedStoryState): Story | undefined {
-  const { sharded, config } = facts;
-  if (sharded === undefined || config === undefined) return undefined;
-  const name = `Shard ${shardName(sharded.shown)}`;
-  const { copies = [], leader } = sharded.shards[sharded.shown] ?? {};
-  const places = copies.flatMap(({ machine, membership }, slot) =>
-    machine && membership !== "removed" ? `r${slot + 1} on ${machineName(machine)}` : [],
-  );
-  const context = createShardedStoryContext(facts, sharded, config.cluster);
-  const stuck = context.stuck.find(({ shard }) => shard === sharded.shown);
-  const obstacle = stuck && explainLeaderObstacle(stuck.shard, stuck.health);
-  const { fault, group } = summarizeController(sharded) ?? {};
-  const note = obstacle ?? (group && fault === "noMajority" ? explainLostMajority(group) : undefined);
-  const story: Story = {
-    ...(note !== undefined && { note }),
-    sentence: KINDS[kindOfCluster(config.cluster)].shard(name, leader),
-    reason: places.length > 6 ? `It has ${places.length} replicas.` : `Its replicas are ${formatList(places)}.`,
-    question: "What are the other shards doing?",
-    step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
-  };
-  const { sentence, reason, explains } = putFailingClientsFirst(
-    story,
-    assessShardedExperience(context, config, sharded.shown),
-  );
-  const failing = explains && { explains, sentence: `${name}: ${sentence.toLowerCase()}`, reason };
-  return withNextTimeout(withRestartProgress({ ...story, ...failing }, sharded.restarts), context, sharded.shown);
-}
-
 /** Returns the story for whichever is displayed: the overview or a single shard. */
 export function selectShardedStory(state: ViewState): Story | undefined {
   if (isComputingRun(state)) return COMPUTING_STORY;
-  if (state.sharded === undefined) return undefined;
-  return (
-    narratePowerOutage(state) ?? (isShardOverview(state) ? narrateShardOverview(state) : narrateSingleShard(state))
-  );
+  const { sharded, config } = state;
+  if (sharded === undefined || config === undefined) return undefined;
+  const outage = narratePowerOutage(state);
+  if (outage !== undefined || isShardOverview(state)) return outage ?? narrateShardOverview(state);
+  return narrateOpenShard(createShardedStoryContext(state, sharded, config.cluster), config);
 }

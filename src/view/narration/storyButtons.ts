@@ -1,11 +1,12 @@
 /** Factories for the buttons that stories share. A button is plain data: a label and an action. */
 
-import { type Address, nameOf, type ReplicaId } from "../../base/ids.ts";
+import type { Address, ReplicaId } from "../../base/ids.ts";
 import { createKillCommand, type UserCommand } from "../../model/protocol/commands.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 import { getClientsToIsolate } from "./storyPhrases.ts";
 import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
 
@@ -27,11 +28,15 @@ export function createMembershipButton(label: string, ...commands: Commands): St
 
 /** Replaces a replica with a new one. A leader transfers leadership first. */
 export function createReplaceButton(replicaId: ReplicaId): StoryButton {
-  return createMembershipButton(`Replace ${nameOf(replicaId)}`, { kind: "replaceReplica", replicaId, handOver: true });
+  return createMembershipButton(`Replace ${shownName(replicaId)}`, {
+    kind: "replaceReplica",
+    replicaId,
+    handOver: true,
+  });
 }
 
 export function createRemoveButton(replicaId: ReplicaId): StoryButton {
-  return createMembershipButton(`Remove ${nameOf(replicaId)}`, { kind: "removeReplica", replicaId });
+  return createMembershipButton(`Remove ${shownName(replicaId)}`, { kind: "removeReplica", replicaId });
 }
 
 /** Cancels the membership request with this number. */
@@ -41,19 +46,19 @@ export function createCancelButton(order: number, label = "Cancel change"): Stor
 
 /** Forces one replica to form a cluster on its own, as a last resort. */
 export function createForceClusterButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Force ${nameOf(replicaId)} to run alone`, { kind: "forceNewCluster", replicaId });
+  return createCommandButton(`Force ${shownName(replicaId)} to run alone`, { kind: "forceNewCluster", replicaId });
 }
 
-export function createKillButton(replicaId: ReplicaId, label = `Kill ${nameOf(replicaId)}`): StoryButton {
+export function createKillButton(replicaId: ReplicaId, label = `Kill ${shownName(replicaId)}`): StoryButton {
   return createCommandButton(label, createKillCommand(replicaId));
 }
 
 export function createRestartButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Restart ${nameOf(replicaId)}`, { kind: "restart", replicaId });
+  return createCommandButton(`Restart ${shownName(replicaId)}`, { kind: "restart", replicaId });
 }
 
 export function createResumeButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Resume ${nameOf(replicaId)}`, { kind: "resume", replicaId });
+  return createCommandButton(`Resume ${shownName(replicaId)}`, { kind: "resume", replicaId });
 }
 
 /** Restarts a crashed replica or resumes a paused one. */
@@ -62,7 +67,7 @@ export function createRecoverButton({ replicaId, alive }: ReplicaSummary): Story
 }
 
 export function createAcceptWritesButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Let ${nameOf(replicaId)} accept writes`, { kind: "acceptWrites", replicaId });
+  return createCommandButton(`Let ${shownName(replicaId)} accept writes`, { kind: "acceptWrites", replicaId });
 }
 
 export function createHealButton(): StoryButton {
@@ -75,7 +80,7 @@ export function createIsolateButton(replicaId: ReplicaId, clients: readonly Clie
     replicaId,
     ...getClientsToIsolate(replicaId, clients).map(({ clientId }) => clientId),
   ];
-  return createRealTimeButton(`Isolate ${nameOf(replicaId)}`, { kind: "partition", groups: [group] });
+  return createRealTimeButton(`Isolate ${shownName(replicaId)}`, { kind: "partition", groups: [group] });
 }
 
 /** Isolates a region's replicas together with their clients. */

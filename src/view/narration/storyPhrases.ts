@@ -1,9 +1,11 @@
 /** Phrases shared by all stories. */
-import { type Address, type ClientId, isClient, nameOf, type ReplicaId } from "../../base/ids.ts";
+
+import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 
 /** A story falls back to a shorter headline beyond this length. */
 const MAX_HEADLINE_CHARS = 60;
@@ -54,19 +56,19 @@ type ClientRefs = readonly Pick<ClientSummary, "clientId">[];
 
 /** A client's display name, such as "client c1". */
 export function formatClientName(shop: ClientId): string {
-  return `client ${nameOf(shop)}`;
+  return `client ${shownName(shop)}`;
 }
 
 /** Lists replicas and clients by the names that they have on the stage. */
 export function formatStageNames(addresses: readonly Address[]): string {
-  return formatList(addresses.map((address) => (isClient(address) ? formatClientName(address) : nameOf(address))));
+  return formatList(addresses.map((address) => (isClient(address) ? formatClientName(address) : shownName(address))));
 }
 
 /** Refers to clients by the replicas that they are attached to. */
 export function formatClientsByReplica(shops: ClientRefs, clients: readonly ClientSummary[]): string {
   const ids = shops.map(({ clientId }) => clientId);
   const homes = clients.filter(({ clientId }) => ids.includes(clientId)).map(({ home }) => home);
-  const beside = [...new Set(homes)].sort((a, b) => a - b).map((home) => `${nameOf(home)}'s`);
+  const beside = [...new Set(homes)].sort((a, b) => a - b).map((home) => `${shownName(home)}'s`);
   return `${formatList(beside)} ${homes.length === 1 ? "client" : "clients"}`;
 }
 

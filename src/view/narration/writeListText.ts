@@ -1,6 +1,6 @@
 /** The sentences in the list of lost and failed writes. The causes are worded as in the failover drill. */
+
 import { capitalize, plural } from "../../base/formatText.ts";
-import { nameOf } from "../../base/ids.ts";
 import { type CauseContext, LOSS_WORDING, PHASE_WORDING } from "../../data/drill/causeWording.ts";
 import type { PhaseKind } from "../../model/protocol/causes.ts";
 import type { FailureStep } from "../../model/protocol/requests.ts";
@@ -13,6 +13,7 @@ import {
 } from "../../model/protocol/writeList.ts";
 import { formatCount } from "../store/format.ts";
 import type { LossFigures } from "../store/lostWrites.ts";
+import { shownName } from "../store/shownNames.ts";
 import { formatItem, type ItemNameContext } from "./itemNames.ts";
 import { formatProductValue } from "./productNotes.ts";
 
@@ -25,7 +26,7 @@ export function describeListedWrite(
   const name = formatItem(item, context, payload?.kind === "colour" ? undefined : payload?.name);
   const value = payload === undefined ? "" : formatProductValue(payload);
   const action = payload === undefined ? `Delete ${name}` : value === "" ? `Write ${name}` : `Set ${name} to ${value}`;
-  return `${action}, from ${nameOf(client)}${isSharded ? ` to shard ${shardName(shard)}` : ""}`;
+  return `${action}, from ${shownName(client)}${isSharded ? ` to shard ${shardName(shard)}` : ""}`;
 }
 
 function createCauseContext({ config }: ListedWrite): CauseContext {

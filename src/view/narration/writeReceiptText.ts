@@ -1,9 +1,10 @@
 /** Describes a write receipt: the request, its outcome and which replicas have stored it. */
-import { nameOf } from "../../base/ids.ts";
+
 import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
 import { filterVoters } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { shownName } from "../store/shownNames.ts";
 import { describeWriteVersion } from "./eventText.ts";
 import { formatReplicaNames } from "./storyPhrases.ts";
 
@@ -38,7 +39,7 @@ export function describeReceiptOutcome(receipt: Receipt): string {
 /** A write in words, such as "c1 writes Rain jacket". */
 export function describeReceiptRequest({ clientId, operation }: Receipt): string {
   const what = operation.kind === "put" ? `writes ${operation.payload.name}` : `deletes ${operation.id}`;
-  return `${nameOf(clientId)} ${what}`;
+  return `${shownName(clientId)} ${what}`;
 }
 
 /**

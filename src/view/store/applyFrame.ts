@@ -129,8 +129,14 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
   const { sharded, counters, doomedWrites, verdicts, cuts } = frame;
   const isWhole = sharded !== undefined && isShardOverview({ ...before, sharded });
   const all = isWhole ? aggregateShards(frame, sharded, before) : undefined;
+  const names = sharded?.shards[sharded.shown]?.names ?? [];
+  const isSameShard = before.runId === frame.runId && getShownShard(before) === getShownShard(frame);
   return {
     sharded: keepIfEqual(before.sharded, sharded),
+    shardNames: keepIfEqual(
+      before.shardNames,
+      isSameShard ? [...names, ...before.shardNames.slice(names.length)] : names,
+    ),
     allShards: keepIfEqual(before.allShards, all?.allShards),
     counters: keepIfEqual(before.counters, all?.counters ?? counters),
     requests: keepIfEqual(before.requests, (all && sharded?.requests) ?? frame.requests),

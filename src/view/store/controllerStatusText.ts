@@ -1,10 +1,12 @@
 /** The words for the controller's condition and its members, which the stories, figures and dialogs share. */
-import { type Address, isReplica, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
+
+import { type Address, isReplica, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { ControllerGroupView, MemberView } from "../../model/protocol/controller.ts";
 import type { ControllerCondition } from "../../model/protocol/controllerMembers.ts";
 import { countUnitedMembers } from "../../model/protocol/controllerPrediction.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { machineName } from "../../model/protocol/shards.ts";
+import { shownName } from "./shownNames.ts";
 
 export const CONDITION_LABELS: Readonly<Record<ControllerCondition, string>> = {
   up: "running",
@@ -32,8 +34,8 @@ export function explainLostMajority(group: ControllerGroupView): string {
 
 /** A member on a data machine has that machine's name, and any other member its number. */
 export function labelMember(address: Address, isSharded: boolean): string {
-  if (!isReplica(address)) return nameOf(address).replace("controller", "#");
-  return isSharded ? machineName(address) : nameOf(address);
+  if (!isReplica(address)) return shownName(address).replace("controller", "#");
+  return isSharded ? machineName(address) : shownName(address);
 }
 
 /** The "successor" will lead once the election ends. A member that is "away" has stopped or is cut off from it. */

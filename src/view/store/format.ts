@@ -1,8 +1,9 @@
 /** Formats numbers and lists for sentences, panels and names. */
 
 import { formatCount, formatList } from "../../base/formatText.ts";
-import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { type Micros, toMillis, toSeconds } from "../../base/units.ts";
+import { shownName } from "./shownNames.ts";
 
 export { formatCount, formatList, formatPercent } from "../../base/formatText.ts";
 
@@ -48,7 +49,7 @@ export function formatNames(addresses: readonly Address[], joint = "and"): strin
 
 /** A name for use inside a sentence: "r1", "the controller". */
 export function formatAddress(address: Address): string {
-  return address === CONTROLLER ? "the controller" : nameOf(address);
+  return address === CONTROLLER ? "the controller" : shownName(address);
 }
 
 const smallNumbers = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];

@@ -1,5 +1,5 @@
 /** Describes membership changes for the event feed and screen readers. */
-import { nameOf } from "../../base/ids.ts";
+
 import type { Command } from "../../model/protocol/commands.ts";
 import type { ReplicaEvent, WorldEvent } from "../../model/protocol/events.ts";
 import {
@@ -9,6 +9,7 @@ import {
   type OperatorRequest,
 } from "../../model/protocol/membership.ts";
 import { describeDuration, formatNames } from "./format.ts";
+import { shownName } from "./shownNames.ts";
 
 type MemberFact = Extract<
   ReplicaEvent,
@@ -39,7 +40,7 @@ export function describeMembers({ voters, learners, outgoing }: Members, hasCont
 }
 
 function describeRound({ learner, number, took, caughtUp }: Extract<MemberFact, { kind: "roundEnded" }>): string {
-  const who = nameOf(learner);
+  const who = shownName(learner);
   if (caughtUp) return `${who} has caught up: round ${number} took ${describeDuration(took)}`;
   return number < MAX_CATCH_UP_ROUNDS
     ? `${who} is still catching up: round ${number} took ${describeDuration(took)}`
@@ -107,12 +108,12 @@ export function describeMembershipCommand(command: OperatorCommand, hasControlle
 
 /** Describes a command that the operator issued to carry out a request, without a final full stop. */
 export function describeOperatorCommand(command: Command): string | undefined {
-  if (command.kind === "crash") return `The operator stopped ${nameOf(command.replicaId)} for its restart`;
-  if (command.kind === "restart") return `The operator restarted ${nameOf(command.replicaId)}`;
+  if (command.kind === "crash") return `The operator stopped ${shownName(command.replicaId)} for its restart`;
+  if (command.kind === "restart") return `The operator restarted ${shownName(command.replicaId)}`;
   if (command.kind === "replaceReplica")
-    return `The cluster gave up on ${nameOf(command.replicaId)} and requested a replacement`;
-  if (command.kind === "removeReplica") return `The cluster asked to remove ${nameOf(command.replicaId)}`;
+    return `The cluster gave up on ${shownName(command.replicaId)} and requested a replacement`;
+  if (command.kind === "removeReplica") return `The cluster asked to remove ${shownName(command.replicaId)}`;
   if (command.kind === "cancelOrder") return "The cluster cancelled the replacement";
   if (command.kind !== "transfer") return undefined;
-  return `The operator requested a leadership transfer to ${nameOf(command.replicaId)}`;
+  return `The operator requested a leadership transfer to ${shownName(command.replicaId)}`;
 }

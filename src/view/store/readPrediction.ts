@@ -1,5 +1,6 @@
 /** Predicts who would answer a client's search now, and why. Messages take time, so the real answer may differ. */
-import { type Address, type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
+
+import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type ReadPolicy } from "../../model/protocol/config.ts";
 import { mayWaitForRefresh } from "../../model/protocol/effectiveConfig.ts";
@@ -9,6 +10,7 @@ import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../model/pro
 import { isConnected } from "./clusterSelectors.ts";
 import { describeDuration, formatNames } from "./format.ts";
 import { filterVoters, listReplicaIds, withCurrentMembers } from "./membershipView.ts";
+import { shownName } from "./shownNames.ts";
 
 const POLICY_TEXT: Readonly<Record<ReadPolicy, string>> = {
   any: "any replica may answer",
@@ -59,14 +61,14 @@ type PolicyFacts = Pick<
 
 /** The reason why a client asks a replica that is not the nearest one. */
 function explainRouting({ sharded }: PolicyFacts, { clientId, home }: ClientFrame, asked: string): string {
-  const me = nameOf(clientId);
+  const me = shownName(clientId);
   switch (sharded?.config.routing) {
     case "random":
       return `${me} asks a random replica, most recently ${asked}`;
     case "leastBusy":
       return `${me} asks the replica on the least busy machine, most recently ${asked}`;
     default:
-      return `${me} has not heard from ${nameOf(home)} recently, so it asks ${asked}`;
+      return `${me} has not heard from ${shownName(home)} recently, so it asks ${asked}`;
   }
 }
 
@@ -113,13 +115,13 @@ function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFra
   const { clientId } = client;
   const readsAt = afterRefusals(facts, client);
   const replica = facts.replicas.find(({ replicaId }) => replicaId === readsAt);
-  if (replica === undefined) return noAnswer(`There is no replica ${nameOf(readsAt)}.`);
+  if (replica === undefined) return noAnswer(`There is no replica ${shownName(readsAt)}.`);
   const connected = reaches(facts, clientId, readsAt);
   if (connected && canServe(replica)) {
     const isOutOfSync = knowsItIsOutOfSync(facts, replica);
     if (replica.status.needsCatchUp !== true && !isOutOfSync) return replica;
     const redirected = predictLeaderRead(facts, client, false);
-    const reason = `${nameOf(readsAt)} is ${isOutOfSync ? "outside the in-sync set" : "still catching up"}, so it redirects the search.`;
+    const reason = `${shownName(readsAt)} is ${isOutOfSync ? "outside the in-sync set" : "still catching up"}, so it redirects the search.`;
     return redirected.replicaId === undefined
       ? noAnswer(reason)
       : { ...redirected, reason: `${reason} ${redirected.reason}` };
@@ -133,7 +135,7 @@ function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFra
         : "has a corrupt log";
   const timeout = describeDuration(facts.config.workload.clientTimeout);
   return noAnswer(
-    `${nameOf(clientId)} asks ${nameOf(readsAt)}, which ${why}. After ${timeout} without an answer, it will try another replica.`,
+    `${shownName(clientId)} asks ${shownName(readsAt)}, which ${why}. After ${timeout} without an answer, it will try another replica.`,
   );
 }
 
@@ -151,14 +153,14 @@ function tallyReadQuorum(
 }
 
 function predictLeaderRead(facts: PolicyFacts, client: ClientFrame, confirmed: boolean): ReadPrediction {
-  const me = nameOf(client.clientId);
+  const me = shownName(client.clientId);
   const leaders = facts.replicas
     .filter((replica) => canServe(replica) && replica.status.role === "leader")
     .filter(({ replicaId }) => reaches(facts, client.clientId, replicaId))
     .sort((one, other) => other.status.currentTerm - one.status.currentTerm);
   const leader = leaders[0];
   if (leader === undefined) return noAnswer(`${me} cannot reach a leader, so it gets no answer.`);
-  const name = nameOf(leader.replicaId);
+  const name = shownName(leader.replicaId);
   const { reached, needed } = tallyReadQuorum(facts, leader.replicaId);
   if (confirmed && reached < needed) {
     return noAnswer(
@@ -187,7 +189,7 @@ function predictQuorumRead(
   const { answering, reached, needed } = tallyReadQuorum(facts, replicaId);
   if (reached < needed) {
     return noAnswer(
-      `${nameOf(replicaId)} reaches only ${reached} of the ${needed} replicas in a read quorum, so it cannot answer.`,
+      `${shownName(replicaId)} reaches only ${reached} of the ${needed} replicas in a read quorum, so it cannot answer.`,
     );
   }
   const others = answering.filter((replica) => replica !== coordinator);
@@ -200,9 +202,9 @@ function pickMostUpToDate({ config }: PolicyFacts, took: Responders, answering: 
   const best = took.reduce((one, other) =>
     compareVersions(other.status.appliedTo, one.status.appliedTo) > 0 ? other : one,
   );
-  const name = nameOf(took[0].replicaId);
+  const name = shownName(took[0].replicaId);
   const ids = took.map(({ replicaId }) => replicaId);
-  const furthest = `${nameOf(best.replicaId)} is the most up to date`;
+  const furthest = `${shownName(best.replicaId)} is the most up to date`;
   const who =
     readQuorum === 1
       ? `${name} answers by itself: one answer is enough.`
@@ -218,7 +220,7 @@ function pickMostUpToDate({ config }: PolicyFacts, took: Responders, answering: 
 function predictLeaderlessMerge(_: PolicyFacts, took: Responders): ReadPrediction {
   const readQuorum = took.length;
   const [{ replicaId }] = took;
-  const name = nameOf(replicaId);
+  const name = shownName(replicaId);
   const reason =
     readQuorum === 1
       ? `${name} answers by itself: one answer is enough.`
@@ -238,7 +240,7 @@ export function predictRead(frame: PolicyFacts, clientId: ClientId): ReadPredict
   // Only voters answer reads. Other replicas redirect the client.
   const facts = { ...now, replicas: filterVoters(now.replicas) };
   const client = facts.clients.find((known) => known.clientId === clientId);
-  if (client === undefined) return noAnswer(`There is no client ${nameOf(clientId)}.`);
+  if (client === undefined) return noAnswer(`There is no client ${shownName(clientId)}.`);
   return addRefreshWait(PREDICTORS[kindOfCluster(facts.config.cluster)].answer(facts, client), facts, client);
 }
 
@@ -267,7 +269,7 @@ function predictByPolicy(facts: PolicyFacts, client: ClientFrame): ReadPredictio
   if (readPolicy === "quorum") return predictQuorumRead(facts, client, pickMostUpToDate);
   const found = findQueriedReplica(facts, client);
   if ("reason" in found) return found;
-  const [name, me] = [nameOf(found.replicaId), nameOf(clientId)];
+  const [name, me] = [shownName(found.replicaId), shownName(clientId)];
   const place =
     found.replicaId === client.home ? `${me}’s local replica is ${name}` : explainRouting(facts, client, name);
   const wait = describeWait(facts, found, client);
@@ -283,7 +285,7 @@ function describeWait(
 ): string | undefined {
   const { readPolicy, stalenessBound } = config.cluster;
   const { appliedTo, freshUntil } = replica.status;
-  const [name, me] = [nameOf(replica.replicaId), nameOf(client.clientId)];
+  const [name, me] = [shownName(replica.replicaId), shownName(client.clientId)];
   // A negative index means that the replica lacks even the initial data, which has index 0.
   if (appliedTo.logIndex < 0) return `${name} started with an empty disk and needs a snapshot, so ${me} waits.`;
   if (readPolicy === "session") {

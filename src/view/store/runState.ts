@@ -173,6 +173,8 @@ export interface RunState {
   readonly runId: number;
   /** Set if the cluster is sharded. `replicas`, `feed` and `lanes` then describe the displayed shard. */
   readonly sharded: ShardedClusterFrame | undefined;
+  /** The names of the displayed shard's replicas, including those that join after the playhead. */
+  readonly shardNames: readonly string[];
   /** Set while the overview of all shards is displayed. */
   readonly allShards: ShardOverviewState | undefined;
   /** The settings, with the N, W and R of the current voters. */
@@ -248,6 +250,7 @@ export function createEmptyRunState(): RunState {
   return {
     runId: 0,
     sharded: undefined,
+    shardNames: [],
     allShards: undefined,
     config: undefined,
     group: undefined,

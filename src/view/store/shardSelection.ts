@@ -4,6 +4,7 @@ import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
 import type { RunState } from "./runState.ts";
 import type { UiState } from "./uiState.ts";
+import { isPageView } from "./views.ts";
 
 export type ShardSelection = Partial<Pick<RunState, "sharded" | "allShards"> & Pick<UiState, "shard">>;
 
@@ -15,6 +16,22 @@ export function isShardOverview({ sharded, shard, allShards }: ShardSelection): 
 /** The shard whose events, numbers and replicas the frame or the store has. An unsharded cluster is shard 0. */
 export function getShownShard({ sharded }: Pick<ShardSelection, "sharded">): number {
   return sharded?.shown ?? 0;
+}
+
+const OWN_NAMES: readonly string[] = [];
+
+/** The names for `shownName`. Compare and the drill show other runs than the open one. */
+export function selectShownNames(
+  state: ShardSelection & Pick<RunState, "shardNames"> & Pick<UiState, "picture">,
+): readonly string[] {
+  return isShardOverview(state) || isPageView(state.picture) ? OWN_NAMES : state.shardNames;
+}
+
+/** Changes when replicas that are on the screen get other names: in another shard, or after a move. */
+export function selectNamingKey(state: ShardSelection): string {
+  const { sharded } = state;
+  if (sharded === undefined || isShardOverview(state)) return "";
+  return `${sharded.shown} ${sharded.arrived.filter(({ shard }) => shard === sharded.shown).length}`;
 }
 
 /** Measures of a shard's trouble, the most serious first. */

@@ -16,7 +16,8 @@ import {
 } from "./featureSupport.ts";
 import { listOpenViews, withViewOnTop, withViews } from "./openViews.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
-import { getShownShard } from "./shardSelection.ts";
+import { getShownShard, selectShownNames } from "./shardSelection.ts";
+import { setShownNames } from "./shownNames.ts";
 import {
   INITIAL_UI_STATE,
   type Notice,
@@ -207,9 +208,12 @@ function createActions(set: SetState): ViewActions {
 }
 
 export function createViewStore(): ViewStore {
-  return createStore<ViewState>()((set) => ({
+  const store = createStore<ViewState>()((set) => ({
     ...createEmptyRunState(),
     ...INITIAL_UI_STATE,
     ...createActions(set),
   }));
+  setShownNames(selectShownNames(store.getState()));
+  store.subscribe(() => setShownNames(selectShownNames(store.getState())));
+  return store;
 }

@@ -157,7 +157,7 @@ describe("applying frames", () => {
       aFrame({
         virtualNow: seconds(7),
         events: [crash],
-        travelled: travelled(crash.sequence, 1),
+        travelled: { ...travelled(crash.sequence, 1), since: { at: seconds(7), facts: [first.sequence] } },
         lanes: [sample(7_100)],
       }),
     );

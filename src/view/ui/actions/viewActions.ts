@@ -1,6 +1,7 @@
 /** The actions that change what the page shows. */
 
-import { nameOf, replicaIds } from "../../../base/ids.ts";
+import { present } from "../../../base/assert.ts";
+import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
 import { updateWhatIf } from "../../controllers/closePreview.ts";
 import { openSearch, setDefaultQuery } from "../../controllers/storefront.ts";
@@ -8,6 +9,7 @@ import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
 import { pickMachineToKill, summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { PanelName } from "../../store/uiState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
 import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../store/whatIfState.ts";
 import { isViewportCramped } from "../browser/panelPreferences.ts";
 import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
@@ -223,6 +225,13 @@ export const VIEW_ACTIONS = {
   },
 } satisfies ActionRecords;
 
+/** A number key selects the replica with that number or, in an opened shard, the replica on the machine with it. */
+function findNumberedReplica({ sharded, replicas }: ViewState, number: ReplicaId): ReplicaId | undefined {
+  const copies = sharded?.shards[sharded.shown]?.copies;
+  return replicas.find(({ replicaId }) => (copies ? copies[slotOf(replicaId)]?.machine : replicaId) === number)
+    ?.replicaId;
+}
+
 export const SELECT_ACTIONS: readonly Action[] = replicaIds(MAX_INTERFACE_REPLICAS).map((replicaId) => ({
   id: `select-r${replicaId}`,
   name: `Select ${nameOf(replicaId)}`,
@@ -234,14 +243,15 @@ export const SELECT_ACTIONS: readonly Action[] = replicaIds(MAX_INTERFACE_REPLIC
   isAllowed: (state) =>
     isShardOverview(state)
       ? state.sharded?.machines.some(({ id }) => id === replicaId) === true
-      : state.replicas.some((replica) => replica.replicaId === replicaId),
+      : findNumberedReplica(state, replicaId) !== undefined,
   perform: ({ store }) => {
     if (isShardOverview(store.getState())) {
       document.querySelector<HTMLElement>(`.shards-machine[data-machine="${replicaId}"]`)?.focus();
       return;
     }
-    store.getState().select({ kind: "replica", replicaId });
+    const chosen = present(findNumberedReplica(store.getState(), replicaId), "the replica");
+    store.getState().select({ kind: "replica", replicaId: chosen });
     // The replica gets the focus, so that Enter opens its menu.
-    document.querySelector<HTMLElement>(`.stage-replica[data-replica="${replicaId}"]`)?.focus({ preventScroll: true });
+    document.querySelector<HTMLElement>(`.stage-replica[data-replica="${chosen}"]`)?.focus({ preventScroll: true });
   },
 }));

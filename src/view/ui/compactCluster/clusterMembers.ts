@@ -1,6 +1,6 @@
 /** What the compact cluster shows of each replica, machine and controller. Nothing here changes with every write. */
 
-import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
+import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import type { ControllerFrame, ControllerGroupView } from "../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../model/protocol/frame.ts";
@@ -15,6 +15,7 @@ import {
 } from "../../store/controllerStatusText.ts";
 import { filterVoters, isVotingMember } from "../../store/membershipView.ts";
 import { type MachineSummary, summarizeMachines } from "../../store/shardedSelectors.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { findUnsettledHue } from "../draw/leaderlessViewModel.ts";
 import { listMachineFaults, type MachineFault } from "../draw/machineFaults.ts";
 import { shapeOfRole } from "../draw/replicaViewModel.ts";
@@ -84,7 +85,7 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
   return {
     id,
     kind: "replica",
-    name: nameOf(id),
+    name: shownName(id),
     shape: shapeOfRole(replica),
     hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
     role: describeRole(replica, frame),

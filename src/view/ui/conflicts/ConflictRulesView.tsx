@@ -2,10 +2,10 @@
  * Compares conflict resolution rules after both sides of a partition wrote the same item. It replaces the stage with
  * the two versions and one column per rule. Keys 1 to 4 continue the run with that rule.
  */
+import { shownName } from "../../store/shownNames.ts";
 import "./conflicts.css";
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
-import { nameOf } from "../../../base/ids.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import type { Conflicts, ItemConflict } from "../../../model/protocol/conflict.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/effectiveConfig.ts";
@@ -56,8 +56,8 @@ function ConflictingVersions({ compared: { conflict, sides, hues } }: { readonly
                 {stripSharedSentences(payload, payloads)}
               </p>
               <p className="small quiet">
-                at {formatClock(version.stamp?.at ?? 0)} by {nameOf(writer)}’s clock, on{" "}
-                {formatList((held?.heldBy ?? []).map(nameOf))}
+                at {formatClock(version.stamp?.at ?? 0)} by {shownName(writer)}’s clock, on{" "}
+                {formatList((held?.heldBy ?? []).map(shownName))}
               </p>
             </div>
           </li>

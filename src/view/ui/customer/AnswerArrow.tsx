@@ -1,9 +1,10 @@
 /** The arrow from the replica that answered a search to the customer window. */
+
 import { type ReactElement, useMemo } from "react";
-import { nameOf } from "../../../base/ids.ts";
 import type { CustomerMarker } from "../../layout/customerMarker.ts";
 import { layoutResponseArrow } from "../../layout/responseArrow.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { CUSTOM_MEDIA_QUERIES } from "../browser/breakpoints.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { useCustomer } from "./useCustomer.ts";
@@ -38,7 +39,7 @@ export default function AnswerArrow({ layout }: { readonly layout: StageLayout }
   const isBeside = useMediaQuery(CUSTOM_MEDIA_QUERIES["--low-not-phone"]);
   const way = useMemo(() => server && layoutResponseArrow(layout, server, isBeside), [layout, server, isBeside]);
   if (customer === undefined || server === undefined || way === undefined) return null;
-  const answered = `${nameOf(server)} ${customer.isInstead ? "would answer" : "answered"}`;
+  const answered = `${shownName(server)} ${customer.isInstead ? "would answer" : "answered"}`;
   const { width, height } = layout.size;
   return (
     <svg className="answer-arrow cover wide tall" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
@@ -49,7 +50,7 @@ export default function AnswerArrow({ layout }: { readonly layout: StageLayout }
           {answered}
         </text>
       )}
-      {way.customer && <Customer marker={way.customer} client={nameOf(customer.shop)} answered={answered} />}
+      {way.customer && <Customer marker={way.customer} client={shownName(customer.shop)} answered={answered} />}
     </svg>
   );
 }

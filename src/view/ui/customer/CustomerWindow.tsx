@@ -1,7 +1,6 @@
 /** Shows the search results that one client's customer sees, with notes on stale or missing products. */
 
 import { capitalize, plural } from "../../../base/formatText.ts";
-import { nameOf } from "../../../base/ids.ts";
 import type { Version } from "../../../model/protocol/item.ts";
 import { createSimilarItemsQuery } from "../../controllers/searchQueries.ts";
 import { SMALL_CLUSTER_SIZE } from "../../layout/layoutCandidates.ts";
@@ -12,6 +11,7 @@ import { selectSupports } from "../../store/featureSupport.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
 import { filterVoters } from "../../store/membershipView.ts";
 import { withViews } from "../../store/openViews.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { StorefrontProduct } from "../../store/storefrontResults.ts";
 import { coordinatorHue } from "../draw/coordinatorHues.ts";
 import { stableTermHues } from "../draw/termHues.ts";
@@ -30,12 +30,12 @@ const MAX_VISIBLE_PRODUCTS = 12;
 
 /** The whole answer in a sentence for screen readers, which can also read its products one by one. */
 function summarizeForScreenReader({ server, answer, waits }: StorefrontContext, label: string): string {
-  if (server !== undefined && waits) return `Waiting for ${nameOf(server)}.`;
+  if (server !== undefined && waits) return `Waiting for ${shownName(server)}.`;
   if (server === undefined || answer === undefined) return "No response.";
   const wrong = answer.products.filter(({ mark }) => mark !== undefined && mark !== "unconfirmed").length;
   const seen = answer.products.filter(({ isShown }) => isShown).length;
   const worth = answer.isWrong ? `with ${plural(wrong, "error")}` : "all correct";
-  return `${nameOf(server)} returns ${plural(seen, "product")} for “${label}”, ${worth}.`;
+  return `${shownName(server)} returns ${plural(seen, "product")} for “${label}”, ${worth}.`;
 }
 
 /** Marks a write that the replica has not received yet. It matches the square drawn on the link and in the queue. */
@@ -101,7 +101,7 @@ function Products({
   if (watching === undefined)
     return <NoProducts>{isAsked ? "Searching…" : "What is the customer looking for?"}</NoProducts>;
   const { answer, waits, server } = watching;
-  if (server !== undefined && waits) return <NoProducts>{`Waiting for ${nameOf(server)}…`}</NoProducts>;
+  if (server !== undefined && waits) return <NoProducts>{`Waiting for ${shownName(server)}…`}</NoProducts>;
   if (answer === undefined) return <NoProducts>No response.</NoProducts>;
   if (answer.products.length === 0) return <NoProducts>Nothing found.</NoProducts>;
   const all = answer.products.filter(({ isShown }) => isShown || !isBare);

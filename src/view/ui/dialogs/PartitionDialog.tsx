@@ -1,10 +1,11 @@
 import { useState } from "react";
-import { type Address, CONTROLLER, isReplica, nameOf } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica } from "../../../base/ids.ts";
 import { listOwnMembers } from "../../../model/protocol/controllerMembers.ts";
 import { formatStageNames } from "../../narration/storyPhrases.ts";
 import { findMemberRole } from "../../store/controllerStatusText.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { Button } from "../controls/Button.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { describeControlledSide } from "./controllerOutlook.ts";
@@ -75,7 +76,7 @@ function describeMember(address: Address, { replicas, clients, controller }: Par
   const own = listOwnMembers(controller?.group).find((member) => member.address === address);
   if (own !== undefined) return own.status;
   const client = clients.find(({ clientId }) => clientId === address);
-  if (client !== undefined) return `near ${nameOf(client.home)}`;
+  if (client !== undefined) return `near ${shownName(client.home)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
   if (replica?.membership === "removed") return "removed";
   if (replica === undefined || !replica.alive) return "down";

@@ -1,7 +1,7 @@
 /** Predicts what each side of a partition can still do in a cluster with a controller. */
 
 import { plural } from "../../../base/formatText.ts";
-import { type Address, isClient, nameOf, replicaIds } from "../../../base/ids.ts";
+import { type Address, isClient, replicaIds } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
@@ -14,6 +14,7 @@ import { describeControllerFault } from "../../store/controllerStatusText.ts";
 import { formatNames } from "../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { classifyVoters } from "./partitionOutlook.ts";
 
 interface SideFacts {
@@ -40,7 +41,7 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
     if (!rules.canAcknowledge(leader, running, storing)) return tooFew;
     const missing = inSync.filter((id) => !storing.includes(id));
     return missing.length === 0
-      ? `writes continue on ${nameOf(leader)}`
+      ? `writes continue on ${shownName(leader)}`
       : `writes resume once ${formatNames(missing)} ${missing.length === 1 ? "has" : "have"} left the in-sync set`;
   }
   // A replica that rejects replicated writes still stores its own as the leader.
@@ -48,7 +49,7 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
   const isLeaderSilent =
     !running.includes(leader) && members.some(({ replicaId, alive }) => replicaId === leader && alive);
   if (successors.length > 0 && isLeaderSilent && config.controller?.client === "sticky")
-    return `the controller appoints a new leader, but the clients stay with ${nameOf(leader)}, so writes stop`;
+    return `the controller appoints a new leader, but the clients stay with ${shownName(leader)}, so writes stop`;
   if (successors.some((id) => inSync.includes(id))) return "writes resume once the controller appoints a new leader";
   if (successors.length > 0) return "writes resume after an unclean election, which can lose acknowledged writes";
   return running.some((id) => controller.eligible.includes(id))
@@ -66,7 +67,7 @@ function describeDisconnectedSide({ config, members, onSide, controller }: SideF
       : `while the controller ${condition === "noMajority" ? "has no majority" : describeControllerFault(condition)}`;
   if (leader === undefined) return `writes stop, because no leader can be appointed ${without}`;
   const { replicaId, awaited } = leader;
-  const name = nameOf(replicaId);
+  const name = shownName(replicaId);
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller, awaited });
   if (running.length <= minFollowersOf(config)) return describeMinFollowers(config);
   if (!rules.canAcknowledge(replicaId, running, storing))

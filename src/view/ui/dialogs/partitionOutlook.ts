@@ -1,7 +1,7 @@
 /** Predicts what each side of a partition can still do, for the partition dialogs. */
 
 import { plural } from "../../../base/formatText.ts";
-import { type Address, isClient, nameOf, type ReplicaId, replicaId } from "../../../base/ids.ts";
+import { type Address, isClient, type ReplicaId, replicaId } from "../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config.ts";
 import { supposeController } from "../../../model/protocol/controllerPrediction.ts";
 import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
@@ -18,6 +18,7 @@ import { shardName } from "../../../model/protocol/shards.ts";
 import { formatReplicaNames, formatStageNames } from "../../narration/storyPhrases.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
+import { shownName } from "../../store/shownNames.ts";
 
 type Voter = Pick<ReplicaSummary, "replicaId" | "alive" | "role" | "conditions" | "quarantined">;
 
@@ -49,7 +50,7 @@ const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storing
   }
   if (!hasEnoughCopies) return "can neither elect a leader nor acknowledge writes";
   if (leader === undefined) return "cannot elect a leader, so writes stop";
-  const name = nameOf(leader);
+  const name = shownName(leader);
   if (!rules.canKeepLeading(storing)) return `cannot elect a leader, and ${name} will step down, so writes stop`;
   if (!hasClient) return `cannot elect a leader, but ${name} still acts as leader, with no clients`;
   return `cannot elect a leader, but ${name} still acknowledges writes${mayDegrade(config) ? " in degraded mode" : ""}`;

@@ -21,6 +21,7 @@ import type { StageScope, StageSize } from "../../layout/stageSizes.ts";
 import { TrafficEstimator } from "../../layout/trafficEstimator.ts";
 import type { StoryTrace } from "../../narration/selectStory.ts";
 import { filterVoters, isVotingMember, withCurrentMembers } from "../../store/membershipView.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { Selection } from "../../store/viewStore.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";
@@ -314,7 +315,7 @@ function linksShowingRate(links: readonly DrawnLink[], leader: ReplicaId | undef
 
 function redirectorOf(flights: readonly MessageFrame[], client: Address): string | undefined {
   const redirect = flights.find((flight) => flight.shape === "redirect" && flight.to === client);
-  return redirect === undefined || isClient(redirect.from) ? undefined : `r${redirect.from}`;
+  return redirect === undefined || isClient(redirect.from) ? undefined : shownName(redirect.from);
 }
 
 /** Keeps each tab stop in `known` that is still on the stage, and otherwise uses the first element of its group. */

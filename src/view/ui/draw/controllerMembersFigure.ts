@@ -1,5 +1,6 @@
 /** Draws the controller's members: a mark on each replica whose machine runs one, and a row in the controller's box. */
-import { type Address, nameOf } from "../../../base/ids.ts";
+
+import type { Address } from "../../../base/ids.ts";
 import type { ControllerGroupView } from "../../../model/protocol/controller.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { centreOf } from "../../layout/geometry.ts";
@@ -11,6 +12,7 @@ import {
   MEMBER_ROLE_LABELS,
   roleOfMember,
 } from "../../store/controllerStatusText.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
 import { createMemberMark } from "./memberMark.ts";
@@ -83,7 +85,7 @@ export function createMemberBadges(parent: Element) {
       setVisible(badge.element, role !== undefined);
       if (role === undefined) continue;
       badge.drawMark(role);
-      writeAttribute(badge.element, "aria-label", `${nameOf(replicaId)}’s machine: ${MEMBER_ROLE_LABELS[role]}`);
+      writeAttribute(badge.element, "aria-label", `${shownName(replicaId)}’s machine: ${MEMBER_ROLE_LABELS[role]}`);
     }
   };
 }

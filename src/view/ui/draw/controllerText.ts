@@ -1,6 +1,6 @@
 /** The text of the controller's box and of its countdowns. */
 
-import { nameOf, type ReplicaId } from "../../../base/ids.ts";
+import type { ReplicaId } from "../../../base/ids.ts";
 import { type Micros, micros, seconds, toMillis } from "../../../base/units.ts";
 import type { ControllerFrame, Countdown } from "../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
@@ -9,13 +9,14 @@ import { clampBetween } from "../../layout/geometry.ts";
 import type { ControllerBox } from "../../layout/stageInput.ts";
 import { CONDITION_LABELS, describeMembers } from "../../store/controllerStatusText.ts";
 import { formatNames } from "../../store/format.ts";
+import { shownName } from "../../store/shownNames.ts";
 
 /** Lists up to three replicas by name. In a longer list, three or more consecutive ones become a range: "r1–r4, r7". */
 export function formatReplicaRanges(replicas: readonly ReplicaId[]): string {
   const runs: string[][] = [];
   for (const id of replicas.toSorted((a, b) => a - b)) {
     if (replicas.length <= 3 || !replicas.some((other) => other === id - 1)) runs.push([]);
-    runs.at(-1)?.push(nameOf(id));
+    runs.at(-1)?.push(shownName(id));
   }
   return runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}–${run.at(-1)}`)).join(", ") || "none";
 }
@@ -63,7 +64,7 @@ export function buildControllerLines(
   return {
     name: hasSpareRow ? name : (vacancy ?? name),
     alias: hasSpareRow ? (vacancy ?? (alias ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : "")) : "",
-    leader: `leader ${nameOf(assignment.leader)}, term ${assignment.term}`,
+    leader: `leader ${shownName(assignment.leader)}, term ${assignment.term}`,
     inSync: `in sync: ${formatReplicaRanges(assignment.inSync)}`,
     down: down.length === 0 ? "" : `${isLarge ? "declared " : ""}down: ${formatReplicaRanges(down)}`,
   };
@@ -76,7 +77,7 @@ export function describeController(controller: ControllerFrame, alias?: Controll
     alias === undefined ? "controller" : `controller (${alias.database}: ${alias.name})`,
     CONDITION_LABELS[conditionOf(controller)],
     ...(group === undefined ? [] : [describeMembers(group, isSharded)]),
-    `appointed ${nameOf(assignment.leader)} in term ${assignment.term}`,
+    `appointed ${shownName(assignment.leader)} in term ${assignment.term}`,
     `in sync: ${formatNames(assignment.inSync) || "none"}`,
     ...(down.length === 0 ? [] : [`declared down: ${formatNames(down)}`]),
   ].join(", ");
@@ -105,7 +106,7 @@ export function describeCountdown(
     elapsedMs === totalMs ? totalSteps : clampBetween(0, Math.round(elapsedMs / stepMs), totalSteps - 1);
   const format = (steps: number) => ((steps * stepMs) / unitMs).toFixed(stepMs === unitMs ? 0 : 1);
   const share = totalMs > 0 ? elapsedMs / totalMs : 1;
-  const who = others === 0 ? nameOf(replicaId) : `${nameOf(replicaId)} +${others}`;
+  const who = others === 0 ? shownName(replicaId) : `${shownName(replicaId)} +${others}`;
   const spent = { time: `${format(elapsedSteps)} of ${format(totalSteps)} ${unit}`, share };
   const left = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, share: 1 - share };
   switch (kind) {

@@ -1,9 +1,11 @@
 /** Captions the in-flight vote that will give a candidate its majority. No other message has a caption. */
-import { isReplica, nameOf } from "../../../base/ids.ts";
+
+import { isReplica } from "../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../model/protocol/frame.ts";
 import { isMajorityOf, voterSetsOf } from "../../../model/protocol/membership.ts";
 import { isInFlight } from "../../layout/messagePositions.ts";
 import { membersKnownTo } from "../../store/membershipView.ts";
+import { shownName } from "../../store/shownNames.ts";
 
 const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
 
@@ -23,5 +25,5 @@ export function decidingVoteCaption(frame: Frame): { readonly flightId: number; 
   const [first] = frame.flights.filter(isDeciding).sort((one, other) => one.deliverAt - other.deliverAt);
   if (first === undefined) return undefined;
   const held = candidateOf(first)?.status.votes.length ?? 0;
-  return { flightId: first.id, text: `${nameOf(first.from)} casts the ${ORDINALS[held] ?? "last"} vote` };
+  return { flightId: first.id, text: `${shownName(first.from)} casts the ${ORDINALS[held] ?? "last"} vote` };
 }

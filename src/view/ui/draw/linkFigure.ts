@@ -2,7 +2,8 @@
  * One link: a thin line that becomes darker while it carries a message, with dots, dashes, bars and an arrow for its
  * faults. When messages are too quick to follow, the line is wider and has a number.
  */
-import { type Address, isClient, nameOf } from "../../../base/ids.ts";
+
+import { type Address, isClient } from "../../../base/ids.ts";
 import { micros } from "../../../base/units.ts";
 import { direction, movePoint, type Point } from "../../layout/geometry.ts";
 import type { LinkLayout } from "../../layout/linkLabels.ts";
@@ -10,6 +11,7 @@ import { headingOnPath, type LinkPath, pointOnPath, reversePath } from "../../la
 import { describeLinkState, type LinkState, linkDashes, linkLabel, linkStyle } from "../../layout/linkState.ts";
 import { trafficWidth } from "../../layout/trafficEstimator.ts";
 import { formatLatency } from "../../store/format.ts";
+import { shownName } from "../../store/shownNames.ts";
 import {
   appendHtml,
   appendSvg,
@@ -56,7 +58,7 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     arrow: appendSvg(element, "path", "faint", { "stroke-width": 2 }),
   };
   const label = appendHtml(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...ends });
-  const [one, other] = [nameOf(from), nameOf(to)];
+  const [one, other] = [shownName(from), shownName(to)];
   let at: LinkLayout | undefined;
   let distance = "";
   let drawn = "";

@@ -1,10 +1,11 @@
 /** Derives the stage's membership indicators: a learner's catch-up progress, and which voters respond to a leader. */
-import { nameOf } from "../../../base/ids.ts";
+
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { majorityQuorumOf } from "../../../model/protocol/quorumRules.ts";
 import type { FollowerStatus } from "../../../model/protocol/step.ts";
 import { formatCount } from "../../store/format.ts";
 import { isVotingMember, membersKnownTo } from "../../store/membershipView.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { type InlineIcons, repeatPath } from "./textLine.ts";
 
 /** The state of a replica that has no vote. */
@@ -27,13 +28,13 @@ export function describeNonVoter(
   const { replicaId, membership, alive, status } = replica;
   if (isVotingMember(replica)) return undefined;
   if (membership === "removed" && replica.joinUndone) {
-    const words = alive ? "not a member" : `${nameOf(replicaId)} is down`;
+    const words = alive ? "not a member" : `${shownName(replicaId)} is down`;
     return { isRemoved: true, words, spoken: "not a member, because its addition was rolled back", share: 0 };
   }
   if (membership === "removed") {
     return {
       isRemoved: true,
-      words: `${nameOf(replicaId)} removed`,
+      words: `${shownName(replicaId)} removed`,
       spoken: alive ? "unaware of its removal" : "removed",
       share: 0,
     };

@@ -1,13 +1,15 @@
 /**
  * Derives what the stage shows for a replica of a leader-based cluster: role, lag, card content and accessible name.
  */
+
 import { plural } from "../../../base/formatText.ts";
-import { nameOf, type ReplicaId } from "../../../base/ids.ts";
+import type { ReplicaId } from "../../../base/ids.ts";
 import { micros, seconds } from "../../../base/units.ts";
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { describeOmittedEntries } from "../../narration/logGapText.ts";
 import { describeDuration, formatCount } from "../../store/format.ts";
 import { areLossesPending, countLostWrites } from "../../store/lostWrites.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
   describeNonVoter,
@@ -109,7 +111,7 @@ export function buildClusterContext(frame: Frame): ClusterContext {
   const leaders = leadersIn(frame);
   return {
     highestTerm: leaders[0]?.status.currentTerm ?? 0,
-    leader: leaders[0] && nameOf(leaders[0].replicaId),
+    leader: leaders[0] && shownName(leaders[0].replicaId),
     lost: countLostWrites(frame).total,
     progress: leaders.flatMap(({ status }) => status.progress),
     frame,
@@ -151,7 +153,7 @@ export function buildReplicaViewModel(
   const [lacking] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
   const votes = lacking && { held: lacking.held, needed: lacking.needed };
   const story = {
-    name: nameOf(replica.replicaId),
+    name: shownName(replica.replicaId),
     shape,
     term: status.currentTerm,
     hue: cluster.hues(status.currentTerm),
@@ -197,10 +199,10 @@ function describeRole({ alive, status }: ReplicaFrame, cluster: ClusterContext):
     case "peer":
       return "replica";
     case "follower":
-      if (status.leaderId !== undefined) return `follower of ${nameOf(status.leaderId)}`;
+      if (status.leaderId !== undefined) return `follower of ${shownName(status.leaderId)}`;
       return status.votedFor === undefined || cluster.frame.controller
         ? "follower, no leader"
-        : `follower, voted for ${nameOf(status.votedFor)}`;
+        : `follower, voted for ${shownName(status.votedFor)}`;
   }
 }
 

@@ -1,9 +1,10 @@
 /** The map as a list: the items that are wrong on some replica, or those in the visible part of the map. */
+
 import { useStore } from "zustand";
-import { nameOf } from "../../../base/ids.ts";
 import { REPLICA_ITEM_STATES } from "../../../model/protocol/replicaContents.ts";
 import { STATES_BY_SEVERITY } from "../../layout/mapLayout.ts";
 import { formatCount } from "../../store/format.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { useItemHighlight } from "../controls/useItemHighlight.ts";
 import { useView } from "../hooks/appContext.ts";
@@ -31,7 +32,7 @@ function describeLocation(model: MapModel, shown: MapReplicaFilter, position: nu
   if (shown !== "all") return "";
   const wanted = model.standingsOf(shown)[position];
   const at = (model.holdings?.replicas ?? []).filter(({ alive, standings }) => alive && standings[position] === wanted);
-  return ` on ${at.map(({ replicaId }) => nameOf(replicaId)).join(", ")}`;
+  return ` on ${at.map(({ replicaId }) => shownName(replicaId)).join(", ")}`;
 }
 
 interface RowProps {
@@ -67,8 +68,8 @@ function ItemRow({ model, shown, position, onAsk }: RowProps) {
 }
 
 function describeNoDifferences(large: MapReplicaFilter, isDown: boolean): string {
-  if (isDown) return large === "all" ? "No replica is running." : `${nameOf(large)} is not running.`;
-  return `No differences on ${large === "all" ? "any running replica" : nameOf(large)}.`;
+  if (isDown) return large === "all" ? "No replica is running." : `${shownName(large)} is not running.`;
+  return `No differences on ${large === "all" ? "any running replica" : shownName(large)}.`;
 }
 
 const choices = [

@@ -1,9 +1,10 @@
 /** Hosts the main map's canvas and keyboard controls, and shows a status message while there is nothing to draw. */
+
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
 import { plural } from "../../../base/formatText.ts";
-import { nameOf } from "../../../base/ids.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { useView } from "../hooks/appContext.ts";
 import { InteractiveMap } from "./interactiveMap.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
@@ -72,7 +73,7 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
   }, [scene, look, onMap]);
   const words =
     isDown && large !== "all"
-      ? `${nameOf(large)} is down, so it has nothing in memory.`
+      ? `${shownName(large)} is down, so it has nothing in memory.`
       : describeStatus(stage, scene.model.size === 0);
   const onKey = (event: React.KeyboardEvent) => {
     if (map === undefined || event.ctrlKey || event.metaKey || event.altKey || !handleKey(map, event.key)) return;

@@ -1,10 +1,12 @@
 /** One replica's minimap. Missing items are holes large enough to see from the back of a classroom. */
+
 import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
-import { nameOf, type ReplicaId } from "../../../base/ids.ts";
+import type { ReplicaId } from "../../../base/ids.ts";
 import { fitExtent } from "../../layout/mapLayout.ts";
 import { formatCount } from "../../store/format.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { CanvasSurface } from "../draw/canvasSurface.ts";
 import { useView } from "../hooks/appContext.ts";
 import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
@@ -51,12 +53,12 @@ function keepPainted(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElem
 }
 
 function describeMinimap(model: MapModel, replicaId: ReplicaId, alive: boolean): string {
-  if (!alive) return `Map of ${nameOf(replicaId)}: down`;
+  if (!alive) return `Map of ${shownName(replicaId)}: down`;
   const told = STATES_WITH_ICONS.flatMap((holding) => {
     const found = model.countOf(replicaId, holding);
     return found === 0 ? [] : [`${formatCount(found)} ${ITEM_STATE_LABELS[holding]}`];
   });
-  return `Map of ${nameOf(replicaId)}: ${told.length === 0 ? "nothing" : told.join(", ")}`;
+  return `Map of ${shownName(replicaId)}: ${told.length === 0 ? "nothing" : told.join(", ")}`;
 }
 
 interface MinimapProps {
@@ -99,7 +101,7 @@ export function MinimapButton({ scene, replicaId }: MinimapProps): ReactNode {
       title="Show this replica on the main map"
       onClick={() => scene.choose(replicaId)}
     >
-      <span className="only-read">{nameOf(replicaId)}’s map:</span>{" "}
+      <span className="only-read">{shownName(replicaId)}’s map:</span>{" "}
       <span className={lacks.includes("lost") ? "lost strong" : undefined}>{lacks}</span>
     </button>
   );

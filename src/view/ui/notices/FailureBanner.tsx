@@ -1,17 +1,18 @@
 /** The banner after an exception has stopped the run, with details for a bug report and a button to restart. */
+
 import { OctagonAlert } from "lucide-react";
 import { useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
-import { nameOf } from "../../../base/ids.ts";
 import { type Failure, WORKER_ENDED } from "../../../model/protocol/frame.ts";
 import { restartRun } from "../../controllers/runLifecycle.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 
 /** Formats the seed, time, replica and stack trace for a bug report. */
 function formatFailureDetails({ replicaId, at, seed, message, trace }: Failure): string {
-  const who = replicaId === undefined ? "the event loop" : nameOf(replicaId);
+  const who = replicaId === undefined ? "the event loop" : shownName(replicaId);
   return [`Replicascope: ${who} failed at virtual ${formatClock(at)}, seed ${seed}`, message, ...trace].join("\n");
 }
 
@@ -32,7 +33,7 @@ export function FailureBanner() {
   const services = useServices();
   const failure = useView((state) => state.failure);
   if (failure === undefined) return null;
-  const who = failure.replicaId === undefined ? "The event loop" : `Replica ${nameOf(failure.replicaId)}`;
+  const who = failure.replicaId === undefined ? "The event loop" : `Replica ${shownName(failure.replicaId)}`;
   return (
     <section className="failure rows raised round pad-y-3 pad-x-4" role="alert" aria-labelledby="failure-title">
       <h2 className="large" id="failure-title">

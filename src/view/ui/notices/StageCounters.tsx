@@ -1,8 +1,8 @@
 /** The stage's counters of acknowledged and lost writes. Failed writes and other counters appear when needed. */
+
 import { Check, X } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { nameOf } from "../../../base/ids.ts";
 import { countFailures } from "../../../model/protocol/requests.ts";
 import { describeFailedWrites, summarizeFailedWrites } from "../../narration/counterText.ts";
 import { countDrillFailures, selectDrillResult } from "../../store/drillResult.ts";
@@ -10,6 +10,7 @@ import { countFailedSearches, selectWriteFailures } from "../../store/failedRequ
 import { formatCount, formatList } from "../../store/format.ts";
 import { countLateLosses, countLostWrites, countWritesAtRisk, selectLossFigures } from "../../store/lostWrites.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
 import type { WriteListName } from "../../store/uiState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -138,7 +139,7 @@ function LostCounter() {
       ? ""
       : formatList(
           state.replicas.flatMap(({ replicaId, doomedCount }) =>
-            doomedCount > 0 || state.stranded?.holders.includes(replicaId) ? [nameOf(replicaId)] : [],
+            doomedCount > 0 || state.stranded?.holders.includes(replicaId) ? [shownName(replicaId)] : [],
           ),
         ),
   );

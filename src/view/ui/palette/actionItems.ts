@@ -1,6 +1,5 @@
 /** Turns the action registry and the replica, machine, zone and controller menus into palette items. */
 
-import { nameOf } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
 import { buildClusterMembershipItems } from "../../controllers/membershipMenu.ts";
@@ -8,6 +7,7 @@ import { canRemoveMachine } from "../../narration/rebalancePlan.ts";
 import { isAwaitingGuess } from "../../store/lessonProgress.ts";
 import { summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { VIEW_NAMES, VIEWS } from "../../store/views.ts";
 import { getUnavailableReason, hasPresenterControls } from "../actions/actionAvailability.ts";
@@ -86,7 +86,9 @@ function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly Pa
   if (sharded === undefined || !isShardOverview(state)) {
     return [
       ...buildClusterMembershipItems(state).flatMap((entry) => flattenEntry(entry)),
-      ...replicas.flatMap(({ replicaId }) => flattenMenu(buildReplicaMenu(replicaId, state, frame), nameOf(replicaId))),
+      ...replicas.flatMap(({ replicaId }) =>
+        flattenMenu(buildReplicaMenu(replicaId, state, frame), shownName(replicaId)),
+      ),
     ];
   }
   const warning = rollingRestartWarning(sharded);

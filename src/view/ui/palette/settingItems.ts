@@ -52,7 +52,7 @@ const SETTINGS: readonly Setting[] = [
   ...[...Object.values(CONTROLLER_FIELDS), DISCONNECT_FIELD, UNCLEAN_FIELD].map(
     ({ label, note }): Setting => [label, note, ["controller"], "noPuzzle", "controller"],
   ),
-  ["Dataset", "The items that the cluster stores", ["products", "colours"], "noPuzzle", "newRun"],
+  ["Dataset", "The items that the cluster stores", ["products", "colours"], "noPuzzle"],
   ["Regions", "Place replicas around the world", ["geo-replication"], "regions"],
   ["Duplication", "The share of messages that arrive twice", ["duplicate packets"]],
   ["Reordering", "The share of messages that arrive out of order", ["packets"]],

@@ -1,9 +1,9 @@
 /** A thin timeline of recent leaders and write outages. It ends at the playhead, so that it cannot give away an answer. */
 
 import { useMemo } from "react";
-import { nameOf } from "../../../base/ids.ts";
 import { earlier, type Micros, toSeconds } from "../../../base/units.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { defaultTermHue, GREY_HUE, stableTermHues } from "../draw/termHues.ts";
 import { useView } from "../hooks/appContext.ts";
 import { axisKindOf } from "../timeline/axisKinds.ts";
@@ -24,7 +24,7 @@ export function layoutTermSegments(leaderships: readonly Leadership[], now: Micr
     const isOver = to !== undefined && to <= now;
     const [left, right] = [Math.max(begin, toSeconds(from)), isOver ? toSeconds(to) : end];
     if (right <= left) return [];
-    const say = `${nameOf(replicaId)} ${isOver ? "led" : "leads"} term ${term}`;
+    const say = `${shownName(replicaId)} ${isOver ? "led" : "leads"} term ${term}`;
     return [{ term, from, say, leads: !isOver, left: placeOf(left), width: placeOf(right) - placeOf(left) }];
   });
 }

@@ -1,5 +1,5 @@
 /** Works out what the students' phones show from the lecturer's own run, without asking the phones. */
-import { nameOf } from "../../../base/ids.ts";
+
 import { clientForPhone, findPhoneOrders, phoneOrderId } from "../../../data/classroom/phoneOrders.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { SearchComparison } from "../../../model/protocol/searchComparison.ts";
@@ -8,6 +8,7 @@ import { formatProductValue } from "../../narration/productNotes.ts";
 import { formatClientName } from "../../narration/storyPhrases.ts";
 import { getClientResults, hasStalePrice } from "../../store/clientResults.ts";
 import type { ClassCustomers, ClientAudience } from "../../store/lectureState.ts";
+import { shownName } from "../../store/shownNames.ts";
 
 /** Groups the given phones by client, and picks the product whose prices the projector shows. */
 export function groupPhonesByClient(
@@ -19,7 +20,7 @@ export function groupPhonesByClient(
     const { server, answer } = getClientResults(frame, comparison, shop);
     const phones = numbers.filter((number) => clientForPhone(number, frame.config.workload) === shop).length;
     const products = answer?.products.filter(({ isShown }) => isShown);
-    return { shop, server: server === undefined ? "" : nameOf(server), phones, products };
+    return { shop, server: server === undefined ? "" : shownName(server), phones, products };
   });
   const visited = seen.filter(({ phones }) => phones > 0);
   const all = visited.flatMap(({ products }) => products ?? []);

@@ -4,9 +4,9 @@ import { isReplica } from "../../../base/ids.ts";
 import type { ControllerGroupView } from "../../../model/protocol/controller.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
-import { withMachineNames } from "../../narration/shardedEventText.ts";
 import { labelMember, roleOfMember } from "../../store/controllerStatusText.ts";
 import { type ControllerSummary, listShardCountdowns } from "../../store/shardedController.ts";
+import { nameAsMachines } from "../../store/shownNames.ts";
 import { describeCountdown, describeVacancy } from "../draw/controllerText.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { buildControllerMenu } from "../stage/controllerMenu.ts";
@@ -23,10 +23,12 @@ function Countdowns({ sharded }: { readonly sharded: ShardedClusterFrame }) {
   const soonest = all.filter((one) => all.find(({ kind }) => kind === one.kind) === one);
   return soonest.slice(0, MAX_COUNTDOWNS).map((countdown) => {
     const machines = new Set(all.filter(({ kind }) => kind === countdown.kind).map(({ machine }) => machine));
-    const { subject, time, share } = describeCountdown({ ...countdown, replicaId: countdown.machine }, now);
+    const { subject, time, share } = nameAsMachines(() =>
+      describeCountdown({ ...countdown, replicaId: countdown.machine }, now),
+    );
     return (
       <span key={countdown.kind} className="shards-countdown warning strong unbroken relative">
-        {withMachineNames(subject)} {time}
+        {subject} {time}
         {machines.size > 1 ? ` (and ${machines.size - 1} more)` : ""}
         <span style={{ width: `${100 * share}%` }} />
       </span>

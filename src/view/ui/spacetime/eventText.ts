@@ -4,11 +4,12 @@
  */
 
 import { formatClock } from "../../../base/formatTime.ts";
-import { CONTROLLER, nameOf } from "../../../base/ids.ts";
+import { CONTROLLER } from "../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../model/protocol/chronicle.ts";
 import { describeTracedMessage, toMidSentence } from "../../narration/claimText.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../../narration/eventText.ts";
 import { formatItem } from "../../narration/itemNames.ts";
+import { shownName } from "../../store/shownNames.ts";
 
 const TIMER_DESCRIPTIONS = {
   election: "timed out waiting for a leader",
@@ -38,7 +39,7 @@ export function describeDiagramEvent(
       .map((fact) => describeEvent(fact, context))
       .map((text, at) => (at === 0 ? text : toMidSentence(text)))
       .join("; ");
-  const who = event.who === undefined ? "someone" : event.who === CONTROLLER ? "The controller" : nameOf(event.who);
+  const who = event.who === undefined ? "someone" : event.who === CONTROLLER ? "The controller" : shownName(event.who);
   const { trigger } = event;
   switch (trigger.kind) {
     case "message":

@@ -1,11 +1,12 @@
 /** Outlines of the replicas that a lesson mentions before they join. */
-import { nameOf } from "../../../base/ids.ts";
+
 import { centreOf } from "../../layout/geometry.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { glyphTextMetrics } from "../draw/replicaGlyph.ts";
 
 export function ReplicaOutlines({ layout: { size, sizes, outlines = [] } }: { readonly layout: StageLayout }) {
-  const name = outlines.map(({ replicaId }) => `replica ${nameOf(replicaId)}, not added yet`).join("; ");
+  const name = outlines.map(({ replicaId }) => `replica ${shownName(replicaId)}, not added yet`).join("; ");
   return (
     <svg
       className="stage-drawing stage-outlines quiet"
@@ -17,7 +18,7 @@ export function ReplicaOutlines({ layout: { size, sizes, outlines = [] } }: { re
         <g key={replicaId}>
           <circle cx={x} cy={y} r={sizes.ring} strokeWidth={2.5} strokeDasharray="0 7" strokeLinecap="round" />
           <text className="bold centred" x={x} y={y} fontSize={glyphTextMetrics(sizes.disc).name}>
-            {nameOf(replicaId)}
+            {shownName(replicaId)}
           </text>
           {sizes.shows === "words" ? (
             <text className="strong centred" {...centreOf(card)} fontSize={sizes.isTerse ? 13 : 15}>

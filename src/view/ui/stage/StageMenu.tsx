@@ -3,8 +3,8 @@
 import { Menu } from "@base-ui/react/menu";
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { nameOf } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { ReplicaSummary, Selection, ViewState } from "../../store/viewStore.ts";
 import { NARROW_VIEWPORT } from "../browser/breakpoints.ts";
 import { FocusFirstMenuItem } from "../controls/FocusFirstMenuItem.tsx";
@@ -41,15 +41,15 @@ function menuFor(selection: Selection, state: ViewState, frame: Frame | undefine
 function selectionName(selection: Selection): string {
   switch (selection.kind) {
     case "replica":
-      return nameOf(selection.replicaId);
+      return shownName(selection.replicaId);
     case "link":
-      return `${nameOf(selection.from)} – ${nameOf(selection.to)}`;
+      return `${shownName(selection.from)} – ${shownName(selection.to)}`;
     case "message":
-      return `the message ${nameOf(selection.from)} → ${nameOf(selection.to)}`;
+      return `the message ${shownName(selection.from)} → ${shownName(selection.to)}`;
     case "controller":
       return "the controller";
     case "client":
-      return nameOf(selection.clientId);
+      return shownName(selection.clientId);
   }
 }
 

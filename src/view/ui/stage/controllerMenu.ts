@@ -3,9 +3,15 @@
 import { CONTROLLER, type ReplicaId } from "../../../base/ids.ts";
 import type { ControllerCommand, ControllerFrame, ControllerStatus } from "../../../model/protocol/controller.ts";
 import { listOwnMembers } from "../../../model/protocol/controllerMembers.ts";
-import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { commandMenuEntry, healMenuEntries, linkEntry, type MenuGroup, submenuEntries } from "./menuEntry.ts";
+import {
+  commandMenuEntry,
+  createCommandAction,
+  healMenuEntries,
+  linkEntry,
+  type MenuGroup,
+  submenuEntries,
+} from "./menuEntry.ts";
 
 type ControllerState = Pick<ControllerFrame, "status" | "group">;
 
@@ -36,14 +42,18 @@ export function buildControllerMenu(
   state: ViewState,
   replicas: readonly ReplicaId[],
 ): readonly MenuGroup[] {
-  // A partition replaces the previous one, so repeat its groups. One shard's groups do not list every machine.
-  const current = state.sharded && !isShardOverview(state) ? [] : (state.sharded ?? state).groups;
+  // A partition replaces the previous one, so repeat its groups. With shards, these are groups of machines.
+  const current = (state.sharded ?? state).groups;
   const others = current.map((group) => group.filter((member) => member !== CONTROLLER));
   const groups = [[CONTROLLER], ...others.filter((group) => group.length > 0)];
   return [
     [
       ...processEntries(controller.status),
-      commandMenuEntry("isolate", "Isolate", { kind: "partition", groups }),
+      {
+        id: "isolate",
+        name: "Isolate",
+        perform: createCommandAction([{ kind: "partition", groups }], { isRouted: true }),
+      },
       ...healMenuEntries(state).flat(),
     ],
     memberEntries(controller),

@@ -1,5 +1,6 @@
 /** Menu entries for a link, and for a client with its link. */
-import { type Address, type ClientId, nameOf } from "../../../base/ids.ts";
+
+import type { Address, ClientId } from "../../../base/ids.ts";
 import { searchTextField } from "../../../model/protocol/commands.ts";
 import {
   type LinkQuality,
@@ -10,6 +11,7 @@ import {
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { createTextQuery, getExampleQueries } from "../../controllers/searchQueries.ts";
 import { withScaledLatency } from "../../layout/linkState.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import {
   blockedSenders,
@@ -55,8 +57,12 @@ function disconnectEntries(from: Address, to: Address, state: ViewState): MenuGr
   if (cut.length === 2) return [commandMenuEntry("restore", "Reconnect", ...twoWayLinkCommands("restore", from, to))];
   const single = directions(from, to).map(([a, b]) =>
     cut.includes(a)
-      ? commandMenuEntry(`restore-${a}`, `Reconnect ${nameOf(a)} → ${nameOf(b)}`, { kind: "restore", from: a, to: b })
-      : commandMenuEntry(`cut-${a}`, `Disconnect ${nameOf(a)} → ${nameOf(b)}`, { kind: "cut", from: a, to: b }),
+      ? commandMenuEntry(`restore-${a}`, `Reconnect ${shownName(a)} → ${shownName(b)}`, {
+          kind: "restore",
+          from: a,
+          to: b,
+        })
+      : commandMenuEntry(`cut-${a}`, `Disconnect ${shownName(a)} → ${shownName(b)}`, { kind: "cut", from: a, to: b }),
   );
   return cut.length === 1
     ? single
@@ -79,7 +85,7 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
     name: "Link settings",
     choices: ends.map(([a, b]) => ({
       id: `tune-${a}`,
-      name: `${nameOf(a)} → ${nameOf(b)}`,
+      name: `${shownName(a)} → ${shownName(b)}`,
       perform: ({ store }) => store.getState().tuneLink(a, b),
     })),
   };
@@ -109,12 +115,12 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
     links.push(
       commandMenuEntry(
         kind,
-        `${kind === "cut" ? "Disconnect from" : "Reconnect to"} ${nameOf(home)}`,
+        `${kind === "cut" ? "Disconnect from" : "Reconnect to"} ${shownName(home)}`,
         ...twoWayLinkCommands(kind, clientId, home),
       ),
       {
         id: "tune",
-        name: `Settings for the link to ${nameOf(home)}…`,
+        name: `Settings for the link to ${shownName(home)}…`,
         perform: ({ store }) => store.getState().tuneLink(clientId, home),
       },
     );

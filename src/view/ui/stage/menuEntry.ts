@@ -1,7 +1,9 @@
 /** The type of a menu entry on the stage, and the entries that several menus share. */
-import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
+
+import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../controllers/dispatchCommand.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 
@@ -21,9 +23,9 @@ export interface MenuEntry {
 export type MenuGroup = readonly MenuEntry[];
 
 /** Returns an action that sends the commands in sequence, stopping at the first rejection. */
-export function createCommandAction(commands: readonly Command[]) {
+export function createCommandAction(commands: readonly Command[], options?: { readonly isRouted: boolean }) {
   return async (services: AppServices) => {
-    for (const command of commands) if (!(await dispatchCommand(services, command))) return;
+    for (const command of commands) if (!(await dispatchCommand(services, command, options))) return;
   };
 }
 
@@ -58,7 +60,7 @@ export function healMenuEntries({ cuts }: ViewState): readonly MenuGroup[] {
 
 /** An entry that disconnects or reconnects the link to a replica or to the controller. */
 export function linkEntry(from: Address, to: Address, state: ViewState): MenuEntry {
-  const name = to === CONTROLLER ? "the controller" : nameOf(to);
+  const name = to === CONTROLLER ? "the controller" : shownName(to);
   return blockedSenders(from, to, state).length > 0
     ? commandMenuEntry(`restore-${to}`, `Reconnect to ${name}`, ...twoWayLinkCommands("restore", from, to))
     : commandMenuEntry(`cut-${to}`, `Disconnect from ${name}`, ...twoWayLinkCommands("cut", from, to));

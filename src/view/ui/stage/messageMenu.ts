@@ -2,7 +2,8 @@
  * Menu entries that drop, delay or duplicate a message: either the selected one or, since messages can be too fast to
  * click, the next one on a link.
  */
-import { type Address, nameOf } from "../../../base/ids.ts";
+
+import type { Address } from "../../../base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../base/units.ts";
 import type { Command, NextMessage } from "../../../model/protocol/commands.ts";
 import type { Frame, MessageFrame } from "../../../model/protocol/frame.ts";
@@ -10,6 +11,7 @@ import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../controllers/tryCommand.ts";
 import { isInFlight } from "../../layout/messagePositions.ts";
 import { describeDuration } from "../../store/format.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { Selection } from "../../store/viewStore.ts";
 import { MESSAGE_GLYPHS } from "../draw/messageShapes.ts";
 import type { AppServices } from "../hooks/appContext.ts";
@@ -55,7 +57,7 @@ export function buildMessageMenu({ flight }: Extract<Selection, { kind: "message
 /** A message in words: "vote request r1 → r2, 4 ms to go". */
 function describeMessage({ shape, from, to, deliverAt }: MessageFrame, now: Micros): string {
   const left = describeDuration(micros(Math.max(0, deliverAt - now)));
-  return `${MESSAGE_GLYPHS[shape].name} ${nameOf(from)} → ${nameOf(to)}, ${left} to go`;
+  return `${MESSAGE_GLYPHS[shape].name} ${shownName(from)} → ${shownName(to)}, ${left} to go`;
 }
 
 /** Messages on their way between `a` and `b`, in the order of arrival. */
@@ -93,7 +95,7 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
   ] as const) {
     entries.push({
       id: `next-${from}`,
-      name: `Next message ${nameOf(from)} → ${nameOf(to)}`,
+      name: `Next message ${shownName(from)} → ${shownName(to)}`,
       choices: actionEntries(
         `next-${from}`,
         (action) => (services) =>

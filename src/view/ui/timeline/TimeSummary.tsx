@@ -1,11 +1,11 @@
 /** A text alternative to the timeline, for screen readers. */
 
 import { formatClock } from "../../../base/formatTime.ts";
-import { nameOf } from "../../../base/ids.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import { describeTimelineMark } from "../../narration/shardedEventText.ts";
 import { selectHasController } from "../../store/clusterKind.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useView } from "../hooks/appContext.ts";
 import { axisKindOf } from "./axisKinds.ts";
@@ -25,7 +25,7 @@ function listLeaderships(
   leaderships: readonly Leadership[],
   allShards: ViewState["allShards"],
 ): readonly NamedLeadership[] {
-  if (allShards === undefined) return leaderships.map((span) => ({ ...span, who: nameOf(span.replicaId) }));
+  if (allShards === undefined) return leaderships.map((span) => ({ ...span, who: shownName(span.replicaId) }));
   return allShards.leaders
     .flatMap((spans, shard) =>
       spans.map((span) => ({ ...span, shard: shardName(shard), who: machineName(span.machine) })),

@@ -1,8 +1,10 @@
 /** The timeline's row names and values that differ between leader-based and leaderless clusters. */
-import { nameOf, type ReplicaId } from "../../../base/ids.ts";
+
+import type { ReplicaId } from "../../../base/ids.ts";
 import type { ClusterKind } from "../../../model/protocol/config.ts";
 import type { LaneName } from "../../layout/timelineRows.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { formatCoordinator, type LaneValues, type ScreenReaderPhrases } from "./laneValues.ts";
 
@@ -29,7 +31,8 @@ export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {
     bandText: ({ term }) => term,
     bandOwner: ({ leaderships }) => leaderships[0]?.replicaId,
     spokenBand: ({ leaderships }) =>
-      leaderships.map((span) => `${nameOf(span.replicaId)} is leader in term ${span.term}`).join(", ") || "no leader",
+      leaderships.map((span) => `${shownName(span.replicaId)} is leader in term ${span.term}`).join(", ") ||
+      "no leader",
     spokenQueue: "queue",
     keepsWrites: false,
   },

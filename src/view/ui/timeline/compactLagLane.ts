@@ -1,9 +1,11 @@
 /** The compact timeline's lag lane. With no label column, it names the most lagging replica inline. */
-import { nameOf, replicaId } from "../../../base/ids.ts";
+
+import { replicaId } from "../../../base/ids.ts";
 import { seconds } from "../../../base/units.ts";
 import { highestReplicaValue, lagAxisMax } from "../../layout/laneScales.ts";
 import { formatDuration } from "../../layout/timeFormat.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { createAreaLane } from "./areaLanes.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { type CachedLane, visibleSamples } from "./cachedLane.ts";
@@ -47,7 +49,7 @@ export function describeLongestLag(
   }
   if (longest === undefined) return undefined;
   const { value, slot, at } = longest;
-  return { words: `${nameOf(replicaId(slot + 1))}’s lag ${formatDuration(value)}`, began: at - value };
+  return { words: `${shownName(replicaId(slot + 1))}’s lag ${formatDuration(value)}`, began: at - value };
 }
 
 function paintName(context: CanvasRenderingContext2D, picture: AxisPaintData, row: AxisRow): void {

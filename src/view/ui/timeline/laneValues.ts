@@ -1,7 +1,7 @@
 /** Reads every lane's value at a given time, and formats the values for display and for screen readers. */
 
 import { formatClock } from "../../../base/formatTime.ts";
-import { nameOf, type ReplicaId, replicaId, replicaIds, slotOf } from "../../../base/ids.ts";
+import { type ReplicaId, replicaId, replicaIds, slotOf } from "../../../base/ids.ts";
 import { type Micros, micros } from "../../../base/units.ts";
 import type { Leadership, WriteSample } from "../../../model/protocol/frame.ts";
 import { highestReplicaValue, lastSampleAt, lowestReplicaValue, type SlotValue } from "../../layout/laneScales.ts";
@@ -9,6 +9,7 @@ import { type LeaderInterval, leaderIntervalAt } from "../../layout/leaderInterv
 import type { LaneName } from "../../layout/timelineRows.ts";
 import { bucketAt, type WriteBucket } from "../../layout/writeBuckets.ts";
 import { describeDuration, formatPercent } from "../../store/format.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { LaneSeries, ReplicaSummary } from "../../store/viewStore.ts";
 
 /** A value, and the replica to which it belongs. */
@@ -175,7 +176,9 @@ export function formatLaneValues(reading: LaneValues): Readonly<Record<LaneName,
   const ofReplica = (lane: keyof ReplicaRows): LaneText => {
     const [read, owner] = [reading[lane], reading.highlighted ?? notableReplica(reading, lane)];
     const value = read === undefined ? "–" : FORMATTERS[lane](read.value);
-    return owner === undefined ? { value } : { value, owner: lane === "kept" ? `for ${nameOf(owner)}` : nameOf(owner) };
+    return owner === undefined
+      ? { value }
+      : { value, owner: lane === "kept" ? `for ${shownName(owner)}` : shownName(owner) };
   };
   return {
     lag: ofReplica("lag"),
@@ -200,13 +203,13 @@ export function formatValueWithReplica({ value, owner }: LaneText): string {
 
 /** Name of the replica that accepted a write, such as "r2"; a dash when it is unknown. */
 export function formatCoordinator(write: WriteSample | undefined): string {
-  return write?.writer === undefined ? "–" : nameOf(write.writer);
+  return write?.writer === undefined ? "–" : shownName(write.writer);
 }
 
 /** The values of every replica in one lane, such as "r1 0 ms · r2 12 ms · r3 –". */
 export function formatAllReplicas({ rows }: LaneValues, lane: keyof ReplicaRows): string {
   const text = (value: number, slot: number) =>
-    `${nameOf(replicaId(slot + 1))} ${Number.isNaN(value) ? "–" : FORMATTERS[lane](value)}`;
+    `${shownName(replicaId(slot + 1))} ${Number.isNaN(value) ? "–" : FORMATTERS[lane](value)}`;
   const isPresent = (_: string, slot: number) => !Number.isNaN(rows.lag[slot] ?? Number.NaN);
   return rows[lane].map(text).filter(isPresent).join(" · ");
 }

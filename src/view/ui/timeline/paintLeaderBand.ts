@@ -2,11 +2,12 @@
  * Draws the band of leaders on the timeline. Each term has a colour and its number. Two leaders at the same time share
  * the height, and a dashed outline is a time without a leader.
  */
-import { nameOf } from "../../../base/ids.ts";
+
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { type LeaderInterval, leaderIntervalsBetween } from "../../layout/leaderIntervals.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
+import { shownName } from "../../store/shownNames.ts";
 import type { Palette } from "../draw/palette.ts";
 import { defaultTermHue, GREY_HUE, stableTermHues, type TermHues } from "../draw/termHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
@@ -127,7 +128,7 @@ function paintName(
 ): void {
   const left = Math.max(0, box.left);
   const room = box.right - left;
-  const leader = nameOf(leadership.replicaId);
+  const leader = shownName(leadership.replicaId);
   context.font = ink.strong;
   const text = [
     `term ${leadership.term} · leader ${leader}`,
@@ -148,8 +149,8 @@ function paintNumbers(
   box: Box,
 ): void {
   const left = Math.max(0, box.left) + 5;
-  const names = leaderships.map((span) => nameOf(span.replicaId));
-  const full = leaderships.map((span) => `${nameOf(span.replicaId)} in term ${span.term}`).join(", ");
+  const names = leaderships.map((span) => shownName(span.replicaId));
+  const full = leaderships.map((span) => `${shownName(span.replicaId)} in term ${span.term}`).join(", ");
   context.font = ink.strong;
   const labels = [`leaders: ${full}`, `leaders ${names.join(" and ")}`, names.join(", ")];
   const shown = labels.find((one) => textWidth(context, ink, "strong", one) + 18 <= box.right - left);

@@ -2,8 +2,10 @@
  * Draws one thin line for each replica in a lane. The highlighted replica is on top, and names are at the ends of the
  * lines. Lines have no colours of their own.
  */
-import { nameOf, type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
+
+import { type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { textWidth } from "./textWidths.ts";
 import { type LineShape, traceLine } from "./traceLine.ts";
@@ -76,7 +78,7 @@ export function layoutEndLabels(
 
 function namesOf(slots: readonly number[], own: number): string {
   const ordered = slots.toSorted((a, b) => Number(b === own) - Number(a === own) || a - b);
-  const names = ordered.slice(0, MAX_NAMES_PER_LABEL).map((slot) => nameOf(replicaId(slot + 1)));
+  const names = ordered.slice(0, MAX_NAMES_PER_LABEL).map((slot) => shownName(replicaId(slot + 1)));
   const more = slots.length - names.length;
   return more === 0 ? names.join(" ") : `${names.join(" ")} +${more}`;
 }

@@ -1,4 +1,5 @@
 /** The toolbar at the top of the page: view, replication mode, search, lessons, sharing and the menu. */
+import { ShardSwitcher } from "./ShardSwitcher.tsx";
 import "./bar.css";
 import { ArrowLeft, BookOpen, ClipboardCheck, Menu, Search, Share2, SquareTerminal } from "lucide-react";
 import { useRef } from "react";
@@ -132,7 +133,8 @@ export function Toolbar() {
   const showsAll = useView((state) => state.showsAll) && !isPage;
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const bar = useRef<HTMLElement>(null);
-  const crowding = useCollapseLevel(bar, COLLAPSE_LEVEL.noSwitch, `${showsAll} ${picture}`);
+  const hasShard = useView(({ shard }) => shard !== undefined);
+  const crowding = useCollapseLevel(bar, COLLAPSE_LEVEL.noSwitch, `${showsAll} ${picture} ${hasShard}`);
   const isNarrow = crowding >= COLLAPSE_LEVEL.fewButtons;
   const isBare = crowding >= COLLAPSE_LEVEL.bare;
   // Only a large viewport has space below the toolbar for the quorum warnings.
@@ -151,7 +153,7 @@ export function Toolbar() {
       {/* The switch precedes the controls that it expands, so that it stays under the pointer. */}
       {crowding < COLLAPSE_LEVEL.noSwitch && !isPage ? <DetailsSwitch /> : null}
       <ViewSwitcher isShort={crowding >= COLLAPSE_LEVEL.tight && crowding !== COLLAPSE_LEVEL.iconsOnly} />
-      {isPage ? <BackToClusterButton /> : null}
+      {isPage ? <BackToClusterButton /> : <ShardSwitcher />}
       {cluster === undefined || isPage ? null : isFull ? (
         <ClusterControls cluster={cluster} />
       ) : (

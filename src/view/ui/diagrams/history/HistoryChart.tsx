@@ -1,11 +1,12 @@
 /** One row of bars for each client, and below them the values that a single replica would hold given the dots. */
+
 import { Fragment } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { nameOf } from "../../../../base/ids.ts";
 import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
 import { type HistoryBar, type HistoryLayout, listLanes } from "../../../layout/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { useView } from "../../hooks/appContext.ts";
 import { getHighlightedMember } from "../../lessons/LessonMarkers.tsx";
 import { DotHandle } from "./DotHandle.tsx";
@@ -137,7 +138,7 @@ export function HistoryChart(props: HistoryChartProps) {
                 data-highlighted={client === highlighted ? "" : undefined}
                 data-repeated={lane > 0 ? "" : undefined}
               >
-                {nameOf(client)}
+                {shownName(client)}
               </p>
             </div>
             <div className="history-lane relative">

@@ -1,11 +1,12 @@
 /** Chooses the product whose history is shown, and makes a client read it or change its price. */
+
 import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { nameOf } from "../../../../base/ids.ts";
 import type { UserCommand, WriteDraft } from "../../../../model/protocol/commands.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
@@ -33,7 +34,7 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
   const clients = useView(useShallow((state) => state.clients.map(({ clientId }) => clientId)));
   const isPaused = useView(({ playing }) => !playing);
   const [clientName, setClientName] = useState<string>();
-  const client = clients.find((one) => nameOf(one) === clientName) ?? clients[0];
+  const client = clients.find((one) => shownName(one) === clientName) ?? clients[0];
   if (client === undefined) return null;
   const item = items.find((one) => one.id === id);
   const listed = items.filter((one, index) => index < MAX_LISTED_ITEMS || one === item);
@@ -53,7 +54,7 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
         choices={item === undefined ? [id, ...choices] : choices}
         onChoose={(historyItem) => services.store.setState({ historyItem })}
       />
-      <SelectField label="Client" value={nameOf(client)} choices={clients.map(nameOf)} onChoose={setClientName} />
+      <SelectField label="Client" value={shownName(client)} choices={clients.map(shownName)} onChoose={setClientName} />
       <Button onClick={() => send({ kind: "read", client, id })}>Read it</Button>
       <Button disabled={draft === undefined} onClick={() => draft && send({ kind: "write", client, draft })}>
         Change its price

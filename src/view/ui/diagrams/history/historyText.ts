@@ -1,7 +1,7 @@
 /** The labels and sentences of the history diagram. */
+
 import { deepEqual } from "../../../../base/equality.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { nameOf } from "../../../../base/ids.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import {
   type ItemCopy,
@@ -15,6 +15,7 @@ import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layo
 import { formatDuration } from "../../../layout/timeFormat.ts";
 import { formatProductValue } from "../../../narration/productNotes.ts";
 import { formatList } from "../../../store/format.ts";
+import { shownName } from "../../../store/shownNames.ts";
 
 function formatContent(payload: ItemPayload | undefined): string {
   return payload === undefined ? "nothing" : formatProductValue(payload);
@@ -39,7 +40,7 @@ export function labelDetails(operation: ItemOperation): string {
   const { answeredBy = [], retry } = operation;
   if (retry !== undefined) return `, id ${retry.firstRequest}`;
   const duration = getSlowDuration(operation);
-  const sources = answeredBy.length === 0 ? "" : ` from ${answeredBy.map(nameOf).join(", ")}`;
+  const sources = answeredBy.length === 0 ? "" : ` from ${answeredBy.map(shownName).join(", ")}`;
   return duration === undefined ? sources : `${sources} in ${formatDuration(duration)}`;
 }
 
@@ -66,12 +67,12 @@ export function describeOperation(history: ItemHistory, operation: ItemOperation
   const { client, startedAt, endedAt, retry } = operation;
   const again = retry === undefined ? "" : `; at ${formatClock(retry.at)} it ${labelRetry(retry)}`;
   const end = endedAt === undefined ? "onwards" : `to ${formatClock(endedAt)}`;
-  return `${nameOf(client)} ${labelOperation(history, operation)}${labelDetails(operation)}, from ${formatClock(startedAt)} ${end}${again}`;
+  return `${shownName(client)} ${labelOperation(history, operation)}${labelDetails(operation)}, from ${formatClock(startedAt)} ${end}${again}`;
 }
 
 function nameOperation(history: ItemHistory, { client, kind, value = 0 }: ItemOperation): string {
   const isDelete = kind === "write" && history.values[value] === undefined;
-  return `${nameOf(client)}’s ${isDelete ? "delete" : `${kind} of ${formatValue(history, value)}`}`;
+  return `${shownName(client)}’s ${isDelete ? "delete" : `${kind} of ${formatValue(history, value)}`}`;
 }
 
 /** Tells a screen reader where a dot is in the sequence. */
@@ -95,7 +96,7 @@ export function describeSequence(history: ItemHistory, steps: readonly SequenceS
   if (wrong === undefined) return `This sequence explains every read, so ${checked} is linearizable.`;
   const { id, client, value = 0 } = wrong.bar.operation;
   const hasReadSince = history.operations.some((one) => one.client === client && one.kind === "read" && one.id > id);
-  return `${hasReadSince ? "Earlier, " : ""}${nameOf(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, wrong.held)}.`;
+  return `${hasReadSince ? "Earlier, " : ""}${shownName(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, wrong.held)}.`;
 }
 
 export function describeConflict(history: ItemHistory, conflict: readonly number[], isGuaranteed: boolean): string {

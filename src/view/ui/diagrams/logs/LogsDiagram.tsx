@@ -2,10 +2,10 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
-import { nameOf } from "../../../../base/ids.ts";
 import { shardName } from "../../../../model/protocol/shards.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import { selectSceneDiagram } from "../../../store/lessonProgress.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { PHONE_VIEWPORT } from "../../browser/breakpoints.ts";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { useMediaQuery } from "../../hooks/useMediaQuery.ts";
@@ -70,7 +70,7 @@ function Row({ row }: { readonly row: LogRow }) {
     >
       <p className="logs-replica">
         <span>
-          <b className="bold">{nameOf(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
+          <b className="bold">{shownName(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
         </span>
         <span className="quiet">term {row.term}</span>
         {row.note === undefined ? null : (

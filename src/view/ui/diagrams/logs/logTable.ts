@@ -1,8 +1,10 @@
 /** Arranges the replicas' logs in a frame as a table, with a row for each replica and columns of log indices. */
-import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
+
+import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, ReplicaFrame, TermRange } from "../../../../model/protocol/frame.ts";
 import { getInSyncStatus } from "../../../../model/protocol/inSyncStatus.ts";
 import type { FollowerStatus, Role } from "../../../../model/protocol/step.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { stableTermHues } from "../../draw/termHues.ts";
 
 /** As many as fit on a phone. */
@@ -160,7 +162,7 @@ function describeEntry(cell: LogTableCell): string | undefined {
 /** A row in words, for screen readers. */
 export function describeLogRow({ replicaId, role, term, note, nextIndex, cells }: LogRow): string {
   return [
-    `${nameOf(replicaId)}: ${role}, term ${term}${note === undefined ? "" : `, ${note}`}.`,
+    `${shownName(replicaId)}: ${role}, term ${term}${note === undefined ? "" : `, ${note}`}.`,
     ...describeRanges(cells, describeEntry),
     ...describeRanges(cells, ({ deletedTerm }) =>
       deletedTerm === undefined ? undefined : `term ${deletedTerm}, deleted`,

@@ -1,8 +1,9 @@
 /** Shows the path of the current query through the layers of a replica's HNSW index, as a diagram and as text. */
+import { shownName } from "../../../store/shownNames.ts";
 import "./searchPath.css";
 import { useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
-import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
 import { indexSettingsOf } from "../../../../model/protocol/effectiveConfig.ts";
 import type { SearchPath } from "../../../../model/protocol/indexReports.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
@@ -130,7 +131,7 @@ export default function HnswSearchPath({ comparison }: { readonly comparison: Se
   const present = useReplicaIds();
   const indexed = cluster === undefined ? [] : present.filter((id) => indexSettingsOf(cluster, id) !== undefined);
   const [wanted, setWanted] = useState<string>();
-  const chosen = indexed.find((id) => nameOf(id) === wanted) ?? indexed[0];
+  const chosen = indexed.find((id) => shownName(id) === wanted) ?? indexed[0];
   const asked = usePath(chosen, comparison);
   const isAlive = comparison.answers.find((answer) => answer.replicaId === chosen)?.alive !== false;
   if (chosen === undefined) return null;
@@ -139,12 +140,12 @@ export default function HnswSearchPath({ comparison }: { readonly comparison: Se
       <SelectField
         label="Index of replica"
         row
-        value={nameOf(chosen)}
-        choices={indexed.map(nameOf)}
+        value={shownName(chosen)}
+        choices={indexed.map(shownName)}
         onChoose={setWanted}
       />
       {asked.kind !== "path" ? (
-        <p className="note">{explainMissingPath(nameOf(chosen), asked, isAlive)}</p>
+        <p className="note">{explainMissingPath(shownName(chosen), asked, isAlive)}</p>
       ) : (
         <>
           <LayerDiagram path={asked.path} />

@@ -1,9 +1,10 @@
 /** Announces search results to screen readers once per query, even though the table keeps updating. */
+
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { nameOf } from "../../../../base/ids.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { buildSearchTable, summarizeSearchFaults } from "../../../store/searchTable.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
 import { useView } from "../../hooks/appContext.ts";
 
@@ -12,7 +13,7 @@ const MAX_ANNOUNCED_ITEMS = 3;
 /** An announcement such as "Results for “warm jacket” at 5.000 s: r1 correct; r3 2 missing." */
 function formatAnnouncement(label: string, comparison: SearchComparison): string {
   const { columns, rows } = buildSearchTable(comparison);
-  const found = columns.map((column) => `${nameOf(column.replicaId)} ${summarizeSearchFaults(column)}`);
+  const found = columns.map((column) => `${shownName(column.replicaId)} ${summarizeSearchFaults(column)}`);
   const named = rows.slice(0, MAX_ANNOUNCED_ITEMS).map(({ item }) => item.payload.name);
   const truth = named.length === 0 ? "" : ` The correct results start with ${named.join(", ")}.`;
   return `Results for “${label}” at ${formatClock(comparison.at)}: ${found.join("; ")}.${truth}`;

@@ -2,9 +2,10 @@
  * Sends the query through a simulated client. Unlike the observer's search, this obeys the read policy, takes virtual
  * time and is recorded in the run.
  */
+
 import { useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { clientIds, nameOf } from "../../../../base/ids.ts";
+import { clientIds } from "../../../../base/ids.ts";
 import { searchTextField } from "../../../../model/protocol/commands.ts";
 import type { UserSearch } from "../../../../model/protocol/receipt.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
@@ -15,6 +16,7 @@ import {
 } from "../../../narration/clientSearchText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import { describeReadPath } from "../../../store/readPrediction.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
@@ -38,7 +40,7 @@ function Answer({ search }: { readonly search: UserSearch }) {
   return (
     <li className="rows gap-1 frame raised pad-y-2 pad-x-3" data-outcome={search.outcome}>
       <p>
-        <b>{nameOf(search.clientId)}</b> at {formatClock(search.askedAt)}: {describeSearchOutcome(search)}
+        <b>{shownName(search.clientId)}</b> at {formatClock(search.askedAt)}: {describeSearchOutcome(search)}
       </p>
       <p className="note">{describeSearchRouting(search, hasController)}</p>
       {worth === "" ? null : <p>{worth}</p>}
@@ -65,7 +67,7 @@ export default function SearchAsClient({ vector }: { readonly vector: Float32Arr
   const searches = useView((state) => state.searches);
   const [chosen, setChosen] = useState<string>();
   const clients = clientIds(config?.workload.clients ?? 0);
-  const client = clients.find((known) => nameOf(known) === chosen) ?? clients[0];
+  const client = clients.find((known) => shownName(known) === chosen) ?? clients[0];
   const answer = useAnsweringReplica(client);
   if (config === undefined || client === undefined) return null;
   const k = searchK ?? config.workload.k;
@@ -76,8 +78,8 @@ export default function SearchAsClient({ vector }: { readonly vector: Float32Arr
       <div className="line ends">
         <SelectField
           label="Searching client"
-          value={nameOf(client)}
-          choices={clients.map(nameOf)}
+          value={shownName(client)}
+          choices={clients.map(shownName)}
           onChoose={setChosen}
         />
         <Button
@@ -85,7 +87,7 @@ export default function SearchAsClient({ vector }: { readonly vector: Float32Arr
             void dispatchCommand(services, { kind: "search", client, values: vector, k, ...searchTextField(text) })
           }
         >
-          Send a search from {nameOf(client)}
+          Send a search from {shownName(client)}
         </Button>
       </div>
       {searches.length === 0 ? null : (

@@ -2,8 +2,8 @@
  * The search results table, with a row per item and a column per replica. Items outside the true top k are listed below
  * a divider.
  */
+
 import type { Ref } from "react";
-import { nameOf } from "../../../../base/ids.ts";
 import type { WhyQuestion } from "../../../../model/protocol/chronicle.ts";
 import type { ClusterEvent } from "../../../../model/protocol/events.ts";
 import { compareVersions, type Item, type Version } from "../../../../model/protocol/item.ts";
@@ -19,6 +19,7 @@ import {
   type SearchRow,
   summarizeSearchFaults,
 } from "../../../store/searchTable.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { useItemHighlight } from "../../controls/useItemHighlight.ts";
 import { WhyButton } from "../../controls/WhyButton.tsx";
 import { useView } from "../../hooks/appContext.ts";
@@ -73,7 +74,7 @@ function Mark({ cell, why }: CellProps) {
   if (why === undefined) return box;
   const item = cell.rank === undefined ? "The item" : `Rank ${cell.rank}`;
   return (
-    <WhyButton question={why} about={`${item} is ${MARK_NAMES[cell.mark]} on ${nameOf(cell.replicaId)}`}>
+    <WhyButton question={why} about={`${item} is ${MARK_NAMES[cell.mark]} on ${shownName(cell.replicaId)}`}>
       {box}
     </WhyButton>
   );
@@ -174,7 +175,7 @@ function Head({ columns, outOf, isNarrow, hasFaults }: HeadProps) {
         </th>
         {columns.map(({ replicaId, alive }) => (
           <th key={replicaId} className="search-cell strong to-middle" scope="col">
-            {alive ? nameOf(replicaId) : <s>{nameOf(replicaId)}</s>}
+            {alive ? shownName(replicaId) : <s>{shownName(replicaId)}</s>}
             {alive ? null : <span className="only-read"> down</span>}
           </th>
         ))}
@@ -217,7 +218,7 @@ function Differences({ columns }: { readonly columns: readonly SearchColumn[] })
     <ul className="columns gap-1 rows small faint pad-y-1" aria-label="Differences">
       {columns.map((column) => (
         <li key={column.replicaId} className={isAnswerWrong(column) ? "ink" : undefined}>
-          <b>{nameOf(column.replicaId)}</b>: {summarizeSearchFaults(column)}
+          <b>{shownName(column.replicaId)}</b>: {summarizeSearchFaults(column)}
         </li>
       ))}
     </ul>

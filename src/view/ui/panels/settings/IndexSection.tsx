@@ -1,11 +1,12 @@
 /** Settings for exact or HNSW search, with a report of each replica's recall. */
-import { nameOf } from "../../../../base/ids.ts";
+
 import { describeIndexMemory } from "../../../../data/memoryEstimate.ts";
 import { DEFAULT_INDEX, type RunConfig, type SearchIndexConfig } from "../../../../model/protocol/config.ts";
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { DivergentQuery, IndexReport, ReplicaIndexReport } from "../../../../model/protocol/indexReports.ts";
 import { changeConfig, dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
@@ -49,7 +50,7 @@ function ReplicaChoice({ index }: IndexProps) {
                 }),
             )}
           >
-            {nameOf(id)}
+            {shownName(id)}
           </Button>
         );
       })}
@@ -71,7 +72,7 @@ function formatLayers({ alive, index }: ReplicaIndexReport): string {
 
 function describeAgreement({ converged, queries }: IndexReport): string {
   if (converged === undefined) return "No two replicas hold the same items right now.";
-  const names = converged.replicas.map(nameOf).join(", ");
+  const names = converged.replicas.map(shownName).join(", ");
   const many = converged.differing.length;
   if (many === 0) return `${names} hold the same items and return the same results.`;
   return `${names} hold the same items but return different results for ${many} of ${queries} queries.`;
@@ -137,7 +138,7 @@ function Report() {
         <tbody>
           {report.replicas.map((replica) => (
             <tr key={replica.replicaId}>
-              <th scope="row">{nameOf(replica.replicaId)}</th>
+              <th scope="row">{shownName(replica.replicaId)}</th>
               <td>{formatRecall(replica)}</td>
               <td>{formatLayers(replica)}</td>
             </tr>

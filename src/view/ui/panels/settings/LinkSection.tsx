@@ -1,9 +1,11 @@
 /** Network settings for one direction of a single link. */
+
 import { type RefObject, useEffect, useRef, useState } from "react";
-import { type Address, CONTROLLER, clientIds, nameOf } from "../../../../base/ids.ts";
+import { type Address, CONTROLLER, clientIds } from "../../../../base/ids.ts";
 import { hasController } from "../../../../model/protocol/clusterTraits.ts";
 import { linkQualityOverride, type NetworkConfig, type RunConfig } from "../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
@@ -90,20 +92,20 @@ export function LinkSection({ config }: { readonly config: RunConfig }) {
   const { addresses, from, to, choose } = useEnds(config);
   useRevealRequestedLink(place, choose);
   if (from === undefined || to === undefined) return null;
-  const choices = addresses.map(nameOf);
-  const named = (name: string) => addresses.find((address) => nameOf(address) === name) ?? from;
+  const choices = addresses.map(shownName);
+  const named = (name: string) => addresses.find((address) => shownName(address) === name) ?? from;
   return (
     <Section title="Link settings">
       <div className="line" ref={place}>
         <SelectField
           label="From"
-          value={nameOf(from)}
+          value={shownName(from)}
           choices={choices}
           onChoose={(name) => choose({ from: named(name), to })}
         />
         <SelectField
           label="To"
-          value={nameOf(to)}
+          value={shownName(to)}
           choices={choices}
           onChoose={(name) => choose({ from, to: named(name) })}
         />

@@ -1,11 +1,11 @@
 /** Settings for membership changes in a leader-based cluster without shards. */
 
 import { useShallow } from "zustand/react/shallow";
-import { nameOf } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config.ts";
 import type { ConfigTakesEffect, MembershipChange } from "../../../../model/protocol/membership.ts";
 import { changeConfig, dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
@@ -111,7 +111,7 @@ export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig
           <div className="buttons">
             {removedWhileDown.map((replicaId) => (
               <Button key={replicaId} onClick={() => void dispatchCommand(services, { kind: "restart", replicaId })}>
-                Restart {nameOf(replicaId)}
+                Restart {shownName(replicaId)}
               </Button>
             ))}
           </div>

@@ -10,7 +10,6 @@ import { selectSupports } from "../../../store/featureSupport.ts";
 import { useAction } from "../../controls/ActionButton.tsx";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
 import { Button } from "../../controls/Button.tsx";
-import { FeatureFields } from "../../controls/FeatureFields.tsx";
 import { InputField } from "../../controls/InputField.tsx";
 import { parseSeed } from "../../controls/parseNumber.ts";
 import { Section } from "../../controls/Section.tsx";
@@ -61,7 +60,7 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
   const openDialog = useView((state) => state.openDialog);
   const canUndo = useView((state) => state.undoRuns.length > 0);
   const canRedo = useView((state) => state.redoRuns.length > 0);
-  const canChange = useView((state) => selectSupports(state, "newRun"));
+  const canResize = useView((state) => selectSupports(state, "manualMembership"));
   const describe = useAction("cluster");
   return (
     <Section title="Run">
@@ -69,20 +68,16 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
         {describe.name}
       </Button>
       <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(config.cluster)}</p>
-      <FeatureFields feature="newRun">
-        <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
-        <DatasetField dataset={config.workload.dataset} />
-      </FeatureFields>
+      <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
+      <DatasetField dataset={config.workload.dataset} />
       <Button onClick={() => openDialog({ kind: "load" })}>
         <FileUp size={16} aria-hidden="true" />
         Import vectors…
       </Button>
-      {canChange ? (
-        <p className="note">
-          Changing any of these starts a new run, and Undo restores this one. You can also add or remove replicas
-          mid-run.
-        </p>
-      ) : null}
+      <p className="note">
+        Changing any of these starts a new run, and Undo restores this one.
+        {canResize ? " You can also add or remove replicas mid-run." : null}
+      </p>
       {canUndo || canRedo ? (
         <div className="buttons">
           <Button {...ariaButtonProps(canUndo, () => void undoRun(services))}>Undo</Button>

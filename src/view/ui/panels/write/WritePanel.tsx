@@ -1,6 +1,7 @@
 /** The Write tab: adds, updates or deletes an item through a chosen client, and tracks the outcome. */
+
 import { useMemo, useState } from "react";
-import { type ClientId, nameOf } from "../../../../base/ids.ts";
+import type { ClientId } from "../../../../base/ids.ts";
 import { loadWordTable } from "../../../../data/wordVectors/wordTable.ts";
 import type { WriteDraft } from "../../../../model/protocol/commands.ts";
 import { type DatasetName, isImportedDataset } from "../../../../model/protocol/dataset.ts";
@@ -8,6 +9,7 @@ import type { Item, ItemPayload } from "../../../../model/protocol/item.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { selectDataset } from "../../../controllers/searchQueries.ts";
 import { tryCommand } from "../../../controllers/tryCommand.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
@@ -121,7 +123,7 @@ function WriteForm() {
   const list = useItems(!isImportedDataset(dataset));
   const { chosen, fields, setFields, problems, setProblems, id } = useWriteForm(list.items, dataset);
   const [wanted, setWanted] = useState<string>();
-  const client = clients.find(({ clientId }) => nameOf(clientId) === wanted)?.clientId ?? clients[0]?.clientId;
+  const client = clients.find(({ clientId }) => shownName(clientId) === wanted)?.clientId ?? clients[0]?.clientId;
   const write = useWrite(client, setProblems);
   const kind = kindOf(dataset);
 
@@ -154,10 +156,10 @@ function WriteForm() {
       <ItemChooser dataset={dataset} list={list} />
       <SelectField
         label="Client"
-        value={client === undefined ? "" : nameOf(client)}
+        value={client === undefined ? "" : shownName(client)}
         choices={clients.map(({ clientId, home }) => ({
-          value: nameOf(clientId),
-          label: `${nameOf(clientId)}, near ${nameOf(home)}`,
+          value: shownName(clientId),
+          label: `${shownName(clientId)}, near ${shownName(home)}`,
         }))}
         onChoose={setWanted}
       />

@@ -1,0 +1,90 @@
+/** The story of an opened shard. It gives the same causes as the overview, as far as they concern that shard. */
+import { plural } from "../../base/formatText.ts";
+import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import type { ShardFrame } from "../../model/protocol/frame.ts";
+import { machineName, shardName } from "../../model/protocol/shards.ts";
+import { explainLostMajority } from "../store/controllerStatusText.ts";
+import { formatList } from "../store/format.ts";
+import { countLostWrites } from "../store/lostWrites.ts";
+import { summarizeController } from "../store/shardedController.ts";
+import { shownName } from "../store/shownNames.ts";
+import type { ClusterHealth } from "./clusterHealth.ts";
+import { putFailingClientsFirst } from "./failingClientStories.ts";
+import { describeUnavailableMachines } from "./machineStatusText.ts";
+import { withRestartProgress } from "./rollingRestartStories.ts";
+import { acceptsClientWrites, isUnreachableByClients, type ShardedStoryContext } from "./shardAvailability.ts";
+import { assessShardedExperience } from "./shardedClientExperience.ts";
+import { explainLeaderObstacle, explainStoppedShard, withNextTimeout } from "./shardedControllerStories.ts";
+import { narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
+import type { Story } from "./storyTypes.ts";
+
+type Account = Pick<Story, "sentence" | "reason" | "explains" | "warnsOfLoss">;
+
+/** A longer list of machines does not fit the story. */
+const MAX_LISTED_MACHINES = 6;
+
+function explainOutage(shard: number, health: ClusterHealth, { strength }: ShardFrame): string {
+  if (health.facts.controller !== undefined) return explainStoppedShard(shard, health);
+  const obstacle = explainLeaderObstacle(shard, health);
+  if (obstacle !== undefined) return obstacle;
+  if (isUnreachableByClients(health)) return "No client can reach a replica that accepts writes.";
+  if (acceptsClientWrites(health, "next")) return "The shard has yet to elect a leader.";
+  return strength.together < strength.needed
+    ? `The shard needs ${strength.needed} of its ${plural(strength.voters, "replica")} to work together.`
+    : "Too few of the shard's replicas accept writes.";
+}
+
+function describeReplicas({ copies }: ShardFrame): string {
+  const hosts = copies.flatMap(({ machine, membership }) =>
+    machine && membership !== "removed" ? machineName(machine) : [],
+  );
+  if (hosts.length > MAX_LISTED_MACHINES) return `It has ${hosts.length} replicas.`;
+  return `Its ${hosts.length === 1 ? "replica is" : "replicas are"} on ${formatList(hosts)}.`;
+}
+
+function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
+  const { sharded, cluster, stuck } = context;
+  const name = `Shard ${shardName(sharded.shown)}`;
+  const away = describeUnavailableMachines(context);
+  const faults = away === "" ? "" : `${away}. `;
+  const { health } = stuck.find(({ shard }) => shard === sharded.shown) ?? {};
+  if (health !== undefined) {
+    const reason = faults + explainOutage(sharded.shown, health, own);
+    return { explains: "writeOutage", sentence: `${name} cannot accept writes.`, reason };
+  }
+  const risk = narrateIsolatedLeaders(context, sharded.shown);
+  if (risk !== undefined)
+    return { explains: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
+  const leadership =
+    kindOfCluster(cluster) === "leaderless"
+      ? `${name} needs no leader.`
+      : own.leader === undefined
+        ? `${name} has no leader.`
+        : `${name}: ${shownName(own.leader)} is the leader.`;
+  const { total } = countLostWrites(own);
+  return total > 0
+    ? { sentence: `${name} lost ${plural(total, "acknowledged write")}.`, reason: faults + describeReplicas(own) }
+    : { sentence: leadership, reason: faults + describeReplicas(own) };
+}
+
+/** Undefined if the frame has no such shard. */
+export function narrateOpenShard(context: ShardedStoryContext, config: RunConfig): Story | undefined {
+  const { sharded } = context;
+  const own = sharded.shards[sharded.shown];
+  if (own === undefined) return undefined;
+  const { fault, group } = summarizeController(sharded) ?? {};
+  const account = accountFor(context, own);
+  const story: Story = {
+    ...account,
+    ...(group && fault === "noMajority" && account.explains !== "writeOutage" && { note: explainLostMajority(group) }),
+    question: "What are the other shards doing?",
+    step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
+  };
+  const told = putFailingClientsFirst(story, assessShardedExperience(context, config, sharded.shown));
+  const failing = told.sentence !== story.sentence && {
+    ...(told.explains && { explains: told.explains }),
+    sentence: `Shard ${shardName(sharded.shown)}: ${told.sentence.toLowerCase()}`,
+    reason: told.reason,
+  };
+  return withNextTimeout(withRestartProgress({ ...story, ...failing }, sharded.restarts), context, sharded.shown);
+}
