@@ -7,7 +7,7 @@ import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { OutagePhase, PhaseKind } from "../protocol/causes.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
-import type { Version, WriteOperation } from "../protocol/item.ts";
+import { compareVersions, type Version, type WriteOperation } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/log.ts";
 import type { RequestEvent } from "../protocol/requests.ts";
 import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../protocol/writeList.ts";
@@ -38,14 +38,13 @@ function remember<Value>(writes: Map<RequestId, Value>, requestId: RequestId, va
   if (writes.size > MAX_REMEMBERED_WRITES) writes.delete(writes.keys().next().value ?? requestId);
 }
 
-/** These phases say what a client did while the cluster could have acknowledged its write. */
-const IDLE_PHASES: readonly PhaseKind[] = ["nextWrite", "writeInFlight", "unknown"];
+/** These phases explain a failure only if there is no other. Each explains less than the one before it. */
+const MINOR_PHASES: readonly PhaseKind[] = ["findingLeader", "writeInFlight", "nextWrite", "unknown"];
 
 /** A write that went to a failed leader times out long after a quick failover, which is still its cause. */
 function findMainObstacle(phases: readonly OutagePhase[]): PhaseKind {
-  const rank = ({ kind }: OutagePhase): number => Number(kind === "findingLeader");
-  const obstacles = phases.filter(({ kind }) => !IDLE_PHASES.includes(kind));
-  return obstacles.sort((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from))[0]?.kind ?? "unknown";
+  const rank = ({ kind }: OutagePhase): number => MINOR_PHASES.indexOf(kind);
+  return phases.toSorted((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from))[0]?.kind ?? "unknown";
 }
 
 /** Follows one cluster or shard from its first event on. */
@@ -114,8 +113,13 @@ export class WriteRecorder {
     this.#tracedLosses = lostWrites;
     const kept = [...this.#acknowledged.values()].filter(({ loss }) => loss === undefined);
     if (truth.peers !== undefined) {
-      const older = kept.filter(({ write }) => write.item === reported?.write.item).sort((a, b) => b.sentAt - a.sentAt);
-      for (const one of older.slice(0, count)) one.loss = reported?.loss;
+      if (reported === undefined) return;
+      // The writes that overlap the newest one are reported one by one.
+      const newest = truth.peers.writes.get(reported.write.item) ?? [];
+      const older = kept
+        .filter(({ write }) => write.item === reported.write.item)
+        .filter(({ version }) => newest.every((other) => compareVersions(other.version, version) !== 0));
+      for (const one of older.sort((a, b) => b.sentAt - a.sentAt).slice(0, count)) one.loss = reported.loss;
       return;
     }
     const members = this.#state.members.filter(({ id }) => truth.slots.includes(slotOf(id)));

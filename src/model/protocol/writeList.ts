@@ -37,7 +37,7 @@ export interface ListedWrite {
 
 export interface FailedWrite extends ListedWrite {
   readonly outcome: FailureStep;
-  /** What the write waited for longest; "unknown" if the cluster could have acknowledged it all the time. */
+  /** The obstacle that held the write up longest or, without any, what its client was doing. */
   readonly cause: PhaseKind;
 }
 

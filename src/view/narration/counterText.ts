@@ -1,7 +1,14 @@
 /** Explains the counters of failed requests, and of lost and recovered writes. */
 import { plural } from "../../base/formatText.ts";
-import { countFailures, type FailureCounts, REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
-import { type RunWithHistory, selectDrillResult } from "../store/drillResult.ts";
+import {
+  countFailures,
+  FAILURE_STEPS,
+  type FailureCounts,
+  type FailureStep,
+  REQUEST_KINDS,
+  type RequestKind,
+} from "../../model/protocol/requests.ts";
+import { countDrillFailures, type RunWithHistory, selectDrillResult } from "../store/drillResult.ts";
 import { countFailedRequests, type FailedRequests, selectWriteFailures } from "../store/failedRequests.ts";
 import { formatCount, formatList } from "../store/format.ts";
 import type { LossFigures } from "../store/lostWrites.ts";
@@ -23,14 +30,19 @@ export function describeFailedWrites(state: RunWithHistory & Pick<RunState, "req
   return `${plural(total, "write")} failed: ${formatList(parts.flat())}.${omitted && ` The drill leaves out ${omitted}.`}`;
 }
 
-/** The note beside the counter of failed writes, such as "5 refused, 2 unknown". */
+const FAILURE_WORDS: Readonly<Record<FailureStep, string>> = {
+  failed: "refused",
+  unknown: "unknown",
+  succeededLate: "late",
+  skipped: "not sent",
+};
+
+/** The note beside the counter of failed writes, such as "5 refused, 2 unknown". It has room for two parts. */
 export function summarizeFailedWrites(counts: FailureCounts): string | undefined {
-  const { failed, unknown } = counts;
-  const parts = [
-    failed > 0 ? `${formatCount(failed)} refused` : [],
-    unknown > 0 ? `${formatCount(unknown)} unknown` : [],
-  ];
-  return unknown > 0 && unknown === countFailures(counts) ? "outcome unknown" : parts.flat().join(", ") || undefined;
+  const steps = FAILURE_STEPS.filter((step) => counts[step] > 0);
+  if (steps.length === 1 && counts.unknown > 0) return "outcome unknown";
+  const parts = steps.slice(0, 2).map((step) => `${formatCount(counts[step])} ${FAILURE_WORDS[step]}`);
+  return parts.join(", ") || undefined;
 }
 
 const SINGULAR: Readonly<Record<RequestKind, string>> = { writes: "write", reads: "read", searches: "search" };
@@ -40,8 +52,10 @@ function listFailures(failed: FailedRequests): readonly string[] {
   return REQUEST_KINDS.flatMap((kind) => (failed[kind] > 0 ? plural(failed[kind], SINGULAR[kind], kind) : []));
 }
 
-export function describeFailedQueries(state: Pick<RunState, "requests" | "counters" | "sharded">): string | undefined {
-  const failures = listFailures({ ...countFailedRequests(state), writes: 0 });
+export function describeFailedQueries(
+  state: RunWithHistory & Pick<RunState, "requests" | "counters" | "sharded">,
+): string | undefined {
+  const failures = listFailures({ ...(countDrillFailures(state) ?? countFailedRequests(state)), writes: 0 });
   return failures.length === 0 ? undefined : `${formatList(failures)} failed.`;
 }
 

@@ -1,7 +1,8 @@
 /** The sentences in the list of lost and failed writes. The causes are worded as in the failover drill. */
 
 import { capitalize, plural } from "../../base/formatText.ts";
-import { type CauseContext, LOSS_WORDING, PHASE_WORDING } from "../../data/drill/causeWording.ts";
+import { groupBy } from "../../base/groupBy.ts";
+import { LOSS_WORDING, PHASE_WORDING } from "../../data/drill/causeWording.ts";
 import type { PhaseKind } from "../../model/protocol/causes.ts";
 import type { FailureStep } from "../../model/protocol/requests.ts";
 import { shardName } from "../../model/protocol/shards.ts";
@@ -29,10 +30,6 @@ export function describeListedWrite(
   return `${action}, from ${shownName(client)}${isSharded ? ` to shard ${shardName(shard)}` : ""}`;
 }
 
-function createCauseContext({ config }: ListedWrite): CauseContext {
-  return { ...config, controllerName: "the controller" };
-}
-
 export const FAILURE_LABELS: Readonly<Record<FailureStep, string>> = {
   failed: "Refused",
   unknown: "Outcome unknown",
@@ -40,28 +37,40 @@ export const FAILURE_LABELS: Readonly<Record<FailureStep, string>> = {
   skipped: "Not sent",
 };
 
-/** The drill describes waits that are over, but a write can fail in the middle of one. */
-const UNFINISHED_WAITS: Readonly<Partial<Record<PhaseKind, string>>> = {
+const NO_OBSTACLE = "enough replicas were reachable, but no acknowledgement arrived in time";
+
+/** The drill describes whole outages that are over, but a single write can fail in the middle of one. */
+const OWN_CLAUSES: Readonly<Partial<Record<PhaseKind, string>>> = {
   election: "the client could reach no leader, and a new one had yet to be elected",
   findingLeader: "the client was still looking for the leader",
   followerTimeout: "writes were waiting for a silent follower",
+  writeInFlight: NO_OBSTACLE,
+  nextWrite: NO_OBSTACLE,
+  unknown: "no acknowledgement arrived in time",
 };
 
+function findFailureClause({ outcome, cause, config }: FailedWrite): string {
+  if (outcome === "skipped") return "the client already had too many requests waiting";
+  const clause = OWN_CLAUSES[cause] ?? PHASE_WORDING[cause]({ ...config, controllerName: "the controller" }).clause;
+  return cause === "leaderTimeout" ? `the leader was unreachable, and ${clause}` : clause;
+}
+
 export function explainFailure(write: FailedWrite): string {
-  const { outcome, cause } = write;
-  if (outcome === "skipped") return "The client already had too many requests waiting.";
-  if (cause !== "unknown")
-    return `${capitalize(UNFINISHED_WAITS[cause] ?? PHASE_WORDING[cause](createCauseContext(write)).clause)}.`;
-  return outcome === "failed"
-    ? "Enough replicas were reachable, but every attempt was turned away."
-    : "Enough replicas were reachable, but no acknowledgement arrived in time.";
+  return `${capitalize(findFailureClause(write))}.`;
+}
+
+/** Undefined if all the writes have the same cause. */
+export function describeCommonestCause(writes: readonly FailedWrite[]): string | undefined {
+  const [most, other] = groupBy(writes, findFailureClause).toSorted((a, b) => b.length - a.length);
+  if (most === undefined || other === undefined) return undefined;
+  return `The most common cause (${most.length} of the ${writes.length} below): ${findFailureClause(most[0])}.`;
 }
 
 export function explainLoss({ fate, cause }: LostWrite): string {
   if (fate === "stranded")
     return "Only replicas that are down, paused or cut off have it, so a failover would lose it.";
   const reason = cause === "unknown" ? [] : `${capitalize(LOSS_WORDING[cause].clause("a write"))}.`;
-  const state = fate === "doomed" ? "It is still on a disk, but the next leader’s log will replace it." : [];
+  const state = fate === "doomed" ? "It is still on a disk, but will be rolled back." : [];
   return [reason, state].flat().join(" ") || "No replica will keep it.";
 }
 

@@ -2,7 +2,9 @@
 import { screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
-import type { RequestStatus } from "../../../src/model/protocol/requests.ts";
+import { NO_FAILURES, type RequestStatus } from "../../../src/model/protocol/requests.ts";
+import { MAX_LISTED_WRITES } from "../../../src/model/protocol/writeList.ts";
+import { describeUnlisted } from "../../../src/view/narration/writeListText.ts";
 import { layoutOutageSegments } from "../../../src/view/ui/presenter/LeaderTimeline.tsx";
 import { aRequestStatus, c1, calmCounters, calmRequests } from "../../support/frameBuilders.ts";
 import { healthyTrio } from "../../support/frames.ts";
@@ -83,4 +85,22 @@ it("shows nothing beyond the playhead when presenting", () => {
   expect(layoutOutageSegments(bars, seconds(10))).toMatchObject([
     { left: 50, width: 50, labels: expect.arrayContaining(["write outage, 5 s"]) },
   ]);
+});
+
+it("tells refused writes from unknown outcomes, and accounts for writes that the list lacks", async () => {
+  const { emit, user } = await renderApp({ frame: healthyTrio });
+  const failuresByClient = { c1: { ...NO_FAILURES, failed: 5 }, c2: { ...NO_FAILURES, unknown: 2 } };
+  await emit(withWrites({ failed: 7, failuresByClient }));
+  expect(screen.getByText("5 refused, 2 unknown")).toBeInTheDocument();
+  await user.click(screen.getByRole("button", { name: "7 failed writes. List the writes" }));
+  const dialog = await screen.findByRole("dialog", { name: "Failed writes" });
+  expect(dialog).toHaveAccessibleDescription(/5 were refused .* and 2 have an unknown outcome/);
+  expect(await within(dialog).findByText(/^7 more writes are counted but not listed/)).toBeVisible();
+  expect(describeUnlisted(MAX_LISTED_WRITES + 1, MAX_LISTED_WRITES)).toMatch(/newest 200\. 1 more write is not shown/);
+});
+
+it("shows the same number of writes at risk in the toolbar as on the stage", async () => {
+  await renderApp({ frame: { ...healthyTrio, doomedWrites: 3, stranded: { count: 2, holders: [] } } });
+  expect(counter(/^5 at risk/)).toBeVisible();
+  expect(screen.getByRole("button", { name: /5 acknowledged writes at risk\. List the writes$/ })).toBeVisible();
 });

@@ -14,8 +14,10 @@ import { formatCount } from "../../store/format.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { useCloseDialog, useServices, useView } from "../hooks/appContext.ts";
+import { countListedWrites } from "../writeList/listCounts.ts";
 import { GuaranteeTable } from "./GuaranteeTable.tsx";
 
 type VerdictStatus = "broken" | "promised" | "happened" | "notPromised";
@@ -124,7 +126,20 @@ function RequestOutcomes() {
           .flatMap((describe) => describe(state) ?? [])
           .join(" "),
   );
-  return text === "" ? null : <p>{text}</p>;
+  const openDialog = useView((state) => state.openDialog);
+  const list = useView((state) => {
+    const counts = countListedWrites(state);
+    return hasOpenQuestion(state) ? undefined : (["lost", "failed"] as const).find((name) => counts[name] > 0);
+  });
+  if (list === undefined) return text === "" ? null : <p>{text}</p>;
+  return (
+    <p>
+      {text === "" ? null : <span>{text} </span>}
+      <LinkButton onPress={() => openDialog({ kind: "writes", list })}>
+        {list === "lost" ? "List the writes that are lost or at risk" : "List the failed writes"}
+      </LinkButton>
+    </p>
+  );
 }
 
 const views: readonly SegmentedChoice<"now" | "table">[] = [

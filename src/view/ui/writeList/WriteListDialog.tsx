@@ -1,13 +1,11 @@
 /** The writes behind the counters of lost, at-risk and failed writes, as of the playhead. */
 import { useCallback } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { countFailures } from "../../../model/protocol/requests.ts";
 import type { ClusterSession } from "../../../model/protocol/session.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { describeFailedQueries, describeFailedWrites } from "../../narration/counterText.ts";
-import { describeLosses, describeUnlisted } from "../../narration/writeListText.ts";
+import { describeCommonestCause, describeLosses, describeUnlisted } from "../../narration/writeListText.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
-import { selectWriteFailures } from "../../store/failedRequests.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { selectLossFigures } from "../../store/lostWrites.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
@@ -20,20 +18,12 @@ import { SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { useDiagramLag } from "../hooks/diagramLag.ts";
 import { useRunQuery } from "../hooks/useRunQuery.ts";
+import { countListedWrites } from "./listCounts.ts";
 import { usePausedRun } from "./usePausedRun.ts";
 import { FailedWriteRow, LostWriteRow } from "./WriteRow.tsx";
 
 function selectOpenShard(state: ViewState): number | undefined {
   return isShardOverview(state) ? undefined : state.sharded?.shown;
-}
-
-function countLosses(state: ViewState): number {
-  const { lost, omittedLate, atRisk } = selectLossFigures(state);
-  return lost + omittedLate + atRisk;
-}
-
-function countFailed(state: ViewState): number {
-  return countFailures(selectWriteFailures(state));
 }
 
 function summarizeList(state: ViewState, list: WriteListName): string {
@@ -47,7 +37,7 @@ function summarizeList(state: ViewState, list: WriteListName): string {
 function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLeave: () => void }) {
   const shard = useView(selectOpenShard);
   const omittedClients = useView((state) => selectDrillResult(state)?.isolatedClients);
-  const total = useView(list === "lost" ? countLosses : countFailed);
+  const total = useView((state) => countListedWrites(state)[list]);
   const { answer, problem } = useRunQuery(
     useCallback(
       (session: ClusterSession) => session.ask("writeList", { shard, omittedClients }),
@@ -58,8 +48,10 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
   if (problem !== undefined) return <FieldError>{problem}</FieldError>;
   if (answer === undefined || isOutdated) return <p role="status">Replaying the run to find the writes…</p>;
   const unlisted = describeUnlisted(total, answer[list].length);
+  const cause = list === "failed" ? describeCommonestCause(answer.failed) : undefined;
   return (
     <>
+      {cause === undefined ? null : <p>{cause}</p>}
       {answer[list].length === 0 ? null : (
         <ol className="scrolls dialog-rows rows gap-0" aria-label="Writes, newest first">
           {list === "lost"
@@ -82,7 +74,7 @@ export function WriteListDialog({ list }: { readonly list: WriteListName }) {
   const shard = useView(selectOpenShard);
   const isWithheld = useView(hasOpenQuestion);
   const summary = useView((state) => summarizeList(state, list));
-  const counts = useView(useShallow((state) => ({ lost: countLosses(state), failed: countFailed(state) })));
+  const counts = useView(useShallow(countListedWrites));
   const isOnlyRisk = useView((state) => selectLossFigures(state).lost === 0) && counts.lost > 0;
   const names = { lost: isOnlyRisk ? "Writes at risk" : "Lost writes", failed: "Failed writes" };
   return (

@@ -43,8 +43,18 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
     services.store.getState().notify(`${label}: ${words}.`);
   };
   return (
-    <li className="line-above pad-y-2 pad-x-1">
-      <p className="strong breaks">{words}</p>
+    <li className="line-above pad-y-1 pad-x-1">
+      <div className="row apart">
+        <p className="strong breaks">{words}</p>
+        <button
+          type="button"
+          className="link-button target fixed"
+          aria-label={`Why? ${outcome}: ${words}`}
+          onClick={explain}
+        >
+          Why?
+        </button>
+      </div>
       <p>
         <strong className={tone}>{outcome}.</strong> {reason}
       </p>
@@ -65,9 +75,6 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
             <span key={label}>{label}</span>
           );
         })}
-        <button type="button" className="link-button target" aria-label={`Why? ${outcome}: ${words}`} onClick={explain}>
-          Why?
-        </button>
       </p>
     </li>
   );

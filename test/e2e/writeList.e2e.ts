@@ -1,0 +1,70 @@
+// From a counter to the writes that it counts, and on to each write's moment and explanation, with the keyboard alone.
+
+import type { Page } from "@playwright/test";
+import { seconds } from "../../src/base/units.ts";
+import { compileInputs } from "../support/compileInputs.ts";
+import { clock, createPausedLink, play } from "./appDriver.ts";
+import { expectAccessible } from "./axe.ts";
+import { expect, test } from "./fixtures.ts";
+
+const ISOLATED_MACHINE = compileInputs({
+  cluster: { preset: "redis-sentinel", controller: { failoverAfter: "3s" } },
+  shards: { count: 3, machines: 3 },
+  actions: [
+    { at: "3s", do: "partition", groups: [["m1", "c1"]] },
+    { at: "10s", do: "heal" },
+  ],
+});
+
+async function openRun(page: Page): Promise<void> {
+  await page.goto(`./#${createPausedLink(ISOLATED_MACHINE, seconds(25))}`);
+  await expect(clock(page)).toHaveText("25.000 s");
+}
+
+/** Opens a list from its counter, and checks that it has as many writes as the counter says. */
+async function openList(page: Page, name: RegExp) {
+  const counter = page.getByRole("region", { name: "Acknowledged and lost writes" }).getByRole("button", { name });
+  await counter.press("Enter");
+  const rows = page.getByRole("list", { name: "Writes, newest first" }).getByRole("listitem");
+  await expect(rows.first()).toBeVisible();
+  const count = await rows.count();
+  await page.keyboard.press("Escape");
+  await expect(counter).toBeFocused();
+  await expect(counter).toHaveAccessibleName(new RegExp(`^${count} `));
+  await page.keyboard.press("Enter");
+  await expect(rows).toHaveCount(count);
+  return rows;
+}
+
+test("a lost write leads to its explanation, and to a moment at which it was only at risk", async ({ page }) => {
+  await openRun(page);
+  const lost = await openList(page, /^\d+ lost/);
+  await expect(lost.last()).toContainText(/\(p-\d+\).*from c1 to shard A.*Lost\. The isolated leader acknowledged/);
+  await expectAccessible(page, "the list of lost writes");
+  await lost
+    .last()
+    .getByRole("button", { name: /^Why\?/ })
+    .press("Enter");
+  await expect(page.getByText(/^The acknowledged .* is lost, because/)).toBeVisible();
+
+  const inShard = await openList(page, /^\d+ lost/);
+  await expect(page.getByRole("dialog", { name: "Lost writes in shard A" })).toBeVisible();
+  const moment = inShard.first().getByRole("button", { name: /^Acknowledged at/ });
+  const time = (await moment.innerText()).replace("Acknowledged at ", "");
+  await moment.press("Enter");
+  await expect(clock(page)).toHaveText(time);
+  await expect((await openList(page, /^\d+ at risk/)).first()).toContainText("At risk.");
+});
+
+test("a failed write has an outcome and a cause, and the run waits while the list is open", async ({ page }) => {
+  await openRun(page);
+  const failed = await openList(page, /^\d+ failed writes/);
+  await expect(failed.last()).toContainText(/Outcome unknown\. [A-Z].*\./);
+  await expectAccessible(page, "the list of failed writes");
+  await page.keyboard.press("Escape");
+  await play(page);
+  await page.getByRole("button", { name: /^\d+ failed writes/ }).click();
+  await expect(page.getByRole("button", { name: "Play", exact: true, includeHidden: true })).toBeAttached();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+});
