@@ -1,6 +1,6 @@
 /** The public JavaScript API for Node and browsers: `import { drill, parseScenario, run } from "replicascope"`. */
 import { formatList } from "../base/formatText.ts";
-import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, planDrill } from "../data/drill/drillPlan.ts";
+import { MAX_DRILL_SEEDS, planDrill } from "../data/drill/drillPlan.ts";
 import { runTrial } from "../data/drill/runTrial.ts";
 import { durationTextProblem, parseDuration } from "../data/scenarios/duration.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
@@ -84,9 +84,9 @@ export function run(scenario: Scenario, choices: RunChoices = {}): Run {
   };
 }
 
-function validateDrillOptions(options: DrillOptions): SearchChoices & { readonly seeds: number } {
-  const { seeds = DEFAULT_DRILL_SEEDS, findLoss = false, diskLoss = false, suggest = false } = options;
-  if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_DRILL_SEEDS)
+function validateDrillOptions(options: DrillOptions): SearchChoices & Pick<DrillOptions, "seeds"> {
+  const { seeds, findLoss = false, diskLoss = false, suggest = false } = options;
+  if (seeds !== undefined && (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_DRILL_SEEDS))
     throw new ScenarioError(`seeds: must be a whole number from 1 to ${MAX_DRILL_SEEDS}, not ${JSON.stringify(seeds)}`);
   for (const [name, value] of Object.entries({ findLoss, diskLoss, suggest })) {
     if (typeof value !== "boolean")

@@ -15,7 +15,7 @@ export interface RunChoices {
 }
 
 export interface DrillOptions {
-  /** The number of runs of each failure, from 1 to 100. The default is 5. */
+  /** The number of runs of each failure, from 1 to 100. The default is 5, or 1 if a cluster has more than 50 shards. */
   readonly seeds?: number | undefined;
   /** Also searches for the shortest sequence of faults that loses an acknowledged write. */
   readonly findLoss?: boolean | undefined;

@@ -64,14 +64,14 @@ async function compare(
 
 async function main(args: readonly string[]): Promise<number> {
   const request = readRealOptions(args);
-  const { columns } = planDrill(buildDrillClusters(request), request.seeds);
+  const { columns, seeds } = planDrill(buildDrillClusters(request), request.seeds);
   const batches = columns.map((column) => planBatch(column, request.failures, request.runs));
   warn([...new Set(columns.flatMap(({ warnings }) => warnings))].map(removeControlCharacters));
   if (request.predict !== undefined) {
     checkNewFile("predict", request.predict, batches);
     const batch = present(batches[0], "a cluster");
     checkUnseen(request.predict, batch, RUNS_FOLDER);
-    const file = saveNewFile("predict", request.predict, buildPrediction(batch, request.seeds));
+    const file = saveNewFile("predict", request.predict, buildPrediction(batch, seeds));
     report(`Saved ${file}. Commit it, and then repeat this command with --record instead of --predict.`);
     return 0;
   }

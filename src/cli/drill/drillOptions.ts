@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/groupBy.ts";
 import type { Micros } from "../../base/units.ts";
 import { PRESETS, type Preset, presetNamed } from "../../data/databases/presets.ts";
-import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS } from "../../data/drill/drillPlan.ts";
+import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, MAX_SHARDS_FOR_DEFAULT_SEEDS } from "../../data/drill/drillPlan.ts";
 import { FAILURE_IDS, type FailureId } from "../../data/drill/failures.ts";
 import type { SweptSetting } from "../../data/scenarios/applySettings.ts";
 import { formatSuggestion, suggestWord } from "../../data/scenarios/didYouMean.ts";
@@ -30,7 +30,8 @@ export interface DrillRequest extends SearchChoices, DrillLimits {
   readonly presets: readonly Preset[];
   /** The combinations of the `--set` values. Without that flag, there is one empty combination. */
   readonly combinations: readonly (readonly SweptSetting[])[];
-  readonly seeds: number;
+  /** Undefined if the size of the clusters decides. */
+  readonly seeds: number | undefined;
   readonly format: "text" | "json" | "markdown";
 }
 
@@ -45,7 +46,7 @@ export const DRILL_OPTIONS = {
   seeds: {
     value: "N",
     about: `number of runs of each failure, from 1 to ${MAX_DRILL_SEEDS}`,
-    default: DEFAULT_DRILL_SEEDS,
+    default: `${DEFAULT_DRILL_SEEDS}, or 1 above ${MAX_SHARDS_FOR_DEFAULT_SEEDS} shards`,
   },
   suggest: { about: "also try single changes for each outage and loss, and list those that help, with their price" },
   "find-loss": { about: "also search for the shortest sequence of faults that loses an acknowledged write" },
@@ -170,7 +171,7 @@ export function toDrillRequest(
     scenario,
     presets,
     combinations: parseCombinations(values.set, presets),
-    seeds: parseDigitsFlag(values, "seeds", 1, MAX_DRILL_SEEDS) ?? DEFAULT_DRILL_SEEDS,
+    seeds: parseDigitsFlag(values, "seeds", 1, MAX_DRILL_SEEDS),
     suggest: values.suggest ?? false,
     findLoss: values["find-loss"] ?? false,
     diskLoss: values["disk-loss"] ?? false,

@@ -17,6 +17,8 @@ import { FAILURE_IDS, type FailureId } from "./failures.ts";
 import { presetOfSetup } from "./setupChanges.ts";
 
 export const DEFAULT_DRILL_SEEDS = 5;
+/** With more shards, a drill has one seed by default, because each seed takes minutes. */
+export const MAX_SHARDS_FOR_DEFAULT_SEEDS = 50;
 export const MAX_DRILL_SEEDS = 100;
 /** The most columns that fit on the page. */
 export const MAX_DRILL_CLUSTERS = 3;
@@ -43,12 +45,20 @@ function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
   };
 }
 
-/** Names a first leader, because the first election would otherwise count as an outage in every row. */
+/**
+ * Names a first leader, because the first election would otherwise count as an outage in every row. Every shard gets
+ * the same share of the writes, because the outage of a shard without writes would go unseen.
+ */
 function prepareRun(setup: ClusterSetup): ClusterSetup {
   const workload = planWorkload(setup);
-  const { cluster } = configOfSetup({ ...setup, workload });
+  const { cluster, shards } = configOfSetup({ ...setup, workload });
   const needsLeader = electsLeader(cluster) && cluster.initialLeader === undefined;
-  return { ...setup, workload, ...(needsLeader && { cluster: { ...setup.cluster, leader: "r1" } }) };
+  return {
+    ...setup,
+    workload,
+    ...(needsLeader && { cluster: { ...setup.cluster, leader: "r1" } }),
+    ...((shards?.count ?? 1) > 1 && { shards: { ...setup.shards, evenLoad: true } }),
+  };
 }
 
 /** The names of the zones that have machines, or of the regions of an unsharded cluster. */
@@ -104,7 +114,7 @@ export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillC
     warnings: [
       ...new Set([
         ...inputWarnings,
-        ...warnAboutWorkload(setup, config.workload),
+        ...warnAboutWorkload(setup, config),
         ...warnings,
         ...mismatches,
         ...warnAboutMajority(config),
@@ -130,9 +140,17 @@ export function listCellTasks(
     : listControllerVariants(task);
 }
 
+function chooseSeeds(columns: readonly DrillColumn[]): number {
+  const isLarge = columns.some(
+    ({ tested }) => (configOfSetup(tested).shards?.count ?? 1) > MAX_SHARDS_FOR_DEFAULT_SEEDS,
+  );
+  return isLarge ? 1 : DEFAULT_DRILL_SEEDS;
+}
+
 /** The table before its first run. The setups must have passed `checkSetup`. */
-export function planDrill(clusters: readonly DrillCluster[], seeds: number = DEFAULT_DRILL_SEEDS): DrillTable {
+export function planDrill(clusters: readonly DrillCluster[], requestedSeeds?: number): DrillTable {
   const columns = clusters.map(planColumn);
+  const seeds = requestedSeeds ?? chooseSeeds(columns);
   const longestFault = columns.reduce((longest, { faultLength }) => later(longest, faultLength), ZERO);
   // The seed decides the placement of shards, and so whether a machine can both fail and lead the controller.
   const runs = Array.from({ length: seeds }).flatMap((_, at) =>

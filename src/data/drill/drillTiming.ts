@@ -40,8 +40,6 @@ export const MAX_AWAITED_RECOVERY = seconds(300);
 /** A short absence misses this share of `maxFailoverLag`, which leaves room for writes in flight and for bursts. */
 const MISSED_LAG_SHARE = 0.8;
 const MIN_MISSED_WRITES = 2;
-/** The busiest shard is assumed to get at most this multiple of an even share of the writes. */
-const SHARD_SKEW = 2;
 /** Time for clients to notice a change and to send a few more writes. */
 const CLIENT_MARGIN = seconds(2);
 /** Multiples of this number spread evenly between 0 and 1, however many are taken. */
@@ -115,7 +113,7 @@ export function chooseStepInterval(config: RunConfig): Micros {
 export function chooseAbsenceWithinLag({ cluster, workload, shards }: RunConfig): Micros {
   const lag = cluster.controller?.maxFailoverLag;
   if (lag === undefined || !allowsUncleanElection(cluster)) return NEVER;
-  const rate = workload.writesPerSecond * Math.min(1, SHARD_SKEW / (shards?.count ?? 1));
+  const rate = workload.writesPerSecond / (shards?.count ?? 1);
   return roundUp(seconds(Math.max(MIN_MISSED_WRITES, MISSED_LAG_SHARE * lag) / rate), millis(1));
 }
 

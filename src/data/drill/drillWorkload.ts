@@ -58,7 +58,7 @@ export function planWorkload(setup: ClusterSetup): WorkloadFile {
     listClientZones(config).length > 0 ? memberCount(config) : 0,
   );
   if (clients > config.workload.clients) workload.clients = clients;
-  // An outage shows only in the writes that it delays, so every client writes to every shard about once a second.
+  // An outage shows only in the writes that it delays, so every client writes to every shard once a second.
   const leastWriteRate = Math.min(LIMITS.rate.max, clients * (config.shards?.count ?? 1));
   workload.writesPerSecond = Math.max(workload.writesPerSecond, leastWriteRate);
   workload.searchesPerSecond ||= DEFAULT_WORKLOAD.searchesPerSecond;
@@ -68,12 +68,16 @@ export function planWorkload(setup: ClusterSetup): WorkloadFile {
   return workload;
 }
 
-/** `tested` is the workload that was planned for `setup`. */
-export function warnAboutWorkload(setup: ClusterSetup, tested: WorkloadConfig): readonly string[] {
+/** `config` has the workload that was planned for `setup`. */
+export function warnAboutWorkload(setup: ClusterSetup, config: RunConfig): readonly string[] {
+  const { workload: tested, shards } = config;
+  const writeGap = Math.round((tested.clients * (shards?.count ?? 1)) / tested.writesPerSecond);
+  const sparse = `The drill sends at most ${formatCount(LIMITS.rate.max)} writes a second, so each client writes to each shard only about every ${writeGap} s. An outage can be up to that much longer than its figure.`;
   const waiting = countWaitingRequests(tested);
   const crowded = `workload.maxInFlight is ${formatCount(tested.maxOpen)}, but an outage can keep ${formatCount(waiting)} requests of each client waiting. Requests that a client cannot send count as failed. Raise the limit, or add clients.`;
   return [
     ...(hasOwnVectors(setup) ? ["The drill uses the built-in product catalogue instead of your vectors."] : []),
     ...(waiting > tested.maxOpen ? [crowded] : []),
+    ...(writeGap > 1 ? [sparse] : []),
   ];
 }

@@ -43,7 +43,9 @@ export const shardsCodec = objectCodec({
   /** Distribution of items over the shards: by a hash of their id, or so that similar items are in the same shard. */
   by: z.optional(oneOf(["hash", "nearness"])),
   /** For "nearness": the number of shards that a search asks, those with the nearest centres. Absent: all shards. */
-  nprobe: z.optional(integerWithin(1, 50)),
+  nprobe: z.optional(integerWithin(1, MAX_SHARDS)),
+  /** True: every shard has some items, and the workload's writes go to the shards in turn. */
+  evenLoad: z.optional(flag),
   placement: z.optional(oneOf(PLACEMENTS)),
   /** For "ring": number of points on the hash ring for each machine. */
   virtualNodes: z.optional(integerWithin(1, 1_000)),
@@ -56,7 +58,7 @@ export const shardsCodec = objectCodec({
   /** Whether a machine that joins rebuilds missing replicas at once, or waits until `healAfter` has expired. */
   onJoin: z.optional(oneOf(["rebuild", "wait"])),
   /** Unlimited by default. */
-  ...aliasedField("maxReplicasPerMachine", z.optional(integerWithin(1, 50))),
+  ...aliasedField("maxReplicasPerMachine", z.optional(integerWithin(1, MAX_SHARDS))),
   /** The machines of each zone by name, or a number of equal zones. Each shard is spread over the zones. */
   zones: optionalField(zones),
 });

@@ -36,13 +36,24 @@ interface Series {
   readonly gaps: RngState | undefined;
 }
 
+/** Items among which a write chooses. Only the first `initialCount` of them exist at the start. */
+interface PoolContent {
+  readonly items: readonly CatalogueItem[];
+  readonly initialCount: number;
+}
+
+interface ItemPool {
+  /** Positions in the catalogue of the items that exist, as if only this workload wrote. `absent` has all others. */
+  readonly present: number[];
+  readonly absent: number[];
+}
+
 export interface Workload {
   readonly rng: RngState;
   readonly catalogue: readonly CatalogueItem[];
   readonly series: Series[];
-  /** Positions in the catalogue of the items that exist, as if only this workload wrote. `absent` has all others. */
-  readonly present: number[];
-  readonly absent: number[];
+  /** Writes go to the pools in turn. There is one pool, or one for each shard. */
+  readonly pools: readonly ItemPool[];
   /**
    * Number of updates of each item, by its position in the catalogue. It decides which version of the item is written.
    */
@@ -63,13 +74,19 @@ interface ScheduledRequest {
 /** Number of updates in a hundred writes; the rest are inserts and deletes in equal parts. */
 const UPDATE_PERCENT = 60;
 
-/** The workload at the start of a run, when only the first `initialCount` items of the catalogue exist. */
-export function createWorkload(
-  seed: number,
-  config: WorkloadConfig,
-  catalogue: readonly CatalogueItem[],
-  initialCount: number,
-): Workload {
+function createPools(contents: readonly PoolContent[]): readonly ItemPool[] {
+  let count = 0;
+  return contents.map(({ items, initialCount }) => {
+    const positions = items.map((_, at) => count + at);
+    count += items.length;
+    return { present: positions.slice(0, initialCount), absent: positions.slice(initialCount) };
+  });
+}
+
+/** The workload at the start of a run. */
+export function createWorkload(seed: number, config: WorkloadConfig, contents: readonly PoolContent[]): Workload {
+  // Caches know a data set's catalogue by its identity, so a single one is not copied.
+  const catalogue = contents.map(({ items }) => items).reduce((all, items) => all.concat(items));
   const series = (kind: Kind, perSecond: number): Series => {
     const gaps = config.arrivals === "poisson" ? rngStream(seed, Stream.workload, KINDS.indexOf(kind) + 1) : undefined;
     const made: Series = { kind, perSecond, since: ZERO, count: 0, dealt: 0, dueAt: NEVER, gaps };
@@ -84,8 +101,7 @@ export function createWorkload(
       series("read", config.readsPerSecond),
       series("search", config.searchesPerSecond),
     ],
-    present: catalogue.slice(0, initialCount).map((_, at) => at),
-    absent: catalogue.slice(initialCount).map((_, at) => initialCount + at),
+    pools: createPools(contents),
     draftOf: catalogue.map(() => 0),
     secondModel: [],
     reembedding: undefined,
@@ -101,11 +117,15 @@ export function modelInUse({ secondModel }: Workload, clients: number): Embeddin
   return 2 * secondModel.length > clients ? 2 : 1;
 }
 
+function listPresentItems({ pools }: Workload): readonly number[] {
+  return pools.length === 1 ? present(pools[0], "a pool").present : pools.flatMap((pool) => pool.present);
+}
+
 /** Moves `clients` to the second embedding model at `at`. They write all items again, `perSecond` items a second. */
 export function reembed(workload: Workload, clients: readonly ClientId[], perSecond: number, at: Micros): void {
-  const { present: held, series } = workload;
+  const { series } = workload;
   workload.secondModel = [...workload.secondModel, ...clients].sort((a, b) => a - b);
-  workload.reembedding = { clients, left: held.toSorted((a, b) => b - a), written: 0 };
+  workload.reembedding = { clients, left: listPresentItems(workload).toSorted((a, b) => b - a), written: 0 };
   const rewriting: Series = { kind: "reembed", perSecond, since: at, count: -1, dealt: 0, dueAt: at, gaps: undefined };
   advance(rewriting);
   const before = series.findIndex(({ kind }) => kind === "reembed");
@@ -155,8 +175,10 @@ export function nextOperationAt(workload: Workload): Micros {
 
 /**
  * The round-robin counter that selects the next client: the number of earlier operations of this kind, or of all kinds.
+ * With several pools, the clients take turns within each pool, so that every client writes to all of them.
  */
-function rotationIndex({ series }: Workload, { dealt }: Series, { dealing }: WorkloadConfig): number {
+function rotationIndex({ series, pools }: Workload, { kind, dealt }: Series, { dealing }: WorkloadConfig): number {
+  if (kind === "write" && pools.length > 1) return Math.floor(dealt / pools.length) + (dealt % pools.length);
   return dealing === "each" ? dealt : series.reduce((sum, other) => sum + other.dealt, 0);
 }
 
@@ -167,8 +189,8 @@ export function takeNextOperation(workload: Workload, config: WorkloadConfig): S
   advance(series);
   if (series.kind === "reembed") return { at, ...nextReembedWrite(workload, series) };
   const client = clientId((rotationIndex(workload, series, config) % config.clients) + 1);
+  const ask = generateRequest(workload, series, config.k);
   series.dealt += 1;
-  const ask = generateRequest(workload, series.kind, config.k);
   return { at, client, ask: modelUsedBy(workload, client) === 1 ? ask : withSecondModel(ask) };
 }
 
@@ -188,7 +210,7 @@ function withSecondModel(ask: ClientRequest): ClientRequest {
 function nextReembedWrite(workload: Workload, series: Series): Pick<ScheduledRequest, "client" | "ask"> {
   const { clients, left, written } = present(workload.reembedding, "items to embed again");
   const next = present(left.pop(), "an item to embed again");
-  const { present: held } = workload;
+  const held = listPresentItems(workload);
   // An item that was deleted meanwhile stays deleted: another one is written again instead.
   const position = held.includes(next) ? next : present(held[next % held.length], "an item that is there");
   const client = present(clients[written % clients.length], "a client that embeds again");
@@ -216,8 +238,9 @@ function createPut(workload: Workload, position: number): ClientRequest {
   return { kind: "write", operation: { kind: "put", id: item.id, ...draft } };
 }
 
-function generateWrite(workload: Workload): ClientRequest {
-  const { rng, present: held, absent, draftOf } = workload;
+function generateWrite(workload: Workload, turn: number): ClientRequest {
+  const { rng, pools, draftOf } = workload;
+  const { present: held, absent } = present(pools[turn % pools.length], "a pool");
   const choice = nextBelow(rng, 100);
   const insert = choice >= UPDATE_PERCENT && choice % 2 === 0;
   if ((insert && absent.length > 0) || held.length === 0) {
@@ -235,8 +258,8 @@ function generateWrite(workload: Workload): ClientRequest {
   return createPut(workload, position);
 }
 
-function generateRequest(workload: Workload, kind: Kind, k: number): ClientRequest {
-  if (kind === "write") return generateWrite(workload);
+function generateRequest(workload: Workload, { kind, dealt }: Series, k: number): ClientRequest {
+  if (kind === "write") return generateWrite(workload, dealt);
   const position = nextBelow(workload.rng, workload.catalogue.length);
   const item = itemAt(workload, position);
   if (kind === "read") return { kind: "read", question: { kind: "get", id: item.id } };

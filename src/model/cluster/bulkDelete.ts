@@ -36,11 +36,13 @@ export function validateBulkDelete(state: World, category: string): Problem {
 }
 
 /** Stops the workload from writing the products again, unless it would have nothing left to write. */
-function removeFromWorkload({ workload: { catalogue, present, absent } }: World, category: string): void {
+function removeFromWorkload({ workload: { catalogue, pools } }: World, category: string): void {
   const isOther = (position: number): boolean => !isInCategory(catalogue[position]?.drafts[0]?.payload, category);
-  if (!present.some(isOther)) return;
-  for (const positions of [present, absent])
-    for (const position of positions.splice(0)) if (isOther(position)) positions.push(position);
+  for (const { present, absent } of pools) {
+    if (!present.some(isOther)) continue;
+    for (const positions of [present, absent])
+      for (const position of positions.splice(0)) if (isOther(position)) positions.push(position);
+  }
 }
 
 export function deleteCategory(

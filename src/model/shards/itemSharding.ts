@@ -4,6 +4,7 @@ import { createHash, feedText } from "../../base/hash.ts";
 import { getCacheFor, type LruCache } from "../../base/lruCache.ts";
 import { catalogueOf } from "../cluster/state.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
+import { fillShard } from "./evenLoad.ts";
 import { computeCentroids, type ShardCentroids, shardsByDistance } from "./kMeansSharding.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 
@@ -13,9 +14,11 @@ export interface ShardingScheme {
   readonly count: number;
   /** The shards' k-means centroids; undefined when sharding by hash. */
   readonly regions?: ShardCentroids;
+  /** True if shards with few items get copies. */
+  readonly evenLoad?: boolean;
 }
 
-/** The shard of each item that is new in the run, by its id; empty if items are divided by the hash of their ids. */
+/** The shards of items that neither a centre nor a hash places, by id: copies, and new items if nearness decides. */
 type PinnedShards = ReadonlyMap<string, number>;
 
 /** Decides how a run's items are divided among its shards: by the hash of their ids, or by nearness. */
@@ -23,9 +26,10 @@ export function createShardingScheme(
   { seed, shards, workload }: ShardedConfig,
   dataset: DatasetContent,
 ): ShardingScheme {
-  const { count, by } = shards;
-  if (by === "hash" || count === 1) return { count };
-  return { count, regions: computeCentroids(catalogueOf(dataset, workload.embedding), count, seed) };
+  const { count, by, evenLoad = false } = shards;
+  if (count === 1) return { count };
+  if (by === "hash") return { count, evenLoad };
+  return { count, evenLoad, regions: computeCentroids(catalogueOf(dataset, workload.embedding), count, seed) };
 }
 
 /** The shard of an item by the hash of its id: the remainder of a division by the number of shards. */
@@ -68,13 +72,18 @@ function computeSplit(dataset: DatasetContent, homes: ShardingScheme): readonly 
     ...part,
     // Semantic embeddings are computed lazily, as in the whole data set.
     get byMeaning() {
-      return dataset.byMeaning && splitDataset(dataset.byMeaning, homes)[shard];
+      return dataset.byMeaning && splitOnce(dataset.byMeaning, homes)[shard];
     },
   }));
+}
+
+function splitOnce(dataset: DatasetContent, homes: ShardingScheme): readonly DatasetContent[] {
+  return getCacheFor(splitCache, dataset).get(homes.regions ?? homes.count, () => computeSplit(dataset, homes));
 }
 
 /** The part of `dataset` that each shard has. A single shard has all of it. */
 export function splitDataset(dataset: DatasetContent, homes: ShardingScheme): readonly DatasetContent[] {
   if (homes.count === 1) return [dataset];
-  return getCacheFor(splitCache, dataset).get(homes.regions ?? homes.count, () => computeSplit(dataset, homes));
+  const parts = splitOnce(dataset, homes);
+  return homes.evenLoad ? parts.map((part, shard) => fillShard(part, dataset, shard)) : parts;
 }

@@ -30,7 +30,8 @@ import type {
   WriteHarm,
 } from "../protocol/shards.ts";
 import { networkForShard } from "./commandTranslation.ts";
-import { type ShardingScheme, shardOfItem } from "./itemSharding.ts";
+import { MIN_ITEMS_PER_SHARD } from "./evenLoad.ts";
+import { createShardingScheme, type ShardingScheme, shardOfItem, splitDataset } from "./itemSharding.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import { createMachine, type MachinesState } from "./machines.ts";
 import { createRouting, type RoutingState } from "./replicaSelection.ts";
@@ -153,7 +154,7 @@ export interface ShardedState extends MachinesState {
   controllerView: ControllerGroupView | undefined;
   restarts: RollingRestartState | undefined;
   lastRestart: (RestartSpan & Pick<RollingRestartState, "harmBefore">) | undefined;
-  /** The shard of each item that is new in the run, by its id, if items are divided by nearness. */
+  /** The shards of the copies that `evenLoad` adds and, if items are divided by nearness, of new items, by id. */
   readonly settled: Map<string, number>;
   readonly workload: Workload;
   /** The hash of cluster-level events: requests, merged answers and moves. */
@@ -194,6 +195,23 @@ export interface ShardLifecycle {
   readonly orders: readonly LifecycleRequest[];
 }
 
+/** With `evenLoad`, each shard's items are a pool of their own, and the workload writes to the pools in turn. */
+function createSharedWorkload(
+  config: ShardedConfig,
+  dataset: DatasetContent,
+): Pick<ShardedState, "workload" | "settled"> {
+  const { seed, shards, workload } = config;
+  const parts = shards.evenLoad ? splitDataset(dataset, createShardingScheme(config, dataset)) : [dataset];
+  const pools = parts.map((part) => ({
+    items: catalogueOf(part, workload.embedding),
+    initialCount: part.initialCount,
+  }));
+  const pins = parts.flatMap(({ items }, shard) =>
+    items.slice(0, MIN_ITEMS_PER_SHARD).map(({ id }) => [id, shard] as const),
+  );
+  return { workload: createWorkload(seed, workload, pools), settled: new Map(parts.length > 1 ? pins : []) };
+}
+
 /** The state of a sharded cluster before its first event. All shards together have the workload of one cluster. */
 export function createShardedState(config: ShardedConfig, dataset: DatasetContent): ShardedState {
   const { seed, shards, cluster, workload } = config;
@@ -228,8 +246,7 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
     controllerView: undefined,
     restarts: undefined,
     lastRestart: undefined,
-    settled: new Map(),
-    workload: createWorkload(seed, workload, catalogueOf(dataset, workload.embedding), dataset.initialCount),
+    ...createSharedWorkload(config, dataset),
     hash: createHash(),
     commands: [],
     skippedCommands: new Set(),

@@ -80,7 +80,8 @@ function listProbes(path: string, { cluster, workload, shards }: RunConfig): rea
     case "workload.clientTimeout":
       return set(half(workload.clientTimeout));
     case "workload.writesPerSecond":
-      return set(4 * workload.writesPerSecond, 10 * workload.writesPerSecond);
+      // A restart of exactly one second looks the same at every whole multiple of one write a second.
+      return set(...[4, 10, 2.5].map((factor) => factor * workload.writesPerSecond));
     default:
       throw new Error(`No probe for ${path}`);
   }

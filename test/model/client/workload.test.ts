@@ -30,7 +30,7 @@ function config(parts: Partial<WorkloadConfig> = {}): WorkloadConfig {
 }
 
 function workload(parts: Partial<WorkloadConfig> = {}, seed = 1): Workload {
-  return createWorkload(seed, config(parts), catalogue, tinyDataset.initialCount);
+  return createWorkload(seed, config(parts), [{ items: catalogue, initialCount: tinyDataset.initialCount }]);
 }
 
 function take(from: Workload, count: number, parts: Partial<WorkloadConfig> = {}) {

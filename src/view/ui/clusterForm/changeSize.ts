@@ -6,6 +6,7 @@ import { MAX_INTERFACE_REPLICAS, memberCount, type RunConfig } from "../../../mo
 import { withoutOverloadOptions } from "../../../model/protocol/overload.ts";
 import {
   DEFAULT_SHARDS,
+  MAX_SHARDS,
   type MachineZone,
   type ShardsConfig,
   spreadOverZones,
@@ -33,15 +34,17 @@ const STAGE_LIMITS = {
   machines: MAX_DISPLAYED_MACHINES,
 };
 
+const DRILL_LIMITS = { shards: MAX_SHARDS, replicas: MAX_REPLICAS, zones: MAX_REPLICAS, machines: MAX_REPLICAS };
+
 function limitOf(field: keyof ClusterSize, purpose: Purpose): number {
-  return purpose === "stage" ? STAGE_LIMITS[field] : MAX_REPLICAS;
+  return (purpose === "stage" ? STAGE_LIMITS : DRILL_LIMITS)[field];
 }
 
 function sizeFormat(field: keyof ClusterSize, purpose: Purpose): FieldFormat<number> {
   const max = limitOf(field, purpose);
   const tooLarge =
     purpose === "stage"
-      ? `The stage can show up to ${max} ${field}. Enter fewer, or use the failover drill, which takes up to ${MAX_REPLICAS}.`
+      ? `The stage can show up to ${max} ${field}. Enter fewer, or use the failover drill, which takes up to ${DRILL_LIMITS[field]}.`
       : `The drill takes up to ${max} ${field}. Enter fewer.`;
   return countFormat(max, tooLarge, field === "shards" || field === "zones");
 }
