@@ -1,15 +1,17 @@
-/** Measures the failover drill on the page, from opening its link: the time, the memory and the page's responsiveness. */
-import { readFileSync } from "node:fs";
-import type { Browser, Page } from "playwright-core";
-import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
+/** The failover drill's benchmarks: the presets, the growth with the number of shards, and the gain over another build. */
+import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
-import { nameClusters } from "../../src/data/drill/setupText.ts";
-import { withBrowser } from "./browser.ts";
+import { type DrillMeasurement, measureDrill } from "./drillPage.ts";
 import { type BenchmarkResult, calibrate } from "./measure.ts";
-import { LEADER_SELECTOR, withPage } from "./pageHelpers.ts";
-import { buildAndServeApp } from "./servers.ts";
+import { type BenchmarkServer, buildAndServeApp, serveBuild } from "./servers.ts";
 
-const MEMORY_SAMPLE_INTERVAL_MS = 500;
+const MAX_MACHINES = 10;
+const CLOCKS = [
+  ["seconds", "time"],
+  ["cpuSeconds", "CPU time"],
+] as const;
+
+const cluster = { preset: "opensearch" } as const;
 
 interface DrillCase {
   readonly name: string;
@@ -17,136 +19,63 @@ interface DrillCase {
   readonly runs: number;
 }
 
-interface Timings {
-  readonly firstResultsSeconds: number;
-  readonly completeSeconds: number;
-  readonly longestFrameMs: number;
+function withShards(count: number): ClusterSetup {
+  return { cluster, shards: { count, machines: Math.min(count, MAX_MACHINES) } };
 }
 
-interface SuggestionTimings {
-  readonly firstSuggestionSeconds: number;
-  readonly allSuggestionsSeconds: number;
-}
-
-/** Opens the link, and watches the table on every animation frame until it is complete. */
-function timeDrill(page: Page, fragment: string): Promise<Timings> {
-  return page.evaluate(
-    (hash) =>
-      new Promise<Timings>((resolve, reject) => {
-        const start = performance.now();
-        let [last, longestFrameMs, firstResultsSeconds] = [start, 0, 0];
-        const onFrame = () => {
-          const now = performance.now();
-          const table = document.querySelector(".drill-table");
-          longestFrameMs = Math.max(longestFrameMs, now - last);
-          last = now;
-          const failure = document.querySelector(".drill-progress [role=alert]");
-          if (failure !== null) return reject(new Error(failure.textContent));
-          const isFilled = table !== null && !table.textContent.includes("Waiting…");
-          if (isFilled) firstResultsSeconds ||= (now - start) / 1_000;
-          if (!isFilled || document.querySelector(".drill-progress progress") !== null) requestAnimationFrame(onFrame);
-          else resolve({ firstResultsSeconds, completeSeconds: (now - start) / 1_000, longestFrameMs });
-        };
-        location.hash = hash;
-        requestAnimationFrame(onFrame);
-      }),
-    fragment,
-  );
-}
-
-/** Selects the cell with the most to explain, and watches until its first suggestion appears, and until all have a price. */
-function timeSuggestions(page: Page): Promise<SuggestionTimings> {
-  return page.evaluate(
-    () =>
-      new Promise<SuggestionTimings>((resolve) => {
-        const start = performance.now();
-        let firstSuggestionSeconds = Number.NaN;
-        const onFrame = () => {
-          const seconds = (performance.now() - start) / 1_000;
-          if (Number.isNaN(firstSuggestionSeconds) && document.querySelector(".drill-suggestion"))
-            firstSuggestionSeconds = seconds;
-          if (document.querySelector(".drill-suggestions details") === null) requestAnimationFrame(onFrame);
-          else resolve({ firstSuggestionSeconds, allSuggestionsSeconds: seconds });
-        };
-        document.getElementById("drill-1-leader-isolated")?.click();
-        requestAnimationFrame(onFrame);
-      }),
-  );
-}
-
-/** The resident memory of the page's process, which includes its workers. Only Linux reports it this way. */
-async function createMemoryReader(browser: Browser): Promise<() => number> {
-  if (process.platform !== "linux") return () => Number.NaN;
-  const session = await browser.newBrowserCDPSession();
-  const { processInfo } = await session.send("SystemInfo.getProcessInfo");
-  const readMegabytes = (id: number) =>
-    Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))?.[1]) / 1_024;
-  return () => Math.max(...processInfo.filter(({ type }) => type === "renderer").map(({ id }) => readMegabytes(id)));
-}
-
-function measureDrill(
-  address: string,
-  { setup }: DrillCase,
-): Promise<Timings & Partial<SuggestionTimings> & { readonly addedMegabytes: number }> {
-  return withBrowser((browser) =>
-    withPage(browser, async (page) => {
-      await page.goto(address);
-      await page.waitForSelector(LEADER_SELECTOR);
-      await page.waitForFunction(() => performance.getEntriesByName("scripts loaded ahead").length > 0);
-      const readMemory = await createMemoryReader(browser);
-      const before = readMemory();
-      let peak = before;
-      const sampler = setInterval(() => {
-        peak = Math.max(peak, readMemory());
-      }, MEMORY_SAMPLE_INTERVAL_MS);
-      try {
-        const timings = await timeDrill(page, drillLinkFragment(nameClusters([setup])));
-        const addedMegabytes = peak - before;
-        return { ...timings, addedMegabytes, ...(setup.shards === undefined && (await timeSuggestions(page))) };
-      } finally {
-        clearInterval(sampler);
-      }
-    }),
-  );
-}
-
-async function benchmarkCases(cases: readonly DrillCase[]): Promise<readonly BenchmarkResult[]> {
-  const server = await buildAndServeApp();
-  const results: BenchmarkResult[] = [];
+async function withServer<Result>(
+  starting: Promise<BenchmarkServer>,
+  work: (address: string) => Promise<Result>,
+): Promise<Result> {
+  const server = await starting;
   try {
-    for (const one of cases) {
-      const calibration: number[] = [];
-      const runs: Awaited<ReturnType<typeof measureDrill>>[] = [];
-      for (let run = 0; run < one.runs; run += 1) {
-        calibration.push(calibrate());
-        runs.push(await measureDrill(server.address, one));
-      }
-      const isUnsharded = one.setup.shards === undefined;
-      const hasBudget = isUnsharded && one.setup.cluster?.controller?.members === undefined;
-      const report = (what: string, unit: string, figure: keyof (typeof runs)[number], target = "") =>
-        results.push({
-          what: `drill, ${one.name}: ${what}`,
-          unit,
-          runs: runs.flatMap((run) => run[figure] ?? []),
-          calibration,
-          target,
-        });
-      report("a result in every cell", "s", "firstResultsSeconds", hasBudget ? "at most 3" : "");
-      report("complete", "s", "completeSeconds", hasBudget ? "at most 10" : "");
-      if (isUnsharded) {
-        report("first suggestion", "s", "firstSuggestionSeconds", "at most 3");
-        report("all suggestions with their prices", "s", "allSuggestionsSeconds");
-      }
-      report("longest frame", "ms", "longestFrameMs");
-      report("added memory at the peak", "MB", "addedMegabytes");
-    }
-    return results;
+    return await work(server.address);
   } finally {
     await server.close();
   }
 }
 
-const cluster = { preset: "opensearch" } as const;
+function reportOnce(what: string, unit: string, value: number, target = ""): BenchmarkResult {
+  return { what: `drill, OpenSearch, ${what}`, unit, runs: [value], calibration: [calibrate()], target };
+}
+
+function reportCase({ name, setup }: DrillCase, runs: readonly DrillMeasurement[]): readonly BenchmarkResult[] {
+  const calibration = runs.map(calibrate);
+  const report = (what: string, unit: string, figure: keyof DrillMeasurement, target = ""): BenchmarkResult => ({
+    what: `drill, ${name}: ${what}`,
+    unit,
+    runs: runs.flatMap((run) => run[figure] ?? []),
+    calibration,
+    target,
+  });
+  const isUnsharded = setup.shards === undefined;
+  const hasBudget = isUnsharded && setup.cluster?.controller?.members === undefined;
+  const suggestions = [
+    report("first suggestion", "s", "firstSuggestionSeconds", "at most 3"),
+    report("all suggestions with their prices", "s", "allSuggestionsSeconds"),
+  ];
+  return [
+    report("a result in every cell", "s", "firstResultsSeconds", hasBudget ? "at most 3" : ""),
+    report("complete", "s", "seconds", hasBudget ? "at most 10" : ""),
+    ...(isUnsharded ? suggestions : []),
+    report("longest frame", "ms", "longestFrameMs"),
+    report("added memory at the peak", "MB", "addedMegabytes"),
+    report("all memory at the peak", "MB", "peakMegabytes", "at most 1,024"),
+    report("searches fell back to JavaScript", "times", "fallbacks", "0"),
+  ];
+}
+
+function benchmarkCases(cases: readonly DrillCase[]): Promise<readonly BenchmarkResult[]> {
+  return withServer(buildAndServeApp(), async (address) => {
+    const results: BenchmarkResult[] = [];
+    for (const one of cases) {
+      const runs: DrillMeasurement[] = [];
+      for (let run = 0; run < one.runs; run += 1) runs.push(await measureDrill(address, one.setup, "complete"));
+      results.push(...reportCase(one, runs));
+    }
+    return results;
+  });
+}
 
 export function benchmarkDrill(): Promise<readonly BenchmarkResult[]> {
   return benchmarkCases([
@@ -158,12 +87,52 @@ export function benchmarkDrill(): Promise<readonly BenchmarkResult[]> {
       setup: { cluster: { preset: "patroni", replicas: 3, controller: { members: "shared" } } },
       runs: 3,
     },
-    { name: "OpenSearch, 6 shards", setup: { cluster, shards: { count: 6, machines: 6 } }, runs: 1 },
+    { name: "OpenSearch, 6 shards", setup: withShards(6), runs: 1 },
   ]);
 }
 
 export function benchmarkLargeDrill(): Promise<readonly BenchmarkResult[]> {
-  return benchmarkCases([
-    { name: "OpenSearch, 50 shards", setup: { cluster, shards: { count: 50, machines: 10 } }, runs: 1 },
-  ]);
+  return benchmarkCases([{ name: "OpenSearch, 50 shards", setup: withShards(50), runs: 1 }]);
+}
+
+async function measureShards(address: string, count: number) {
+  const [name, setup] = [`OpenSearch, ${count} shards`, withShards(count)];
+  const run = await measureDrill(address, setup, "complete");
+  const shardSeeds = count * planDrill([{ name, setup }]).seeds;
+  return { run, shardSeeds, results: reportCase({ name, setup, runs: 1 }, [run]) };
+}
+
+export function benchmarkDrillGrowth(): Promise<readonly BenchmarkResult[]> {
+  return withServer(buildAndServeApp(), async (address) => {
+    const [few, many] = [await measureShards(address, 20), await measureShards(address, 200)];
+    const growth = CLOCKS.map(([figure, clock]) => {
+      const ratio = many.run[figure] / many.shardSeeds / (few.run[figure] / few.shardSeeds);
+      return reportOnce(`${clock} per shard and seed, 200 shards over 20`, "times", ratio, "at most 1.5");
+    });
+    return [...few.results, ...many.results, ...growth];
+  });
+}
+
+/** `dist` is another version's build. With 50 shards, only the first seed counts, because that may take minutes. */
+export function benchmarkDrillAgainst(dist: string): Promise<readonly BenchmarkResult[]> {
+  const compare = async (own: string, other: string): Promise<readonly BenchmarkResult[]> => {
+    const results: BenchmarkResult[] = [];
+    for (const [count, extent] of [
+      [6, "complete"],
+      [50, "firstResults"],
+    ] as const) {
+      const here = await measureDrill(own, withShards(count), extent);
+      const there = await measureDrill(other, withShards(count), extent);
+      const name = `${count} shards, ${extent === "complete" ? "complete" : "a result in every cell"}`;
+      for (const [figure, clock] of CLOCKS)
+        results.push(
+          reportOnce(`${name}: ${clock}`, "s", here[figure]),
+          reportOnce(`${name}: ${clock} of the other build`, "s", there[figure]),
+          reportOnce(`${name}: by ${clock}`, "times the speed", there[figure] / here[figure], ">= 0.95"),
+        );
+      results.push(reportOnce(`${name}: searches fell back to JavaScript`, "times", here.fallbacks, "0"));
+    }
+    return results;
+  };
+  return withServer(buildAndServeApp(), (own) => withServer(serveBuild(dist), (other) => compare(own, other)));
 }

@@ -2,10 +2,11 @@
  * `npm run bench` prints the median of several runs for each benchmark, with a calibration score. Judge a change by
  * ratios on one machine, never by absolute times. Optional arguments:
  *
- * - `headless`, `memory`, `comlink`, `page`, `seek`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`:
- *   run only these benchmarks.
+ * - `headless`, `memory`, `comlink`, `page`, `seek`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`,
+ *   `drill-200`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
+ * - `drill-against DIST`: compare the speed of sharded drills with another build.
  * - `loading DIST...`: compare the loading cost of builds.
  * - `frames DIST...`: compare the CPU time per frame of builds.
  * - `numbers DIST`: measure the cost of dragging each what-if value in the lessons.
@@ -14,7 +15,7 @@
 import { benchmarkComlink } from "./comlink.ts";
 import { benchmarkAgainstCheckout } from "./compareCheckouts.ts";
 import { benchmarkDownloads } from "./downloads.ts";
-import { benchmarkDrill, benchmarkLargeDrill } from "./drill.ts";
+import { benchmarkDrill, benchmarkDrillAgainst, benchmarkDrillGrowth, benchmarkLargeDrill } from "./drill.ts";
 import { benchmarkEmbeddingMap } from "./embeddingMap.ts";
 import { benchmarkFrames } from "./frames.ts";
 import { benchmarkHeadless } from "./headless.ts";
@@ -43,6 +44,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   phones: benchmarkPhones,
   drill: benchmarkDrill,
   "drill-50": benchmarkLargeDrill,
+  "drill-200": benchmarkDrillGrowth,
 };
 
 const given = process.argv.slice(2);
@@ -53,6 +55,7 @@ const ofFolders =
     ? undefined
     : new Map([
         ["against", () => benchmarkAgainstCheckout(other)],
+        ["drill-against", () => benchmarkDrillAgainst(other)],
         ["loading", () => benchmarkLoading(folders)],
         ["frames", () => benchmarkFrames(folders)],
         ["numbers", () => benchmarkWhatIf(other)],
@@ -60,7 +63,14 @@ const ofFolders =
 const asked = ofFolders === undefined ? given : [];
 const unknown = asked.filter((name) => !(name in parts));
 if (unknown.length > 0) {
-  const known = [...Object.keys(parts), "against DIR", "loading DIST...", "frames DIST...", "numbers DIST"];
+  const known = [
+    ...Object.keys(parts),
+    "against DIR",
+    "drill-against DIST",
+    "loading DIST...",
+    "frames DIST...",
+    "numbers DIST",
+  ];
   console.error(`There is no bench part ${unknown.join(", ")}; there are ${known.join(", ")}.`);
   process.exit(2);
 }
