@@ -16,6 +16,7 @@ import {
 import type { LatencyModel } from "../../../src/model/protocol/latency.ts";
 import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
+import { compileInputs } from "../../support/compileInputs.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
@@ -42,6 +43,15 @@ function reason(name: VerdictName, { cluster, network }: RunConfig): string {
 }
 
 const [r1, r2] = [replicaId(1), replicaId(2)];
+
+it("blames the mode for lost writes and the read policy for stale reads, before unclean elections", () => {
+  const compileConfig = (cluster: object) => compileInputs({ cluster }).config;
+  const asynchronous = compileConfig({ mode: "async", controller: {} });
+  expect(reason("AcknowledgedWritesKept", asynchronous)).toBe("asynchronous replication");
+  expect(reason("FreshReads", asynchronous)).toBe("the read policy any");
+  const unclean = compileConfig({ mode: "sync", controller: { uncleanElection: true } });
+  expect(reason("AcknowledgedWritesKept", unclean)).toBe("unclean elections are allowed");
+});
 
 describe("liveness and leader stability", () => {
   it.each([

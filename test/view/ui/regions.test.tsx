@@ -1,5 +1,5 @@
 // Tests the Regions dialog, and that the run it starts matches its preview.
-import { screen, waitFor, within } from "@testing-library/react";
+import { render, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import axe from "axe-core";
 import { describe, expect, it } from "vitest";
@@ -12,6 +12,7 @@ import { defaultRun } from "../../../src/model/protocol/config.ts";
 import { regionRoundTrips, roundTrip } from "../../../src/model/protocol/roundTrips.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
 import { AWS_REGIONS, pingBetween } from "../../../src/view/ui/regions/awsRoundTrips.ts";
+import { PresetTable } from "../../../src/view/ui/regions/PresetTable.tsx";
 import {
   applyRegionDraft,
   createRegionDraft,
@@ -20,6 +21,7 @@ import {
 import "../../../src/view/ui/regions/RegionsDialog.tsx";
 import { replayWithLeader } from "../../../src/view/controllers/runLifecycle.ts";
 import { isLongSuite } from "../../support/cases.ts";
+import { compileInputs } from "../../support/compileInputs.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -50,6 +52,15 @@ describe("the dialog for regions", () => {
     expect(config.cluster.initialLeader).toBe(1);
     expect(config.cluster.electionTimeout).toEqual({ min: millis(1_200), max: millis(2_400) });
     expect(toMillis(roundTrip(config.network, replicaId(1), replicaId(3)))).toBe(236);
+  });
+
+  it.each([
+    [{ preset: "patroni" }, /writes resume after about 3\d s recent writes may be lost$/],
+    [{ mode: "quorum" }, /writes resume after 1.2 s or more$/],
+    [{ mode: "leaderless" }, /writes continue$/],
+  ])("says what a region's failure costs with %j", (cluster, text) => {
+    render(<PresetTable config={compileInputs({ cluster }).config} planned={undefined} onChoose={() => undefined} />);
+    expect(screen.getByRole("row", { name: /^Three regions Virginia 1/ })).toHaveTextContent(text);
   });
 
   it("selects a preset on a click anywhere in its row", async () => {

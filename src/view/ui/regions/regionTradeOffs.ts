@@ -15,7 +15,7 @@ import {
 } from "../../../model/protocol/effectiveConfig.ts";
 import { canSustainWrites, keepsWritesOnFailover, quorumRulesOf } from "../../../model/protocol/quorumRules.ts";
 import { replicationDelays } from "../../../model/protocol/roundTrips.ts";
-import { describeDuration, formatList } from "../../store/format.ts";
+import { describeDuration, formatList, formatShortDuration } from "../../store/format.ts";
 
 /** The write latency (`waits`) for W = `copies`. `isNow` marks the run's current W. */
 interface QuorumLatency {
@@ -66,9 +66,9 @@ export function survivesRegionOutage(config: RunConfig, { name, replicas }: Regi
 export function describeFailoverTime({ cluster }: RunConfig): string | undefined {
   const { controller } = cluster;
   if (controller !== undefined)
-    return `about ${describeDuration(after(silenceLimitOf(controller), controller.promotionTime ?? ZERO))}`;
+    return `about ${formatShortDuration(after(silenceLimitOf(controller), controller.promotionTime ?? ZERO))}`;
   const timeout = electionTimeoutOf(cluster);
-  return timeout && `${describeDuration(timeout.min)} or more`;
+  return timeout && `${formatShortDuration(timeout.min)} or more`;
 }
 
 /** True if the other regions may carry on without a write that was acknowledged in `region`, where the leader is. */

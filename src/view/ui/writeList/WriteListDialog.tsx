@@ -4,7 +4,6 @@ import { useShallow } from "zustand/react/shallow";
 import type { ClusterSession } from "../../../model/protocol/session.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { describeFailedQueries, describeFailedWrites } from "../../narration/counterText.ts";
-import { describeCommonestCause, describeLosses, describeUnlisted } from "../../narration/writeListText.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { selectLossFigures } from "../../store/lostWrites.ts";
@@ -21,6 +20,7 @@ import { useRunQuery } from "../hooks/useRunQuery.ts";
 import { countListedWrites } from "./listCounts.ts";
 import { usePausedRun } from "./usePausedRun.ts";
 import { FailedWriteRow, LostWriteRow } from "./WriteRow.tsx";
+import { describeCommonestCause, describeLosses, describeUnlisted } from "./writeListText.ts";
 
 function selectOpenShard(state: ViewState): number | undefined {
   return isShardOverview(state) ? undefined : state.sharded?.shown;

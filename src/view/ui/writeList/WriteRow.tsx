@@ -2,10 +2,10 @@
 import { formatClock } from "../../../base/formatTime.ts";
 import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../model/protocol/writeList.ts";
 import { seekTo } from "../../controllers/seek.ts";
-import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "../../narration/writeListText.ts";
 import { areLossesPending } from "../../store/lostWrites.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useNarrationContext } from "../hooks/narrationContext.ts";
+import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "./writeListText.ts";
 
 interface RowProps<Write> {
   readonly write: Write;

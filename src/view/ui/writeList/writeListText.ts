@@ -1,22 +1,22 @@
 /** The sentences in the list of lost and failed writes. The causes are worded as in the failover drill. */
 
-import { capitalize, plural } from "../../base/formatText.ts";
-import { groupBy } from "../../base/groupBy.ts";
-import { LOSS_WORDING, PHASE_WORDING } from "../../data/drill/causeWording.ts";
-import type { PhaseKind } from "../../model/protocol/causes.ts";
-import type { FailureStep } from "../../model/protocol/requests.ts";
-import { shardName } from "../../model/protocol/shards.ts";
+import { capitalize, plural } from "../../../base/formatText.ts";
+import { groupBy } from "../../../base/groupBy.ts";
+import { LOSS_WORDING, PHASE_WORDING } from "../../../data/drill/causeWording.ts";
+import type { PhaseKind } from "../../../model/protocol/causes.ts";
+import type { FailureStep } from "../../../model/protocol/requests.ts";
+import { shardName } from "../../../model/protocol/shards.ts";
 import {
   type FailedWrite,
   type ListedWrite,
   type LostWrite,
   MAX_LISTED_WRITES,
-} from "../../model/protocol/writeList.ts";
-import { formatCount } from "../store/format.ts";
-import type { LossFigures } from "../store/lostWrites.ts";
-import { shownName } from "../store/shownNames.ts";
-import { formatItem, type ItemNameContext } from "./itemNames.ts";
-import { formatProductValue } from "./productNotes.ts";
+} from "../../../model/protocol/writeList.ts";
+import { formatItem, type ItemNameContext } from "../../narration/itemNames.ts";
+import { formatProductValue } from "../../narration/productNotes.ts";
+import { formatCount } from "../../store/format.ts";
+import type { LossFigures } from "../../store/lostWrites.ts";
+import { shownName } from "../../store/shownNames.ts";
 
 /** For example "Set Linen shirt (p-042) to €19.90, from c1 to shard B". */
 export function describeListedWrite(
