@@ -23,7 +23,7 @@ export function formatPercent(share: number): string {
 
 /** The text with a capital letter at its beginning. Names such as r1 and c2 stay in lower case. */
 export function capitalize(words: string): string {
-  return /^[rc]\d/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1);
+  return /^[rcm]\d/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1);
 }
 
 /** The message of an error, or the thrown value as text if it is no error. */

@@ -2,16 +2,22 @@
  * Measures how much the heap and array buffers grow over one simulated hour, after garbage collection. The run has
  * three replicas and ten writes per second, all in one thread.
  */
+
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import { present } from "../../src/base/assert.ts";
 import { type Micros, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
+import { getShard } from "../../src/model/cluster/run.ts";
+import { listAcknowledgedItems } from "../../src/model/observers/groundTruth.ts";
+import "../../src/model/shards/shardedRun.ts";
 import { Checkpointer } from "../../src/host/checkpointer.ts";
 import { DiagramQueries } from "../../src/host/diagramQueries.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { createRun } from "../../src/model/history/replay.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { DEFAULT_WORKLOAD, defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { compileInputs } from "../support/compileInputs.ts";
 import { type BenchmarkResult, measureRepeatedly } from "./measure.ts";
 
 setFlagsFromString("--expose-gc");
@@ -57,15 +63,32 @@ function createRunWithDiagrams(): Advance {
   };
 }
 
-/** Megabytes that the hour after the first minute adds. */
-async function measureHourMb(advance: Advance): Promise<number> {
-  const end = seconds(3_660);
+/** The same for the largest cluster that the page shows, with the history of an item of its last shard. */
+function createShardsWithDiagram(): Advance {
+  const dataset = datasetByName("products");
+  const sharded = compileInputs({ shards: { count: 12, machines: 9 }, workload: { writesPerSecond: 10 } });
+  const run = createRun(sharded, dataset);
+  // The outboxes keep the events of the shards that no frame has shown.
+  const shard = 11;
+  const [item] = listAcknowledgedItems(monitorOf(getShard(run, shard).state).truth);
+  monitorOf(getShard(run, shard).state).endWaiting();
+  const queries = new DiagramQueries(new Checkpointer(sharded, dataset, systemClock), dataset, systemClock);
+  return async (at) => {
+    await queries.itemHistory(present(item, "an item").id, { at, shard });
+    run.runUntil(at);
+    return run.at;
+  };
+}
+
+/** Megabytes that the time after the first minute adds. */
+async function measureGrowthMb(advance: Advance, minutes: number): Promise<number> {
+  const end = seconds(60 * (1 + minutes));
   await advance(seconds(60));
   const before = megabytes();
   await advance(end);
   const added = megabytes() - before;
   // This also keeps the run alive during the measurement.
-  if ((await advance(end)) !== end) throw new Error("the hour was not computed");
+  if ((await advance(end)) !== end) throw new Error("the run was not computed");
   return added;
 }
 
@@ -78,7 +101,12 @@ export async function benchmarkMemory(): Promise<readonly BenchmarkResult[]> {
   ] as const) {
     const what = `one simulated hour, 3 replicas, 10 writes/s, ${variant}`;
     const unit = "MB beyond the first minute";
-    results.push(await measureRepeatedly({ what, unit, target }, 3, () => measureHourMb(create())));
+    results.push(await measureRepeatedly({ what, unit, target }, 3, () => measureGrowthMb(create(), 60)));
   }
-  return results;
+  const what = "ten simulated minutes, 12 shards, 10 writes/s, playing with a diagram open";
+  const measure = () => measureGrowthMb(createShardsWithDiagram(), 10);
+  return [
+    ...results,
+    await measureRepeatedly({ what, unit: "MB beyond the first minute", target: "<= 40" }, 1, measure),
+  ];
 }

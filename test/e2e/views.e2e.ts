@@ -4,6 +4,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { isShardView } from "../../src/view/store/featureSupport.ts";
 import { isPageView, VIEW_NAMES, VIEWS, type ViewName } from "../../src/view/store/views.ts";
 import { readScenario } from "../support/scenarioText.ts";
 import {
@@ -35,7 +36,7 @@ const REGIONS: Record<Exclude<ViewName, "drill">, RegExp> = {
 
 const SHARDS = { count: 2, machines: 4, placement: "ring" };
 const WITH_LOG = ["cluster", "logs", "history", "spacetime", "map", "load", "backups", "compare", "drill"];
-const WITH_SHARDS = ["cluster", "map", "ring", "drill"];
+const WITH_SHARDS = ["cluster", "logs", "history", "spacetime", "map", "ring", "drill"];
 
 const CLUSTERS = [
   { kind: "Raft", file: {}, views: WITH_LOG },
@@ -55,12 +56,14 @@ const CLUSTERS = [
   {
     kind: "sharded leaderless",
     file: { cluster: { mode: "leaderless" }, shards: SHARDS },
-    views: WITH_SHARDS,
+    views: ["cluster", "history", "spacetime", "map", "ring", "conflicts", "drill"],
     tag: "@long",
   },
 ];
 
 const titleOf = (name: ViewName) => VIEWS[name].title ?? VIEWS[name].label;
+
+const shardSwitcher = (page: Page) => page.getByRole("banner").getByRole("button", { name: /^Shard [A-Z]$/ });
 
 function contentOf(page: Page, name: ViewName): Locator {
   return name === "drill"
@@ -141,10 +144,65 @@ for (const { kind, file, views, tag = [] } of CLUSTERS) {
         await expectView(page, name);
         await page.keyboard.press("Escape");
         await expectView(page, "cluster");
+        if (!("shards" in file) || !isShardView(VIEWS[name].picture)) return;
+        // The view has opened the first shard, which closes next.
+        await expect(shardSwitcher(page)).toHaveText("Shard A");
+        await page.keyboard.press("Escape");
+        await expect(shardSwitcher(page)).toHaveCount(0);
       });
     }
     await page.evaluate(() => history.back());
     await expect(page).toHaveURL("about:blank");
+  });
+}
+
+for (const { kind, file, views } of CLUSTERS.filter((cluster) => "shards" in cluster.file)) {
+  test(`an opened shard of a ${kind} cluster keeps its views and its machines' names`, async ({
+    page,
+    otherUserPage,
+  }) => {
+    await openCluster(page, { ...file, actions: [{ at: "2s", do: "crash", machine: "m2", for: "2s" }] });
+    const shardViews = VIEW_NAMES.filter((name) => views.includes(name) && isShardView(VIEWS[name].picture));
+    for (const [index, name] of shardViews.entries()) {
+      await test.step(name, async () => {
+        await chooseView(page, titleOf(name));
+        if (index === 0) {
+          await shardSwitcher(page).press("Enter");
+          await expectAccessible(page, "the list of shards", { within: "[role=menu]" });
+          await page.getByRole("menuitemradio", { name: /^Shard B/ }).press("Enter");
+        }
+        const instant = 5.5 - index;
+        await seekAndWait(page, instant);
+        await waitForAutosave(page, 0);
+        await otherUserPage.goto(await copyLink(page, name));
+        await page.reload();
+        for (const opened of [otherUserPage, page]) {
+          await expectView(opened, name);
+          await expect(shardSwitcher(opened)).toHaveText("Shard B");
+          await expect(clock(opened)).toHaveText(`${instant.toFixed(3)} s`);
+          await expect(opened.locator(".app-stage [aria-busy=true]")).toHaveCount(0);
+          const shown = await opened.getByRole("main").ariaSnapshot();
+          expect(shown).toMatch(/\bm\d\b/);
+          expect(shown).not.toMatch(/\br\d\b/);
+        }
+        await otherUserPage.goto("about:blank");
+        await page.goBack();
+        await expectView(page, "cluster");
+        await expect(shardSwitcher(page)).toHaveText("Shard B");
+      });
+    }
+    await page.goBack();
+    await expect(page.getByRole("region", { name: "Shards and machines" })).toBeVisible();
+    await page.goForward();
+    await expect(shardSwitcher(page)).toHaveText("Shard B");
+    await page.keyboard.press("i");
+    await page.getByRole("tab", { name: "Events" }).click();
+    await page
+      .getByRole("button", { name: /^Why\? .*\bm\d/ })
+      .first()
+      .click();
+    await expect(page.getByRole("region", { name: "Why?" })).toContainText(/\bm\d\b/);
+    await expectAccessible(page, "an explanation in a shard");
   });
 }
 

@@ -35,11 +35,11 @@ function explainOutage(shard: number, health: ClusterHealth, { strength }: Shard
 }
 
 function describeReplicas({ copies }: ShardFrame): string {
-  const hosts = copies.flatMap(({ machine, membership }) =>
-    machine && membership !== "removed" ? machineName(machine) : [],
-  );
-  if (hosts.length > MAX_LISTED_MACHINES) return `It has ${hosts.length} replicas.`;
-  return `Its ${hosts.length === 1 ? "replica is" : "replicas are"} on ${formatList(hosts)}.`;
+  const hosts = copies
+    .flatMap(({ machine, membership }) => (machine && membership !== "removed" ? machine : []))
+    .sort((a, b) => a - b);
+  if (hosts.length > MAX_LISTED_MACHINES) return `The shard has ${hosts.length} replicas.`;
+  return `The shard's ${hosts.length === 1 ? "replica is" : "replicas are"} on ${formatList(hosts.map(machineName))}.`;
 }
 
 function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {

@@ -6,7 +6,7 @@ import { selectHasController } from "../store/clusterKind.ts";
 import type { RoutedCommand } from "../store/machineCommands.ts";
 import type { LaneMark, RunState } from "../store/runState.ts";
 import type { ShardSelection } from "../store/shardSelection.ts";
-import { nameAsMachines } from "../store/shownNames.ts";
+import { nameAsMachines, withShownNames } from "../store/shownNames.ts";
 import { formatBranchName, type NarrationContext } from "./commandText.ts";
 import { describeEvent } from "./eventText.ts";
 
@@ -27,7 +27,7 @@ export function formatRoutedCommandName(
 }
 
 export function describeTimelineMark({ event, words, ofStore }: LaneMark, context: NarrationContext): string {
-  if (ofStore === undefined) return words ?? describeEvent(event, context);
+  if (ofStore === undefined) return words === undefined ? describeEvent(event, context) : withShownNames(words);
   const { shard, isAimed } = ofStore;
   const describe = (): string =>
     isAimed ? "The script targeted a machine" : describeEvent(event, { ...context, leaderships: [], isSharded: true });

@@ -210,19 +210,28 @@ function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: 
 }
 
 /**
- * A diagram that is shown stays open, because it says itself why it cannot show the new run. A sharded run starts with
- * its overview.
+ * A diagram that is shown stays open, because it says itself why it cannot show the new run. Without `shard`, a sharded
+ * run starts with its overview.
  */
-function closeUnavailableViews(before: ViewState, frame: Frame): Partial<UiState> {
+function closeUnavailableViews(before: ViewState, frame: Frame, shard: number | undefined): Partial<UiState> {
   const open = listOpenViews(before);
   const isAvailable = (picture: MainViewName): boolean =>
     (picture === before.picture && isDiagramName(picture)) || whyViewUnavailable(frame, picture) === undefined;
-  const kept = open.filter((picture) => isAvailable(picture) && !(frame.sharded && isShardView(picture)));
+  const kept = open.filter(
+    (picture) => isAvailable(picture) && !(frame.sharded && shard === undefined && isShardView(picture)),
+  );
   return kept.length === open.length ? {} : withViews(kept, before);
+}
+
+/** A view of one shard stays open if the new run has that shard, for example after another conflict rule was chosen. */
+function findKeptShard({ shard, picture, lesson, opensLesson }: ViewState, { sharded }: Frame): number | undefined {
+  const isKept = isShardView(picture) && lesson?.chapter === undefined && opensLesson === undefined;
+  return isKept && shard !== undefined && shard === sharded?.shown ? shard : undefined;
 }
 
 /** Resets the UI state that refers to the previous run. */
 function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
+  const shard = findKeptShard(before, frame);
   const hasOtherItems = !deepEqual(before.config?.workload.dataset, frame.config.workload.dataset);
   return {
     selection: undefined,
@@ -237,8 +246,8 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     writeTarget: undefined,
     // In a sharded cluster, an open storefront sends a search that changes the run, so only the user may open it.
     ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
-    ...closeUnavailableViews(before, frame),
-    shard: undefined,
+    ...closeUnavailableViews(before, frame, shard),
+    shard,
     ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),
   };
 }
@@ -295,10 +304,11 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const { conflict } = batch.frame;
     const lanes = conflict === undefined ? appended : addConflictMarks(appended, conflict, news.feed);
     const isSearchUndone = batch.cut !== undefined && batch.cut.at < (before.comparison?.at ?? 0);
-    const frameState = extractFrameState(before, batch.frame);
+    const reset = isNewRun ? resetUiForNewRun(before, batch.frame) : {};
+    const frameState = extractFrameState({ ...before, ...reset }, batch.frame);
     store.setState({
       ...(isSearchUndone ? { comparison: undefined } : {}),
-      ...(isNewRun ? resetUiForNewRun(before, batch.frame) : {}),
+      ...reset,
       ...frameState,
       outages: keepIfEqual(before.outages, collectOutages(batch, frameState.allShards !== undefined)),
       ...news,

@@ -2,13 +2,15 @@
  * Builds one replica's "You might also like" list and explains whether it is correct. The data comes from a search of
  * all replicas that does not affect the run.
  */
+
 import { plural } from "../../base/formatText.ts";
-import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import type { ReplicaId } from "../../base/ids.ts";
 import type { Item } from "../../model/protocol/item.ts";
 import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
 import { formatList } from "./format.ts";
 import type { ReplicaSummary } from "./runState.ts";
 import { classifyMissingItem, classifyReturnedItem } from "./searchTable.ts";
+import { shownName } from "./shownNames.ts";
 
 /** The mark of a recommendation; `unconfirmed` is no fault. `newerLost`, `deleteLost`: the correcting write is lost. */
 export type RecommendationMark = "outdated" | "ghost" | "unsearchable" | "unconfirmed" | "newerLost" | "deleteLost";
@@ -175,7 +177,7 @@ function describeCorrectResult({ cards, unconfirmed }: ShopWindow): string {
 /** One line that explains the recommendations in the shop panel. */
 export function explainRecommendations(window: ShopWindow, replica: ReplicaSummary | undefined): string {
   if (replica === undefined) return "There is no such replica.";
-  const name = nameOf(replica.replicaId);
+  const name = shownName(replica.replicaId);
   if (!replica.alive) return `${name} is down, so there are no recommendations.`;
   if (window.state === "empty") return `${name} has nothing to recommend: ${whyEmpty(replica)}.`;
   if (window.state === "right" || window.state === "waits")
@@ -198,7 +200,7 @@ export function explainRecommendations(window: ShopWindow, replica: ReplicaSumma
 }
 
 function describeStanding({ replicaId, role, term }: ReplicaSummary): string {
-  const name = nameOf(replicaId);
+  const name = shownName(replicaId);
   if (role === "peer") return `${name} has every write`;
   return role === "leader" ? `${name} is the leader in term ${term}` : `${name} is up to date with its leader`;
 }

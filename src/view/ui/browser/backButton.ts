@@ -17,6 +17,7 @@ import { listAddressedViews, readEntryViews, writeViewAddress } from "./viewAddr
 const DEPTH_KEY = "replicascope-layer";
 /** Identifies the entries that belong together. A link that is pasted into the address bar starts another visit. */
 const VISIT_KEY = "replicascope-visit";
+const SHARD_KEY = "replicascope-shard";
 
 function readDepth(): number {
   return Number(readEntryField(DEPTH_KEY)) || 0;
@@ -26,11 +27,18 @@ function joinVisit(): void {
   writeEntry({ [VISIT_KEY]: readEntryField(VISIT_KEY) ?? createRandomId() });
 }
 
-/** After Forward, opens the views of the entry. An entry with nothing to open is passed through. */
-async function reopenViews(services: AppServices, views: readonly MainViewName[]): Promise<void> {
-  const open = listAddressedViews(services.store.getState());
+/** After Forward, opens the shard and the views of the entry. An entry with nothing to open is passed through. */
+async function reopenViews(
+  services: AppServices,
+  views: readonly MainViewName[],
+  shard: number | undefined,
+): Promise<void> {
+  const state = services.store.getState();
+  const open = listAddressedViews(state);
   const missing = views.filter((picture) => !open.includes(picture));
-  if (missing.length === 0) history.forward();
+  const opensShard = shard !== undefined && state.shard === undefined && shard < (state.sharded?.shards.length ?? 0);
+  if (opensShard) state.showShard(shard);
+  else if (missing.length === 0) history.forward();
   for (const picture of missing) await openView(services, picture);
 }
 
@@ -44,10 +52,14 @@ export function listenForBackButton(services: AppServices): () => void {
   let closed = Promise.resolve();
   let depth = readDepth();
   let addressedViews = "";
+  let addressedShard: number | undefined;
   const syncHistory = (): void => {
     const open = countBackLayers(store);
+    const { shard } = store.getState();
     for (; depth < open && closing === 0 && !isFramed; depth += 1)
-      writeEntry({ [DEPTH_KEY]: depth + 1 }, location.href, "pushState");
+      writeEntry({ [DEPTH_KEY]: depth + 1, [SHARD_KEY]: shard }, location.href, "pushState");
+    if (shard !== addressedShard) writeEntry({ [SHARD_KEY]: shard });
+    addressedShard = shard;
     const views = listAddressedViews(store.getState());
     if (views.join() === addressedViews) return;
     addressedViews = views.join();
@@ -69,10 +81,10 @@ export function listenForBackButton(services: AppServices): () => void {
       writeViewAddress(listAddressedViews(store.getState()));
       return;
     }
-    const entryViews = readEntryViews() ?? [];
+    const [entryViews, entryShard] = [readEntryViews() ?? [], readEntryField(SHARD_KEY)];
     // The run's autosave, its link and the lecture stay the same throughout a visit.
     writeEntry({ ...left.fields, [DEPTH_KEY]: depth }, left.url);
-    if (steps > 0) void reopenViews(services, entryViews);
+    if (steps > 0) void reopenViews(services, entryViews, typeof entryShard === "number" ? entryShard : undefined);
     else if (steps < 0 && countBackLayers(store) === 0) history.back();
     else
       for (let step = steps; step < 0; step += 1) {

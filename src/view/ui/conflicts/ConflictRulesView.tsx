@@ -2,7 +2,7 @@
  * Compares conflict resolution rules after both sides of a partition wrote the same item. It replaces the stage with
  * the two versions and one column per rule. Keys 1 to 4 continue the run with that rule.
  */
-import { shownName } from "../../store/shownNames.ts";
+import { selectSupports } from "../../store/featureSupport.ts";
 import "./conflicts.css";
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
@@ -15,6 +15,7 @@ import { dispatchCommand } from "../../controllers/dispatchCommand.ts";
 import { CONFLICT_RULE_ORDER, describeConflictKind, describeIndexCaveat } from "../../narration/conflictRuleText.ts";
 import { findCommonNoun, nameConflictSides } from "../../narration/conflictText.ts";
 import { formatList } from "../../store/format.ts";
+import { shownName } from "../../store/shownNames.ts";
 import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
 import { Button } from "../controls/Button.tsx";
 import { CloseViewButton } from "../controls/CloseViewButton.tsx";
@@ -99,6 +100,7 @@ function Columns({ compared, config }: { readonly compared: ConflictContext; rea
   const services = useServices();
   const clients = useView((state) => state.clients);
   const second = useView((state) => state.embedding?.second);
+  const canReembed = useView((state) => selectSupports(state, "reembedding"));
   const hasBeginning = useView(({ conflict, cuts }) => conflict?.since !== undefined && cuts.length === 0);
   const { conflict, sides } = compared;
   const now = leaderlessConfigOf(config.cluster).conflictRule;
@@ -110,7 +112,7 @@ function Columns({ compared, config }: { readonly compared: ConflictContext; rea
     .filter(({ clientId, home }) => clientId === earlier?.client || region?.replicas.includes(home) === true)
     .map(({ clientId }) => clientId)
     .filter((id) => second?.includes(id) !== true && id !== later?.client);
-  const canBeNewer = hasBeginning && later !== undefined && earlier?.model === 1 && shops.length > 0;
+  const canBeNewer = canReembed && hasBeginning && later !== undefined && earlier?.model === 1 && shops.length > 0;
   const onNewer = () => void upgradeEmbeddingModel(services, shops, sides[0] ?? "");
   const columns = CONFLICT_RULE_ORDER.flatMap((rule, at) => {
     const outcome = conflict.outcomes.find((one) => one.rule === rule);
@@ -137,7 +139,11 @@ function Columns({ compared, config }: { readonly compared: ConflictContext; rea
 
 function EmptyState({ conflicts }: { readonly conflicts: Conflicts | undefined }) {
   const services = useServices();
-  const canShow = useView(({ config, cuts }) => config?.workload.dataset === "products" && cuts.length === 0);
+  // The demonstration's product may belong to another shard.
+  const canShow = useView(
+    ({ config, cuts, sharded }) =>
+      config?.workload.dataset === "products" && cuts.length === 0 && sharded === undefined,
+  );
   if (conflicts === undefined) return <p className="pad-y-1 large quiet">Reading the disks…</p>;
   return (
     <>

@@ -77,7 +77,8 @@ export async function restoreSelection(
 ): Promise<void> {
   const { store } = services;
   const { sharded, replicas } = store.getState();
-  if (saved.shard !== undefined && saved.shard < (sharded?.shards.length ?? 0)) store.getState().showShard(saved.shard);
+  const hasShard = saved.shard !== undefined && saved.shard < (sharded?.shards.length ?? 0);
+  store.getState().showShard(hasShard ? saved.shard : undefined);
   if (picture === "map") await restoreQuery(services, saved);
   const { spacetime, why } = saved;
   const replicaId = replicas.find((replica) => replica.replicaId === saved.replica)?.replicaId;

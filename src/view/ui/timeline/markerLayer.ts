@@ -1,9 +1,11 @@
 /** Renders the timeline's event markers as focusable SVG elements. */
+
 import { type Selection as D3Selection, select } from "d3";
 import { formatClock } from "../../../base/formatTime.ts";
 import { clusterMarks, type MarkCluster } from "../../layout/markerClusters.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
 import { type TimeWindow, timeToX } from "../../layout/timeWindow.ts";
+import { withShownNames } from "../../store/shownNames.ts";
 import type { LaneMark } from "../../store/viewStore.ts";
 import { setVisible } from "../draw/domUpdates.ts";
 import { MARKER_LABELS, MARKER_SHAPES } from "./markerShapes.ts";
@@ -224,8 +226,9 @@ function drawMarker(
   const { filled, stroked, cross } = MARKER_SHAPES[chief.kind];
   const alike = marks.filter((mark) => mark.kind === chief.kind).length;
   const count = alike > 1 && after > 34 ? `×${alike}` : "";
+  const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
   // One membership change's label would be wrong for a group of several.
-  const word = (chief.kind === "members" && alike > 1 ? undefined : chief.label) ?? MARKER_LABELS[chief.kind];
+  const word = (chief.kind === "members" && alike > 1 ? undefined : label) ?? MARKER_LABELS[chief.kind];
   const needed = 24 + CHARACTER_WIDTH_PX * (word.length + count.length + 1);
   // If the word would extend beyond the end of the axis, it is on the left of its mark.
   const isAtEnd = width - x < needed;

@@ -1,28 +1,20 @@
+import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { shardName } from "../../../model/protocol/shards.ts";
+import { lazyPopup, PopupButton } from "../controls/PopupButton.tsx";
 import { useView } from "../hooks/appContext.ts";
 
-const OVERVIEW = "all";
+const ShardMenu = lazyPopup("The list of shards", () => import("./ShardMenu.tsx"));
 
-/** Names the opened shard, and leads to the same view of another shard or back to the overview. */
-export function ShardSwitcher(): ReactNode {
+/** The button that names the opened shard and opens the list of shards. A crowded toolbar shows only its letter. */
+export function ShardSwitcher({ isShort }: { readonly isShort: boolean }): ReactNode {
   const shard = useView((state) => state.shard);
-  const count = useView(({ sharded }) => sharded?.shards.length ?? 0);
-  const showShard = useView((state) => state.showShard);
   if (shard === undefined) return null;
+  const name = `Shard ${shardName(shard)}`;
   return (
-    <select
-      className="field-input bar-shard"
-      aria-label="Shard"
-      value={shard}
-      onChange={({ target }) => showShard(target.value === OVERVIEW ? undefined : Number(target.value))}
-    >
-      <option value={OVERVIEW}>All shards</option>
-      {Array.from({ length: count }, (_, at) => shardName(at)).map((name, at) => (
-        <option key={name} value={at}>
-          Shard {name}
-        </option>
-      ))}
-    </select>
+    <PopupButton className="bar-view bar-shard" name={name} opens="menu" popup={ShardMenu}>
+      {isShort ? shardName(shard) : name}
+      <ChevronDown size={16} aria-hidden="true" />
+    </PopupButton>
   );
 }

@@ -153,7 +153,7 @@ export function Toolbar() {
       {/* The switch precedes the controls that it expands, so that it stays under the pointer. */}
       {crowding < COLLAPSE_LEVEL.noSwitch && !isPage ? <DetailsSwitch /> : null}
       <ViewSwitcher isShort={crowding >= COLLAPSE_LEVEL.tight && crowding !== COLLAPSE_LEVEL.iconsOnly} />
-      {isPage ? <BackToClusterButton /> : <ShardSwitcher />}
+      {isPage ? <BackToClusterButton /> : <ShardSwitcher isShort={isBare} />}
       {cluster === undefined || isPage ? null : isFull ? (
         <ClusterControls cluster={cluster} />
       ) : (

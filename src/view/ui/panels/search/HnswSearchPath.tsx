@@ -1,5 +1,4 @@
 /** Shows the path of the current query through the layers of a replica's HNSW index, as a diagram and as text. */
-import { shownName } from "../../../store/shownNames.ts";
 import "./searchPath.css";
 import { useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
@@ -8,6 +7,7 @@ import { indexSettingsOf } from "../../../../model/protocol/effectiveConfig.ts";
 import type { SearchPath } from "../../../../model/protocol/indexReports.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { type LayerMark, layoutHnswDiagram } from "../../../layout/hnswDiagram.ts";
+import { shownName } from "../../../store/shownNames.ts";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { useReplicaIds } from "../../hooks/useReplicaIds.ts";
