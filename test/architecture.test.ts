@@ -34,6 +34,7 @@ const belowUi = [
   "base",
   protocol,
   "data",
+  "view/names",
   "view/store",
   "view/layout",
   "view/narration",
@@ -202,12 +203,13 @@ const layers: readonly Layer[] = [
   { path: "build", layers: [], packages: ["node:", "vite"] },
 
   // The view may import only the model's protocol.
-  { path: "view/store", layers: ["base", protocol], packages: ["zustand"] },
-  { path: "view/layout", layers: ["base", protocol], packages: ["d3"] },
-  { path: "view/narration", layers: ["base", protocol, "view/store"], packages: [] },
+  { path: "view/names", layers: ["base", protocol], packages: [] },
+  { path: "view/store", layers: ["base", protocol, "view/names"], packages: ["zustand"] },
+  { path: "view/layout", layers: ["base", protocol, "view/names"], packages: ["d3"] },
+  { path: "view/narration", layers: ["base", protocol, "view/names", "view/store"], packages: [] },
   {
     path: "view/controllers",
-    layers: ["base", protocol, "data", "view/store", "view/layout", "view/narration"],
+    layers: ["base", protocol, "data", "view/names", "view/store", "view/layout", "view/narration"],
     packages: [],
   },
   { path: "view/storage", layers: ["base", protocol, "data"], packages: ["idb"] },

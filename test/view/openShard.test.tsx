@@ -13,10 +13,10 @@ import { confirmNewRun, proposeNewRun } from "../../src/view/controllers/runLife
 import { seekTo } from "../../src/view/controllers/seek.ts";
 import { showViolation } from "../../src/view/controllers/showViolation.ts";
 import { startPreset } from "../../src/view/controllers/startPreset.ts";
+import { shownName } from "../../src/view/names/shownNames.ts";
 import { describeEvent } from "../../src/view/narration/eventText.ts";
 import { selectShardedStory } from "../../src/view/narration/shardedStories.ts";
 import { getEventContext } from "../../src/view/store/clusterKind.ts";
-import { shownName } from "../../src/view/store/shownNames.ts";
 import { SELECT_ACTIONS } from "../../src/view/ui/actions/viewActions.ts";
 import { captureOpenRun, openRunContent } from "../../src/view/ui/share/runContent.ts";
 import { buildControllerMenu } from "../../src/view/ui/stage/controllerMenu.ts";
@@ -25,7 +25,7 @@ import { createHeadlessPage, type HeadlessPage, openShard } from "../support/hea
 
 const shards = { count: 4, machines: 6 };
 const crash = (machine: string, at: string) => ({ at, do: "crash", machine });
-/** Shards B and D have replicas on both machines. */
+/** Shards C and D have replicas on both machines. */
 const STOPPED = { shards, actions: [crash("m4", "1s"), crash("m5", "2s")] };
 /** The leader of shard B is isolated with a client. */
 const LOSSY = {
@@ -53,7 +53,7 @@ async function open(file: object, at: number): Promise<HeadlessPage> {
 }
 
 it.each([
-  ["the shard that cannot write", STOPPED, 1, "Shard B cannot accept writes."],
+  ["the shard that cannot write", STOPPED, 2, "Shard C cannot accept writes."],
   ["the shard that lost writes", LOSSY, 1, /^Shard B lost \d+ acknowledged writes\.$/],
   ["the first shard of a healthy cluster", { shards }, 0, "Shard A: m1 is the leader."],
 ])("opens %s for a view, and closes the view with the shard", async (_, file, shard, sentence) => {
@@ -63,7 +63,7 @@ it.each([
     expect(store.getState()).toMatchObject({ shard, sharded: { shown: shard }, allShards: undefined }),
   );
   expect(selectShardedStory(store.getState())?.sentence).toMatch(sentence);
-  await openShard({ store }, 2);
+  await openShard({ store }, shard === 2 ? 0 : 2);
   expect(store.getState().picture).toBe("logs");
   store.getState().showShard(undefined);
   expect(store.getState().picture).toBe("stage");

@@ -3,9 +3,9 @@
 import type { Command, UserCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { REAL_RATE, SLOW_RATE } from "../layout/playbackSpeeds.ts";
+import { withShownNames } from "../names/shownNames.ts";
 import { extractFrameState } from "../store/applyFrame.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
-import { withShownNames } from "../store/shownNames.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { type ConfigChangeNotice, queueConfigChange } from "./configQueue.ts";
 import { notifyOnError } from "./notifyOnError.ts";

@@ -2,7 +2,7 @@
 
 import type { ChronicleEvent } from "../../model/protocol/chronicle.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
-import { shownName } from "../store/shownNames.ts";
+import { shownName } from "../names/shownNames.ts";
 
 export function labelDecision({ fact }: ClusterEvent): string | undefined {
   switch (fact.kind) {

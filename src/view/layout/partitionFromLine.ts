@@ -1,7 +1,7 @@
 /** Converts a line that the user draws across the stage into a network partition. */
 
 import { type Address, CONTROLLER, isClient } from "../../base/ids.ts";
-import { shownName } from "../store/shownNames.ts";
+import { shownName } from "../names/shownNames.ts";
 import { centreOf, crossProduct, type Point } from "./geometry.ts";
 import { type StageLayout, undirectedLinkKey } from "./stageLayout.ts";
 

@@ -5,7 +5,7 @@
 
 import type { Address } from "../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../model/protocol/chronicle.ts";
-import { shownName } from "../store/shownNames.ts";
+import { shownName } from "../names/shownNames.ts";
 
 /** The regular expression with which ShiViz or another program can parse the log. */
 export const SHIVIZ_PATTERN = "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)";

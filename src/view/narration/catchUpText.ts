@@ -1,8 +1,8 @@
 /** Says whether followers have caught up with the leader. The usual lag of a write in flight does not count. */
 
 import { between, type Micros, seconds } from "../../base/units.ts";
+import { shownName } from "../names/shownNames.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { shownName } from "../store/shownNames.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { formatReplicaNames, isOrAre } from "./storyPhrases.ts";
 

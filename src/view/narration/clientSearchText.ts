@@ -3,8 +3,8 @@
 import { plural } from "../../base/formatText.ts";
 import type { ClusterKind } from "../../model/protocol/config.ts";
 import type { UserSearch } from "../../model/protocol/receipt.ts";
+import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
-import { shownName } from "../store/shownNames.ts";
 import { describeWriteVersion } from "./eventText.ts";
 
 /** The outcome of a client's search as one sentence. */

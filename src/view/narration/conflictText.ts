@@ -5,7 +5,7 @@ import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { PartitionConflict } from "../../model/protocol/conflict.ts";
 import { leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
 import type { ItemPayload } from "../../model/protocol/item.ts";
-import { shownName } from "../store/shownNames.ts";
+import { shownName } from "../names/shownNames.ts";
 import { describeDemoProduct } from "./conflictDemoStories.ts";
 import { selectStoryHistory } from "./storyHistory.ts";
 import { spellNumber } from "./storyPhrases.ts";

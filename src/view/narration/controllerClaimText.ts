@@ -1,8 +1,8 @@
 /** Describes the steps of a "Why?" explanation that occur only in a cluster with a controller. */
 
 import type { ControllerStatement } from "../../model/protocol/controllerChronicle.ts";
+import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
-import { shownName } from "../store/shownNames.ts";
 
 function describeWait({ who, follower, lasted, outcome }: Extract<ControllerStatement, { kind: "waited" }>): string {
   if (outcome === "waiting") return `${shownName(who)} was still waiting for ${shownName(follower)}'s confirmation`;

@@ -5,9 +5,9 @@
 
 import { plural } from "../../base/formatText.ts";
 import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
+import { shownName } from "../names/shownNames.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
 import { formatCount, formatNames } from "../store/format.ts";
-import { shownName } from "../store/shownNames.ts";
 import { describeEvent, type NarrationContext } from "./eventText.ts";
 
 type LossEvent = Extract<ClusterEvent, { readonly source: "world" }> & {

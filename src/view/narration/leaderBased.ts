@@ -1,8 +1,8 @@
 /** Chooses the highest-priority story for a leader-based cluster. */
 
 import type { ReplicaId } from "../../base/ids.ts";
+import { shownName } from "../names/shownNames.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { shownName } from "../store/shownNames.ts";
 import { narrateBulkDelete, narrateRestore } from "./backupText.ts";
 import {
   canAcknowledgeWrites,

@@ -7,9 +7,9 @@ import { capitalize } from "../../base/formatText.ts";
 import { ZERO } from "../../base/units.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
 import { HINT_AFTER, type LeaderlessConfig } from "../../model/protocol/leaderless.ts";
+import { shownName } from "../names/shownNames.ts";
 import { formatList } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { shownName } from "../store/shownNames.ts";
 import { narrateAllDown } from "./allDownStory.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {

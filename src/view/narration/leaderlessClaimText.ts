@@ -5,8 +5,8 @@ import { formatClock } from "../../base/formatTime.ts";
 import { type Micros, micros, millis } from "../../base/units.ts";
 import type { Claim } from "../../model/protocol/chronicle.ts";
 import type { LeaderlessClaim, Remedy } from "../../model/protocol/leaderlessChronicle.ts";
+import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatCount, formatList, formatNames } from "../store/format.ts";
-import { shownName } from "../store/shownNames.ts";
 import { formatItem, type ItemNameContext } from "./itemNames.ts";
 
 type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;

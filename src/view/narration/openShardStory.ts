@@ -1,13 +1,15 @@
 /** The story of an opened shard. It gives the same causes as the overview, as far as they concern that shard. */
+
 import { plural } from "../../base/formatText.ts";
-import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import type { ShardFrame } from "../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../model/protocol/shards.ts";
+import { shownName } from "../names/shownNames.ts";
 import { explainLostMajority } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { countLostWrites } from "../store/lostWrites.ts";
 import { summarizeController } from "../store/shardedController.ts";
-import { shownName } from "../store/shownNames.ts";
 import type { ClusterHealth } from "./clusterHealth.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { describeUnavailableMachines } from "./machineStatusText.ts";
@@ -55,12 +57,11 @@ function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
   const risk = narrateIsolatedLeaders(context, sharded.shown);
   if (risk !== undefined)
     return { explains: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
-  const leadership =
-    kindOfCluster(cluster) === "leaderless"
-      ? `${name} needs no leader.`
-      : own.leader === undefined
-        ? `${name} has no leader.`
-        : `${name}: ${shownName(own.leader)} is the leader.`;
+  const leadership = !hasLeader(cluster)
+    ? `${name} needs no leader.`
+    : own.leader === undefined
+      ? `${name} has no leader.`
+      : `${name}: ${shownName(own.leader)} is the leader.`;
   const { total } = countLostWrites(own);
   return total > 0
     ? { sentence: `${name} lost ${plural(total, "acknowledged write")}.`, reason: faults + describeReplicas(own) }

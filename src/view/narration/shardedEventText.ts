@@ -2,11 +2,11 @@
 
 import type { Micros } from "../../base/units.ts";
 import { shardName } from "../../model/protocol/shards.ts";
+import { nameAsMachines, withShownNames } from "../names/shownNames.ts";
 import { selectHasController } from "../store/clusterKind.ts";
 import type { RoutedCommand } from "../store/machineCommands.ts";
 import type { LaneMark, RunState } from "../store/runState.ts";
 import type { ShardSelection } from "../store/shardSelection.ts";
-import { nameAsMachines, withShownNames } from "../store/shownNames.ts";
 import { formatBranchName, type NarrationContext } from "./commandText.ts";
 import { describeEvent } from "./eventText.ts";
 

@@ -5,8 +5,8 @@ import { createKillCommand, type UserCommand } from "../../model/protocol/comman
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
+import { shownName } from "../names/shownNames.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
-import { shownName } from "../store/shownNames.ts";
 import { getClientsToIsolate } from "./storyPhrases.ts";
 import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
 

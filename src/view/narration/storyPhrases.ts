@@ -3,9 +3,9 @@
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { shownName } from "../names/shownNames.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
-import { shownName } from "../store/shownNames.ts";
 
 /** A story falls back to a shorter headline beyond this length. */
 const MAX_HEADLINE_CHARS = 60;

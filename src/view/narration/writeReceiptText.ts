@@ -1,10 +1,10 @@
 /** Describes a write receipt: the request, its outcome and which replicas have stored it. */
 
 import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
+import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
 import { filterVoters } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { shownName } from "../store/shownNames.ts";
 import { describeWriteVersion } from "./eventText.ts";
 import { formatReplicaNames } from "./storyPhrases.ts";
 

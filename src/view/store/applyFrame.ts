@@ -12,7 +12,7 @@ import { isConnected } from "./clusterSelectors.ts";
 import { addConflictMarks } from "./conflictMarks.ts";
 import { findRepeatedElections, getElectionCandidate } from "./electionEvents.ts";
 import { countFailedSearches, countFailedWrites } from "./failedRequests.ts";
-import { isShardView, whyViewUnavailable } from "./featureSupport.ts";
+import { whyViewUnavailable } from "./featureSupport.ts";
 import { type BranchStart, type FrameBatch, getBranchStart, isBeforeBranch } from "./frameCollector.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membershipView.ts";
 import { listOpenViews, withViews } from "./openViews.ts";
@@ -27,7 +27,7 @@ import {
   type ReplicaSummary,
   type RunState,
 } from "./runState.ts";
-import { getShownShard, isShardOverview, type ShardSelection } from "./shardSelection.ts";
+import { getShownShard, isShardOverview, isShardView, type ShardSelection } from "./shardSelection.ts";
 import { aggregateShards } from "./shardTotals.ts";
 import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeSeries.ts";
 import { EMPTY_QUERY, type UiState } from "./uiState.ts";

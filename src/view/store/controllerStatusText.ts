@@ -6,7 +6,7 @@ import type { ControllerCondition } from "../../model/protocol/controllerMembers
 import { countUnitedMembers } from "../../model/protocol/controllerPrediction.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { machineName } from "../../model/protocol/shards.ts";
-import { shownName } from "./shownNames.ts";
+import { shownName } from "../names/shownNames.ts";
 
 export const CONDITION_LABELS: Readonly<Record<ControllerCondition, string>> = {
   up: "running",

@@ -3,7 +3,7 @@
 import { formatCount, formatList } from "../../base/formatText.ts";
 import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { type Micros, toMillis, toSeconds } from "../../base/units.ts";
-import { shownName } from "./shownNames.ts";
+import { shownName } from "../names/shownNames.ts";
 
 export { formatCount, formatList, formatPercent } from "../../base/formatText.ts";
 

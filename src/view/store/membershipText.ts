@@ -8,8 +8,8 @@ import {
   type MembershipChange,
   type OperatorRequest,
 } from "../../model/protocol/membership.ts";
+import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "./format.ts";
-import { shownName } from "./shownNames.ts";
 
 type MemberFact = Extract<
   ReplicaEvent,

@@ -3,8 +3,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/comparison.ts";
-import { findShardFor } from "./featureSupport.ts";
-import type { ShardSelection } from "./shardSelection.ts";
+import { findShardFor, type ShardSelection } from "./shardSelection.ts";
 import { getViewName, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 
 /** The selected event or message in the space-time diagram. */

@@ -7,10 +7,10 @@ import { mayWaitForRefresh } from "../../model/protocol/effectiveConfig.ts";
 import type { ClientFrame, Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
 import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../model/protocol/quorumRules.ts";
+import { shownName } from "../names/shownNames.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import { describeDuration, formatNames } from "./format.ts";
 import { filterVoters, listReplicaIds, withCurrentMembers } from "./membershipView.ts";
-import { shownName } from "./shownNames.ts";
 
 const POLICY_TEXT: Readonly<Record<ReadPolicy, string>> = {
   any: "any replica may answer",

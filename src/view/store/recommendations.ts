@@ -7,10 +7,10 @@ import { plural } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Item } from "../../model/protocol/item.ts";
 import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
+import { shownName } from "../names/shownNames.ts";
 import { formatList } from "./format.ts";
 import type { ReplicaSummary } from "./runState.ts";
 import { classifyMissingItem, classifyReturnedItem } from "./searchTable.ts";
-import { shownName } from "./shownNames.ts";
 
 /** The mark of a recommendation; `unconfirmed` is no fault. `newerLost`, `deleteLost`: the correcting write is lost. */
 export type RecommendationMark = "outdated" | "ghost" | "unsearchable" | "unconfirmed" | "newerLost" | "deleteLost";

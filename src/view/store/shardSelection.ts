@@ -1,12 +1,18 @@
 /** Tells whether the UI shows the overview of all shards or a single shard, and which shard to open. */
 
+import { FEATURES, type Feature } from "../../model/protocol/featureTable.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
-import type { RunState } from "./runState.ts";
-import type { UiState } from "./uiState.ts";
-import { isPageView } from "./views.ts";
+import { getViewName, isPageView, type MainViewName, VIEWS } from "./views.ts";
 
-export type ShardSelection = Partial<Pick<RunState, "sharded" | "allShards"> & Pick<UiState, "shard">>;
+/** The fields of the store that tell what is shown. */
+export interface ShardSelection {
+  readonly sharded?: ShardedClusterFrame | undefined;
+  /** The shard that the user has opened. */
+  readonly shard?: number | undefined;
+  /** Set while the store has the totals of the overview. */
+  readonly allShards?: object | undefined;
+}
 
 /** The overview stays after a shard is selected, until the first frame for that shard arrives. */
 export function isShardOverview({ sharded, shard, allShards }: ShardSelection): boolean {
@@ -22,7 +28,7 @@ const OWN_NAMES: readonly string[] = [];
 
 /** The names for `shownName`. Compare and the drill show other runs than the open one. */
 export function selectShownNames(
-  state: ShardSelection & Pick<RunState, "shardNames"> & Pick<UiState, "picture">,
+  state: ShardSelection & { readonly shardNames: readonly string[]; readonly picture: MainViewName },
 ): readonly string[] {
   return isShardOverview(state) || isPageView(state.picture) ? OWN_NAMES : state.shardNames;
 }
@@ -45,7 +51,24 @@ const TROUBLES: readonly ((shard: ShardFrame) => number)[] = [
 ];
 
 /** The shard that is in the most serious trouble, or else the first shard. */
-export function findTroubledShard({ shards }: ShardedClusterFrame): number {
+function findTroubledShard({ shards }: ShardedClusterFrame): number {
   const amounts = TROUBLES.map((measure) => shards.map(measure)).find((all) => Math.max(...all) > 0);
   return amounts?.indexOf(Math.max(...amounts)) ?? 0;
+}
+
+export function isPerShard(feature: Feature | undefined): boolean {
+  return feature !== undefined && "perShard" in FEATURES[feature];
+}
+
+/** True for a view that shows one shard of a sharded cluster at a time. */
+export function isShardView(picture: MainViewName): boolean {
+  return isPerShard(VIEWS[getViewName(picture)].feature);
+}
+
+/** The shard that is open. If there is none, but one of the features needs a shard, the shard that is in trouble. */
+export function findShardFor(
+  { sharded, shard }: ShardSelection,
+  features: readonly (Feature | undefined)[],
+): number | undefined {
+  return shard ?? (sharded !== undefined && features.some(isPerShard) ? findTroubledShard(sharded) : undefined);
 }

@@ -6,18 +6,12 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
+import { setShownNames } from "../names/shownNames.ts";
 import type { Branch, BranchName } from "./branch.ts";
-import {
-  FEATURE_OF_DIALOG,
-  findShardFor,
-  isShardView,
-  selectUnsupportedReason,
-  whyViewUnavailable,
-} from "./featureSupport.ts";
+import { FEATURE_OF_DIALOG, selectUnsupportedReason, whyViewUnavailable } from "./featureSupport.ts";
 import { listOpenViews, withViewOnTop, withViews } from "./openViews.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
-import { getShownShard, selectShownNames } from "./shardSelection.ts";
-import { setShownNames } from "./shownNames.ts";
+import { findShardFor, getShownShard, isShardView, selectShownNames } from "./shardSelection.ts";
 import {
   INITIAL_UI_STATE,
   type Notice,

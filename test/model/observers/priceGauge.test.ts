@@ -55,13 +55,8 @@ describe("a scripted read", () => {
     expect(measurePrice({ at: "1500ms", do: "delete", id: TENT }, read("2s", "r1"))).toBe(0);
   });
 
-  it("is refused for a replica that does not exist, and in a sharded cluster", () => {
+  it("is refused for a replica that does not exist", () => {
     expect(compile([read("2s", "r7")])).toMatchObject({ ok: false, problem: expect.stringContaining("r7") });
-    const sharded = compile([{ at: "2s", do: "read", id: TENT }], { shards: { count: 2 }, network: {}, cluster: {} });
-    expect(sharded).toMatchObject({
-      ok: false,
-      problem: expect.stringContaining("A sharded cluster does not support reads"),
-    });
   });
 
   it("has its price shown in euros", () => {

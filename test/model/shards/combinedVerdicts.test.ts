@@ -67,7 +67,7 @@ describe("the combined verdict", () => {
     expect(run.sharded.state.table[0]).not.toContain(4);
     expect(verdictOn(run, "ElectionSafety")).toMatchObject({
       promised: false,
-      withdrawnBy: "r3 was wiped in shard B",
+      withdrawnBy: "m4 was wiped in shard B",
       count: 0,
     });
     // A setting applies to all shards, so the reason names none.

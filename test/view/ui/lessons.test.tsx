@@ -143,7 +143,7 @@ describe("jumping back to a violation", () => {
     const { session, services } = await renderApp();
     const live = await session.inputs();
     await act(() => showViolation(services, lost));
-    expect(session.sought).toEqual([{ at: lost.at, sequence: lost.sequence }]);
+    expect(session.sought).toEqual([{ shard: 0, at: lost.at, sequence: lost.sequence }]);
     expect(session.frame.playing).toBe(false);
     const back = await screen.findByRole("button", { name: /^Return to the run/ });
     expect(screen.getByText(lost.message)).toBeDefined();

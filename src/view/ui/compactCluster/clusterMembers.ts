@@ -6,6 +6,7 @@ import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { getInSyncStatus } from "../../../model/protocol/inSyncStatus.ts";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
+import { shownName } from "../../names/shownNames.ts";
 import {
   CONDITION_LABELS,
   findMemberRole,
@@ -15,7 +16,6 @@ import {
 } from "../../store/controllerStatusText.ts";
 import { filterVoters, isVotingMember } from "../../store/membershipView.ts";
 import { type MachineSummary, summarizeMachines } from "../../store/shardedSelectors.ts";
-import { shownName } from "../../store/shownNames.ts";
 import { findUnsettledHue } from "../draw/leaderlessViewModel.ts";
 import { listMachineFaults, type MachineFault } from "../draw/machineFaults.ts";
 import { shapeOfRole } from "../draw/replicaViewModel.ts";

@@ -4,7 +4,7 @@ import { type ReactElement, useMemo } from "react";
 import type { CustomerMarker } from "../../layout/customerMarker.ts";
 import { layoutResponseArrow } from "../../layout/responseArrow.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { CUSTOM_MEDIA_QUERIES } from "../browser/breakpoints.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { useCustomer } from "./useCustomer.ts";

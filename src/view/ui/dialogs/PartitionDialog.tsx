@@ -1,11 +1,11 @@
 import { useState } from "react";
 import { type Address, CONTROLLER, isReplica } from "../../../base/ids.ts";
 import { listOwnMembers } from "../../../model/protocol/controllerMembers.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatStageNames } from "../../narration/storyPhrases.ts";
 import { findMemberRole } from "../../store/controllerStatusText.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
-import { shownName } from "../../store/shownNames.ts";
 import { Button } from "../controls/Button.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { describeControlledSide } from "./controllerOutlook.ts";

@@ -8,13 +8,13 @@ import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import { supposeController } from "../../../model/protocol/controllerPrediction.ts";
 import { minFollowersOf } from "../../../model/protocol/effectiveConfig.ts";
 import { countGuaranteedCopies, quorumRulesAmong } from "../../../model/protocol/quorumRules.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatStageNames } from "../../narration/storyPhrases.ts";
 import { findLeaders } from "../../store/clusterSelectors.ts";
 import { describeControllerFault } from "../../store/controllerStatusText.ts";
 import { formatNames } from "../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
-import { shownName } from "../../store/shownNames.ts";
 import { classifyVoters } from "./partitionOutlook.ts";
 
 interface SideFacts {

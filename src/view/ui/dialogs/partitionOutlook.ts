@@ -15,10 +15,10 @@ import {
   quorumRulesAmong,
 } from "../../../model/protocol/quorumRules.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatReplicaNames, formatStageNames } from "../../narration/storyPhrases.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
-import { shownName } from "../../store/shownNames.ts";
 
 type Voter = Pick<ReplicaSummary, "replicaId" | "alive" | "role" | "conditions" | "quarantined">;
 

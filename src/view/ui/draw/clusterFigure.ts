@@ -19,9 +19,9 @@ import {
 } from "../../layout/stageLayout.ts";
 import type { StageScope, StageSize } from "../../layout/stageSizes.ts";
 import { TrafficEstimator } from "../../layout/trafficEstimator.ts";
+import { shownName } from "../../names/shownNames.ts";
 import type { StoryTrace } from "../../narration/selectStory.ts";
 import { filterVoters, isVotingMember, withCurrentMembers } from "../../store/membershipView.ts";
-import { shownName } from "../../store/shownNames.ts";
 import type { Selection } from "../../store/viewStore.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";

@@ -6,13 +6,13 @@ import type { Frame } from "../../../model/protocol/frame.ts";
 import { centreOf } from "../../layout/geometry.ts";
 import type { ControllerBox } from "../../layout/stageInput.ts";
 import type { ReplicaLayout, StageLayout } from "../../layout/stageLayout.ts";
+import { shownName } from "../../names/shownNames.ts";
 import {
   findMemberRoleBeside,
   labelMember,
   MEMBER_ROLE_LABELS,
   roleOfMember,
 } from "../../store/controllerStatusText.ts";
-import { shownName } from "../../store/shownNames.ts";
 import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
 import { createMemberMark } from "./memberMark.ts";

@@ -7,9 +7,9 @@ import { conditionOf } from "../../../model/protocol/controllerMembers.ts";
 import { countUnitedMembers } from "../../../model/protocol/controllerPrediction.ts";
 import { clampBetween } from "../../layout/geometry.ts";
 import type { ControllerBox } from "../../layout/stageInput.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { CONDITION_LABELS, describeMembers } from "../../store/controllerStatusText.ts";
 import { formatNames } from "../../store/format.ts";
-import { shownName } from "../../store/shownNames.ts";
 
 /** Lists up to three replicas by name. In a longer list, three or more consecutive ones become a range: "r1–r4, r7". */
 export function formatReplicaRanges(replicas: readonly ReplicaId[]): string {

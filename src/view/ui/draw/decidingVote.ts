@@ -4,8 +4,8 @@ import { isReplica } from "../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../model/protocol/frame.ts";
 import { isMajorityOf, voterSetsOf } from "../../../model/protocol/membership.ts";
 import { isInFlight } from "../../layout/messagePositions.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { membersKnownTo } from "../../store/membershipView.ts";
-import { shownName } from "../../store/shownNames.ts";
 
 const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
 

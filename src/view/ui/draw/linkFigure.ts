@@ -10,8 +10,8 @@ import type { LinkLayout } from "../../layout/linkLabels.ts";
 import { headingOnPath, type LinkPath, pointOnPath, reversePath } from "../../layout/linkPaths.ts";
 import { describeLinkState, type LinkState, linkDashes, linkLabel, linkStyle } from "../../layout/linkState.ts";
 import { trafficWidth } from "../../layout/trafficEstimator.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatLatency } from "../../store/format.ts";
-import { shownName } from "../../store/shownNames.ts";
 import {
   appendHtml,
   appendSvg,

@@ -3,9 +3,9 @@
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { majorityQuorumOf } from "../../../model/protocol/quorumRules.ts";
 import type { FollowerStatus } from "../../../model/protocol/step.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatCount } from "../../store/format.ts";
 import { isVotingMember, membersKnownTo } from "../../store/membershipView.ts";
-import { shownName } from "../../store/shownNames.ts";
 import { type InlineIcons, repeatPath } from "./textLine.ts";
 
 /** The state of a replica that has no vote. */

@@ -6,10 +6,10 @@ import { plural } from "../../../base/formatText.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import { micros, seconds } from "../../../base/units.ts";
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../narration/logGapText.ts";
 import { describeDuration, formatCount } from "../../store/format.ts";
 import { areLossesPending, countLostWrites } from "../../store/lostWrites.ts";
-import { shownName } from "../../store/shownNames.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
   describeNonVoter,

@@ -3,8 +3,8 @@
 import { useStore } from "zustand";
 import { REPLICA_ITEM_STATES } from "../../../model/protocol/replicaContents.ts";
 import { STATES_BY_SEVERITY } from "../../layout/mapLayout.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatCount } from "../../store/format.ts";
-import { shownName } from "../../store/shownNames.ts";
 import { SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { useItemHighlight } from "../controls/useItemHighlight.ts";
 import { useView } from "../hooks/appContext.ts";

@@ -4,7 +4,7 @@ import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
 import { plural } from "../../../base/formatText.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { useView } from "../hooks/appContext.ts";
 import { InteractiveMap } from "./interactiveMap.ts";
 import type { MapRenderer } from "./mapRenderer.ts";

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
 import { type Failure, WORKER_ENDED } from "../../../model/protocol/frame.ts";
 import { restartRun } from "../../controllers/runLifecycle.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { useServices, useView } from "../hooks/appContext.ts";

@@ -3,11 +3,11 @@
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
 import { buildClusterMembershipItems } from "../../controllers/membershipMenu.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { canRemoveMachine } from "../../narration/rebalancePlan.ts";
 import { isAwaitingGuess } from "../../store/lessonProgress.ts";
 import { summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
-import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { VIEW_NAMES, VIEWS } from "../../store/views.ts";
 import { getUnavailableReason, hasPresenterControls } from "../actions/actionAvailability.ts";

@@ -3,7 +3,7 @@
 import { useMemo } from "react";
 import { earlier, type Micros, toSeconds } from "../../../base/units.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { defaultTermHue, GREY_HUE, stableTermHues } from "../draw/termHues.ts";
 import { useView } from "../hooks/appContext.ts";
 import { axisKindOf } from "../timeline/axisKinds.ts";

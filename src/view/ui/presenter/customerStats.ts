@@ -4,11 +4,11 @@ import { clientForPhone, findPhoneOrders, phoneOrderId } from "../../../data/cla
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { SearchComparison } from "../../../model/protocol/searchComparison.ts";
 import type { RunProgress } from "../../../model/protocol/session.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatProductValue } from "../../narration/productNotes.ts";
 import { formatClientName } from "../../narration/storyPhrases.ts";
 import { getClientResults, hasStalePrice } from "../../store/clientResults.ts";
 import type { ClassCustomers, ClientAudience } from "../../store/lectureState.ts";
-import { shownName } from "../../store/shownNames.ts";
 
 /** Groups the given phones by client, and picks the product whose prices the projector shows. */
 export function groupPhonesByClient(

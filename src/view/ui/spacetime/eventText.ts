@@ -6,10 +6,10 @@
 import { formatClock } from "../../../base/formatTime.ts";
 import { CONTROLLER } from "../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../model/protocol/chronicle.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { describeTracedMessage, toMidSentence } from "../../narration/claimText.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../../narration/eventText.ts";
 import { formatItem } from "../../narration/itemNames.ts";
-import { shownName } from "../../store/shownNames.ts";
 
 const TIMER_DESCRIPTIONS = {
   election: "timed out waiting for a leader",

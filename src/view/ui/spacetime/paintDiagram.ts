@@ -3,7 +3,7 @@
 import { type Address, isClient } from "../../../base/ids.ts";
 import { orientPoint, type SpacetimeLayout } from "../../layout/spacetimeLayout.ts";
 import { timeTicks } from "../../layout/timeTicks.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import type { Palette } from "../draw/palette.ts";
 import type { DisplayList } from "./displayList.ts";
 import type { DiagramLabel } from "./labelOverlap.ts";

@@ -2,7 +2,7 @@
 
 import { centreOf } from "../../layout/geometry.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { glyphTextMetrics } from "../draw/replicaGlyph.ts";
 
 export function ReplicaOutlines({ layout: { size, sizes, outlines = [] } }: { readonly layout: StageLayout }) {

@@ -4,7 +4,7 @@ import { Menu } from "@base-ui/react/menu";
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { Frame } from "../../../model/protocol/frame.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import type { ReplicaSummary, Selection, ViewState } from "../../store/viewStore.ts";
 import { NARROW_VIEWPORT } from "../browser/breakpoints.ts";
 import { FocusFirstMenuItem } from "../controls/FocusFirstMenuItem.tsx";

@@ -11,7 +11,7 @@ import {
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { createTextQuery, getExampleQueries } from "../../controllers/searchQueries.ts";
 import { withScaledLatency } from "../../layout/linkState.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import {
   blockedSenders,

@@ -3,7 +3,7 @@
 import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../controllers/dispatchCommand.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 

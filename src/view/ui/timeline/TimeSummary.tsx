@@ -3,9 +3,9 @@
 import { formatClock } from "../../../base/formatTime.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { describeTimelineMark } from "../../narration/shardedEventText.ts";
 import { selectHasController } from "../../store/clusterKind.ts";
-import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useView } from "../hooks/appContext.ts";
 import { axisKindOf } from "./axisKinds.ts";

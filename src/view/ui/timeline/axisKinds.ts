@@ -3,8 +3,8 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { ClusterKind } from "../../../model/protocol/config.ts";
 import type { LaneName } from "../../layout/timelineRows.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
-import { shownName } from "../../store/shownNames.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { formatCoordinator, type LaneValues, type ScreenReaderPhrases } from "./laneValues.ts";
 

@@ -5,7 +5,7 @@ import { seconds } from "../../../base/units.ts";
 import { highestReplicaValue, lagAxisMax } from "../../layout/laneScales.ts";
 import { formatDuration } from "../../layout/timeFormat.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { createAreaLane } from "./areaLanes.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { type CachedLane, visibleSamples } from "./cachedLane.ts";

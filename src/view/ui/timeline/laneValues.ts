@@ -8,8 +8,8 @@ import { highestReplicaValue, lastSampleAt, lowestReplicaValue, type SlotValue }
 import { type LeaderInterval, leaderIntervalAt } from "../../layout/leaderIntervals.ts";
 import type { LaneName } from "../../layout/timelineRows.ts";
 import { bucketAt, type WriteBucket } from "../../layout/writeBuckets.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { describeDuration, formatPercent } from "../../store/format.ts";
-import { shownName } from "../../store/shownNames.ts";
 import type { LaneSeries, ReplicaSummary } from "../../store/viewStore.ts";
 
 /** A value, and the replica to which it belongs. */

@@ -5,7 +5,7 @@ import { formatClock } from "../../../base/formatTime.ts";
 import { clusterMarks, type MarkCluster } from "../../layout/markerClusters.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
 import { type TimeWindow, timeToX } from "../../layout/timeWindow.ts";
-import { withShownNames } from "../../store/shownNames.ts";
+import { withShownNames } from "../../names/shownNames.ts";
 import type { LaneMark } from "../../store/viewStore.ts";
 import { setVisible } from "../draw/domUpdates.ts";
 import { MARKER_LABELS, MARKER_SHAPES } from "./markerShapes.ts";

@@ -7,7 +7,7 @@ import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { type LeaderInterval, leaderIntervalsBetween } from "../../layout/leaderIntervals.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import type { Palette } from "../draw/palette.ts";
 import { defaultTermHue, GREY_HUE, stableTermHues, type TermHues } from "../draw/termHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";

@@ -5,7 +5,7 @@
 
 import { type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
-import { shownName } from "../../store/shownNames.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { textWidth } from "./textWidths.ts";
 import { type LineShape, traceLine } from "./traceLine.ts";

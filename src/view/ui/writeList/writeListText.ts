@@ -12,11 +12,11 @@ import {
   type LostWrite,
   MAX_LISTED_WRITES,
 } from "../../../model/protocol/writeList.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { formatItem, type ItemNameContext } from "../../narration/itemNames.ts";
 import { formatProductValue } from "../../narration/productNotes.ts";
 import { formatCount } from "../../store/format.ts";
 import type { LossFigures } from "../../store/lostWrites.ts";
-import { shownName } from "../../store/shownNames.ts";
 
 /** For example "Set Linen shirt (p-042) to €19.90, from c1 to shard B". */
 export function describeListedWrite(

@@ -6,7 +6,7 @@ import type { UserCommand, WriteDraft } from "../../../../model/protocol/command
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { shownName } from "../../../store/shownNames.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";

@@ -13,9 +13,9 @@ import {
 import { getSlowDuration } from "../../../layout/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/productNotes.ts";
 import { formatList } from "../../../store/format.ts";
-import { shownName } from "../../../store/shownNames.ts";
 
 function formatContent(payload: ItemPayload | undefined): string {
   return payload === undefined ? "nothing" : formatProductValue(payload);

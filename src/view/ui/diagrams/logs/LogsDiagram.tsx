@@ -3,9 +3,9 @@
 import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import { shardName } from "../../../../model/protocol/shards.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import { selectSceneDiagram } from "../../../store/lessonProgress.ts";
-import { shownName } from "../../../store/shownNames.ts";
 import { PHONE_VIEWPORT } from "../../browser/breakpoints.ts";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { useMediaQuery } from "../../hooks/useMediaQuery.ts";

@@ -4,7 +4,7 @@ import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, ReplicaFrame, TermRange } from "../../../../model/protocol/frame.ts";
 import { getInSyncStatus } from "../../../../model/protocol/inSyncStatus.ts";
 import type { FollowerStatus, Role } from "../../../../model/protocol/step.ts";
-import { shownName } from "../../../store/shownNames.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { stableTermHues } from "../../draw/termHues.ts";
 
 /** As many as fit on a phone. */

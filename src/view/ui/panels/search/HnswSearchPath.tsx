@@ -7,7 +7,7 @@ import { indexSettingsOf } from "../../../../model/protocol/effectiveConfig.ts";
 import type { SearchPath } from "../../../../model/protocol/indexReports.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { type LayerMark, layoutHnswDiagram } from "../../../layout/hnswDiagram.ts";
-import { shownName } from "../../../store/shownNames.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { useReplicaIds } from "../../hooks/useReplicaIds.ts";

@@ -3,8 +3,8 @@
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { buildSearchTable, summarizeSearchFaults } from "../../../store/searchTable.ts";
-import { shownName } from "../../../store/shownNames.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
 import { useView } from "../../hooks/appContext.ts";
 

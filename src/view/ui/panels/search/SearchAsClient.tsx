@@ -9,6 +9,7 @@ import { clientIds } from "../../../../base/ids.ts";
 import { searchTextField } from "../../../../model/protocol/commands.ts";
 import type { UserSearch } from "../../../../model/protocol/receipt.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import {
   describeSearchOutcome,
   describeSearchQuality,
@@ -16,7 +17,6 @@ import {
 } from "../../../narration/clientSearchText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import { describeReadPath } from "../../../store/readPrediction.ts";
-import { shownName } from "../../../store/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";

@@ -9,6 +9,7 @@ import type { ClusterEvent } from "../../../../model/protocol/events.ts";
 import { compareVersions, type Item, type Version } from "../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { createSimilarItemsQuery } from "../../../controllers/searchQueries.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import {
   buildSearchTable,
   describeHiddenRows,
@@ -19,7 +20,6 @@ import {
   type SearchRow,
   summarizeSearchFaults,
 } from "../../../store/searchTable.ts";
-import { shownName } from "../../../store/shownNames.ts";
 import { useItemHighlight } from "../../controls/useItemHighlight.ts";
 import { WhyButton } from "../../controls/WhyButton.tsx";
 import { useView } from "../../hooks/appContext.ts";

@@ -6,7 +6,7 @@ import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { DivergentQuery, IndexReport, ReplicaIndexReport } from "../../../../model/protocol/indexReports.ts";
 import { changeConfig, dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";
-import { shownName } from "../../../store/shownNames.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";

@@ -5,7 +5,7 @@ import { type Address, CONTROLLER, clientIds } from "../../../../base/ids.ts";
 import { hasController } from "../../../../model/protocol/clusterTraits.ts";
 import { linkQualityOverride, type NetworkConfig, type RunConfig } from "../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { shownName } from "../../../store/shownNames.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";

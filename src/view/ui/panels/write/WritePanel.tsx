@@ -9,7 +9,7 @@ import type { Item, ItemPayload } from "../../../../model/protocol/item.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { selectDataset } from "../../../controllers/searchQueries.ts";
 import { tryCommand } from "../../../controllers/tryCommand.ts";
-import { shownName } from "../../../store/shownNames.ts";
+import { shownName } from "../../../names/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
