@@ -10,6 +10,8 @@ import { MINIMAL_MONITORING } from "../../model/observers/monitor.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { readRequests } from "../../model/report/clientMeter.ts";
+import { runInBatches } from "../../model/shards/batchedRun.ts";
+import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import { datasetByName } from "../dataset.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
 import { serializeDuration } from "../scenarios/duration.ts";
@@ -46,7 +48,8 @@ export class ScriptedRun {
 
   wait(duration: Micros): void {
     this.#now = after(this.#now, duration);
-    this.run.runUntil(this.#now);
+    if (this.run instanceof ShardedRun) runInBatches(this.run, this.#now);
+    else this.run.runUntil(this.#now);
   }
 
   /** Advances until `isBusy` returns false, but by no more than `limit`. */

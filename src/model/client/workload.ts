@@ -173,6 +173,14 @@ export function nextOperationAt(workload: Workload): Micros {
   return at;
 }
 
+/** Time of the next read or search; {@link NEVER} if there is none. */
+export function nextReadAt({ series }: Workload): Micros {
+  return series.reduce(
+    (at, { kind, dueAt }) => ((kind === "read" || kind === "search") && dueAt < at ? dueAt : at),
+    NEVER,
+  );
+}
+
 /**
  * The round-robin counter that selects the next client: the number of earlier operations of this kind, or of all kinds.
  * With several pools, the clients take turns within each pool, so that every client writes to all of them.

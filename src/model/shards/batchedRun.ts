@@ -1,0 +1,55 @@
+/**
+ * Advances a sharded run with the same history as `ShardedRun.runUntil`, but lets each shard process many events in a
+ * row. Switching shards after every event misses the processor's cache once there are dozens of them. Observers see
+ * the events of each shard in order, but not those of different shards.
+ */
+import { present } from "../../base/assert.ts";
+import { clientIds } from "../../base/ids.ts";
+import { after, earlier, later, type Micros, micros, seconds } from "../../base/units.ts";
+import { nextReadAt } from "../client/workload.ts";
+import type { ScatterRequest } from "./scatterGather.ts";
+import type { ShardedRun } from "./shardedRun.ts";
+import type { ShardedState } from "./state.ts";
+
+/** How long a run goes event by event before it tries a batch again. */
+const UNBATCHED_TIME = seconds(1);
+
+/**
+ * How many writes can be dispatched before their time. Other shards affect a write only through its client's limit of
+ * open requests, so no client may get near that limit. Retries count towards it too, but the router does not see them.
+ */
+function countIndependentWrites({ router, config: { workload } }: ShardedState): number {
+  if ((workload.retries ?? 0) > 0) return 0;
+  const open = clientIds(workload.clients).map((id) => router.open.filter(({ client }) => client === id).length);
+  return workload.maxOpen - Math.max(...open);
+}
+
+/** Processes the events up to the next decision that depends on several shards, but not beyond `limit`. */
+function runBatch({ sharded, shards }: ShardedRun, limit: Micros, maxWrites: number): void {
+  const { state } = sharded;
+  // Hedges share a budget, so their instant is a batch of its own, in which the lowest shard goes first as usual.
+  const nextHedgeAt = later(sharded.nextSecondAt, after(state.now, micros(1)));
+  const bound = [sharded.nextMoveAt, nextReadAt(state.workload), nextHedgeAt].reduce(earlier, limit);
+  const writes: ScatterRequest[] = [];
+  while (sharded.nextAskAt < bound && writes.length < maxWrites) writes.push(sharded.dispatch());
+  const end = earlier(bound, sharded.nextAskAt);
+  for (const shard of shards) while (shard.dueAt < end) shard.next();
+  state.now = end;
+  sharded.settle(writes);
+}
+
+export function runInBatches(run: ShardedRun, until: Micros): void {
+  const { sharded, shards } = run;
+  const { state } = sharded;
+  while (state.now < until) {
+    // Work on a shared machine can delay other shards at any time.
+    const maxWrites = sharded.hasWork ? 0 : countIndependentWrites(state);
+    if (maxWrites <= 0) run.runUntil(earlier(until, after(state.now, UNBATCHED_TIME)));
+    else if (sharded.nextMoveAt <= state.now) {
+      for (const shard of shards) shard.runUntil(state.now);
+      for (const { shard, orders } of sharded.moveOn()) present(shards[shard], "a shard").obey(orders);
+    } else if (sharded.nextAskAt <= state.now) sharded.deal();
+    else runBatch(run, until, maxWrites);
+  }
+  run.runUntil(until);
+}
