@@ -5,7 +5,7 @@
  */
 import { present } from "../../base/assert.ts";
 import { clientIds } from "../../base/ids.ts";
-import { after, earlier, later, type Micros, micros, seconds } from "../../base/units.ts";
+import { after, earlier, later, type Micros, micros, NEVER, seconds } from "../../base/units.ts";
 import { nextReadAt } from "../client/workload.ts";
 import type { ScatterRequest } from "./scatterGather.ts";
 import type { ShardedRun } from "./shardedRun.ts";
@@ -28,28 +28,46 @@ function countIndependentWrites({ router, config: { workload } }: ShardedState):
 function runBatch({ sharded, shards }: ShardedRun, limit: Micros, maxWrites: number): void {
   const { state } = sharded;
   // Hedges share a budget, so their instant is a batch of its own, in which the lowest shard goes first as usual.
-  const nextHedgeAt = later(sharded.nextSecondAt, after(state.now, micros(1)));
+  const mayHedge = state.router.open.some(({ isRead }) => isRead);
+  const nextHedgeAt = mayHedge ? later(sharded.nextSecondAt, after(state.now, micros(1))) : NEVER;
   const bound = [sharded.nextMoveAt, nextReadAt(state.workload), nextHedgeAt].reduce(earlier, limit);
   const writes: ScatterRequest[] = [];
   while (sharded.nextAskAt < bound && writes.length < maxWrites) writes.push(sharded.dispatch());
   const end = earlier(bound, sharded.nextAskAt);
-  for (const shard of shards) while (shard.dueAt < end) shard.next();
+  const needsStatuses = end === sharded.nextMoveAt;
+  for (const shard of shards) {
+    while (shard.dueAt < end) shard.next();
+    // This refreshes the statuses for `moveOn` while the shard is still in the cache.
+    if (needsStatuses) shard.runUntil(end);
+  }
   state.now = end;
   sharded.settle(writes);
+}
+
+function advanceShards(run: ShardedRun, limit: Micros): void {
+  const { hasWork, state } = run.sharded;
+  // Work on a shared machine can delay other shards at any time.
+  const maxWrites = hasWork ? 0 : countIndependentWrites(state);
+  if (maxWrites > 0) runBatch(run, limit, maxWrites);
+  else run.runUntil(earlier(limit, after(state.now, UNBATCHED_TIME)));
 }
 
 export function runInBatches(run: ShardedRun, until: Micros): void {
   const { sharded, shards } = run;
   const { state } = sharded;
+  let areStatusesCurrent = false;
   while (state.now < until) {
-    // Work on a shared machine can delay other shards at any time.
-    const maxWrites = sharded.hasWork ? 0 : countIndependentWrites(state);
-    if (maxWrites <= 0) run.runUntil(earlier(until, after(state.now, UNBATCHED_TIME)));
-    else if (sharded.nextMoveAt <= state.now) {
-      for (const shard of shards) shard.runUntil(state.now);
+    if (sharded.nextMoveAt <= state.now) {
+      if (!areStatusesCurrent) for (const shard of shards) shard.runUntil(state.now);
       for (const { shard, orders } of sharded.moveOn()) present(shards[shard], "a shard").obey(orders);
-    } else if (sharded.nextAskAt <= state.now) sharded.deal();
-    else runBatch(run, until, maxWrites);
+      areStatusesCurrent = false;
+    } else if (sharded.nextAskAt <= state.now) {
+      sharded.deal();
+    } else {
+      const moveAt = sharded.nextMoveAt;
+      advanceShards(run, until);
+      areStatusesCurrent = state.now === moveAt;
+    }
   }
   run.runUntil(until);
 }

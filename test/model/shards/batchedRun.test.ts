@@ -5,6 +5,7 @@ import { runScenario } from "../../../src/cli/headless.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import { FAILURE_SCRIPTS } from "../../../src/data/drill/failureScripts.ts";
+import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { ScriptedRun } from "../../../src/data/drill/scriptedRun.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -35,7 +36,7 @@ function createCase(seed: number) {
       retries: pick(0, 0, 0, 2),
     },
   };
-  return { setup, failure: pick("leader-pause", "leader-isolated", "follower-then-leader", "disk-loss") };
+  return { setup, failure: pick<FailureId>("leader-pause", "leader-isolated", "follower-then-leader", "disk-loss") };
 }
 
 describe("a sharded run in batches", () => {
