@@ -161,19 +161,21 @@ for (const { kind, file, views } of CLUSTERS.filter((cluster) => "shards" in clu
     page,
     otherUserPage,
   }) => {
-    await openCluster(page, { ...file, actions: [{ at: "2s", do: "crash", machine: "m2", for: "2s" }] });
+    await openCluster(page, { ...file, actions: [{ at: "2s", do: "crash", machine: "m2" }] });
     const shardViews = VIEW_NAMES.filter((name) => views.includes(name) && isShardView(VIEWS[name].picture));
     for (const [index, name] of shardViews.entries()) {
       await test.step(name, async () => {
         await chooseView(page, titleOf(name));
+        await expectView(page, name);
         if (index === 0) {
           await shardSwitcher(page).press("Enter");
+          await expect(page.getByRole("menuitemradio", { name: /^Shard A/ })).toBeChecked();
           await expectAccessible(page, "the list of shards", { within: "[role=menu]" });
           await page.getByRole("menuitemradio", { name: /^Shard B/ }).press("Enter");
         }
         const instant = 5.5 - index;
         await seekAndWait(page, instant);
-        await waitForAutosave(page, 0);
+        await waitForAutosave(page, 1);
         await otherUserPage.goto(await copyLink(page, name));
         await page.reload();
         for (const opened of [otherUserPage, page]) {
@@ -201,7 +203,7 @@ for (const { kind, file, views } of CLUSTERS.filter((cluster) => "shards" in clu
       .getByRole("button", { name: /^Why\? .*\bm\d/ })
       .first()
       .click();
-    await expect(page.getByRole("region", { name: "Why?" })).toContainText(/\bm\d\b/);
+    await expect(page.getByRole("region", { name: "Why", exact: true })).toContainText(/\bm\d\b/);
     await expectAccessible(page, "an explanation in a shard");
   });
 }

@@ -33,7 +33,7 @@ function explainOutage(shard: number, health: ClusterHealth, { strength }: Shard
   if (acceptsClientWrites(health, "next")) return "The shard has yet to elect a leader.";
   return strength.together < strength.needed
     ? `The shard needs ${strength.needed} of its ${plural(strength.voters, "replica")} to work together.`
-    : "Too few of the shard's replicas accept writes.";
+    : "Too few of the shard’s replicas accept writes.";
 }
 
 function describeReplicas({ copies }: ShardFrame): string {
@@ -41,7 +41,7 @@ function describeReplicas({ copies }: ShardFrame): string {
     .flatMap(({ machine, membership }) => (machine && membership !== "removed" ? machine : []))
     .sort((a, b) => a - b);
   if (hosts.length > MAX_LISTED_MACHINES) return `The shard has ${hosts.length} replicas.`;
-  return `The shard's ${hosts.length === 1 ? "replica is" : "replicas are"} on ${formatList(hosts.map(machineName))}.`;
+  return `The shard’s ${hosts.length === 1 ? "replica is" : "replicas are"} on ${formatList(hosts.map(machineName))}.`;
 }
 
 function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {

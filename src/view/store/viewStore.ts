@@ -114,11 +114,12 @@ function withUndoNoticeCleared(after: (state: ViewState) => Partial<UiState>): (
 /** The state with another shard open. Selections belong to a shard, and the overview closes the views of a shard. */
 function withShard(state: ViewState, shard: number | undefined): ViewState {
   if (shard === state.shard || state.sharded === undefined) return state;
-  const views = listOpenViews(state).filter((picture) => shard !== undefined || !isShardView(picture));
+  const views = listOpenViews(state).filter((picture) => !isShardView(picture));
   return {
     ...state,
-    ...withViews(views, state),
+    ...(shard === undefined && withViews(views, state)),
     shard,
+    isOpenedByWhy: false,
     why: undefined,
     spacetimeSelection: undefined,
     mapReplica: undefined,

@@ -8,6 +8,7 @@ import { returnToLive } from "../../controllers/showViolation.ts";
 import { closeStorefront, isStorefrontOpen } from "../../controllers/storefront.ts";
 import { listUserViews } from "../../controllers/viewNavigation.ts";
 import { isExploringLesson } from "../../store/lessonProgress.ts";
+import { isShardView } from "../../store/shardSelection.ts";
 import type { ViewState, ViewStore } from "../../store/viewStore.ts";
 import { isPageView, VIEW_NAMES } from "../../store/views.ts";
 import { selectActiveWhatIf } from "../../store/whatIfState.ts";
@@ -67,7 +68,14 @@ const ORDERED_LAYERS: readonly Layer[] = [
     isSubtle: true,
   },
   { isOpen: ({ supposed }) => supposed !== undefined, close: ({ store }) => store.setState({ supposed: undefined }) },
-  { isOpen: ({ shard }) => shard !== undefined, close: (services) => services.store.getState().showShard(undefined) },
+  {
+    isOpen: ({ shard }) => shard !== undefined,
+    // A view of the shard closes first, even if a reload has opened the view before its shard.
+    close: ({ store }) => {
+      const state = store.getState();
+      return listUserViews(state).some(isShardView) ? state.closeView() : state.showShard(undefined);
+    },
+  },
   // The storefront keeps its place while a view covers it.
   {
     isOpen: (state) => state.watched !== undefined && isStorefrontOpen({ ...state, picture: "stage" }),

@@ -2,6 +2,7 @@
 
 import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
+import { formatClock } from "../../../../base/formatTime.ts";
 import type { UserCommand, WriteDraft } from "../../../../model/protocol/commands.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
@@ -10,6 +11,7 @@ import { shownName } from "../../../names/shownNames.ts";
 import { Button } from "../../controls/Button.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
+import { findLossTimes } from "./useHistoryItem.ts";
 
 /** An imported data set can have far more items than a list can hold. */
 const MAX_LISTED_ITEMS = 1_000;
@@ -33,14 +35,20 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
   const services = useServices();
   const clients = useView(useShallow((state) => state.clients.map(({ clientId }) => clientId)));
   const isPaused = useView(({ playing }) => !playing);
+  const losses = useView(useShallow(findLossTimes));
   const [clientName, setClientName] = useState<string>();
   const client = clients.find((one) => shownName(one) === clientName) ?? clients[0];
   if (client === undefined) return null;
   const item = items.find((one) => one.id === id);
   const listed = items.filter((one, index) => index < MAX_LISTED_ITEMS || one === item);
-  const choices = listed.map((one) => ({ value: one.id, label: one.payload.name }));
+  const choices = listed.map((one) => ({
+    value: one.id,
+    label: `${one.payload.name}${losses.has(one.id) ? " (lost a write)" : ""}`,
+  }));
   const draft = createPriceChange(item, history);
   const isWaiting = isPaused && history?.operations.some(({ outcome }) => outcome === "pending") === true;
+  const lostAt = losses.get(id);
+  const loss = lostAt === undefined ? "" : `An acknowledged write was lost at ${formatClock(lostAt)}.`;
   const send = (command: UserCommand): void => {
     // The product may so far only have stood in for one with a history.
     services.store.setState({ historyItem: id });
@@ -60,7 +68,7 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
         Change its price
       </Button>
       <p className="row target quiet" role="status">
-        {isWaiting ? "The run is paused. Play it to get the reply." : ""}
+        {isWaiting ? "The run is paused. Play it to get the reply." : loss}
       </p>
     </div>
   );

@@ -1,8 +1,12 @@
 /** Chooses the product whose history is shown outside a lesson's scene. */
+
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
+import type { Micros } from "../../../../base/units.ts";
 import { compareVersions, type Item, isInitialVersion } from "../../../../model/protocol/item.ts";
+import { selectStoryHistory } from "../../../narration/storyHistory.ts";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { getShownShard } from "../../../store/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { pollOnRunChange } from "../../hooks/pollOnRunChange.ts";
@@ -19,6 +23,15 @@ function selectLessonItem(state: ViewState): string | undefined {
 
 const selectChosenItem = (state: ViewState): string | undefined => state.historyItem ?? selectLessonItem(state);
 
+/** For each item that has lost an acknowledged write before the playhead, the time of its last loss. */
+export function findLossTimes(state: Pick<ViewState, "feed" | "travelled">): ReadonlyMap<string, Micros> {
+  return new Map(
+    selectStoryHistory(state).events.flatMap(({ at, fact }) =>
+      fact.kind === "writeLost" ? [[fact.id, at] as const] : [],
+    ),
+  );
+}
+
 /** The item with the oldest write keeps its history for longest when the user seeks back. */
 function findWrittenItem(items: readonly Item[]): Item | undefined {
   return items
@@ -33,7 +46,7 @@ interface HistoryItem {
   readonly problem: string | undefined;
 }
 
-/** Without a choice, stores a product that has been written. Until there is one, the first product stands in. */
+/** Without a choice, stores a product that has lost a write or, failing that, has been written. Until there is one, the first product stands in. */
 export function useHistoryItem(): HistoryItem {
   const services = useServices();
   const chosen = useView(selectChosenItem);
@@ -43,13 +56,16 @@ export function useHistoryItem(): HistoryItem {
   useEffect(() => {
     if (isSettled) return undefined;
     const { session, store } = services;
+    const shard = getShownShard(store.getState());
     return pollOnRunChange(services, {
       interval: POLL_INTERVAL_MS,
       ask: () => session.ask("items"),
       onAnswer: (answer) => {
         setItems(answer);
-        if (selectChosenItem(store.getState()) === undefined)
-          store.setState({ historyItem: findWrittenItem(answer)?.id });
+        const state = store.getState();
+        if (selectChosenItem(state) !== undefined || (state.shard ?? 0) !== shard) return;
+        const lost = findLossTimes(state);
+        store.setState({ historyItem: (answer.find(({ id }) => lost.has(id)) ?? findWrittenItem(answer))?.id });
       },
       onProblem: (error) => setProblem(errorMessage(error)),
     });
