@@ -15,6 +15,7 @@ import type { ClusterSetup, DrillCell, DrillCluster, DrillColumn, DrillTable, Fa
 import { planWorkload, warnAboutWorkload } from "./drillWorkload.ts";
 import { FAILURE_IDS, type FailureId } from "./failures.ts";
 import { presetOfSetup } from "./setupChanges.ts";
+import { shouldSlowHeartbeats, withSlowHeartbeats } from "./slowHeartbeats.ts";
 
 export const DEFAULT_DRILL_SEEDS = 5;
 /** With more shards, a drill has one seed by default, because each seed takes minutes. */
@@ -130,7 +131,8 @@ export function listCellTasks(
   seed: number,
 ): readonly FailureTask[] {
   if (status === "notApplicable") return [];
-  const task: FailureTask = { kind: "failure", setup: tested, failure: id, seed, faultLength };
+  const setup = shouldSlowHeartbeats(tested, id) ? withSlowHeartbeats(tested) : tested;
+  const task: FailureTask = { kind: "failure", setup, failure: id, seed, faultLength };
   if (id === "follower-then-leader")
     return listFollowerAbsences(configOfSetup(tested), faultLength).flatMap((absence) =>
       listControllerVariants({ ...task, absence }),

@@ -1,0 +1,36 @@
+/**
+ * Where a controller's pings detect failures, idle heartbeats decide nothing, yet they are half of a shard's events.
+ * Large drills send them less often, but only in the cases in which a test finds the same cells either way.
+ */
+import { deepEqual } from "../../base/equality.ts";
+import { millis } from "../../base/units.ts";
+import { serializeDuration } from "../scenarios/duration.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import type { ClusterSetup } from "./drillTypes.ts";
+import type { FailureId } from "./failures.ts";
+
+/** Below the 300 ms of silence after which a leader stops streaming entries to a follower. */
+const SLOW_HEARTBEAT = millis(250);
+/** Smaller clusters are quick enough, and their runs open on the stage, which should show the usual settings. */
+const MIN_SHARDS = 13;
+/** The results of these failures are fractions of a second, which a heartbeat can change. */
+const BRIEF_FAILURES: readonly FailureId[] = ["none", "leader-crash", "rolling-restart", "leader-restart"];
+
+function readTimingSettings(setup: ClusterSetup): readonly unknown[] {
+  const { cluster, network, shards } = configOfSetup(setup);
+  return [cluster, network, shards?.healAfter];
+}
+
+/** True only for OpenSearch's defaults. With a third replica, or with other presets, an outage can change by 0.1 s. */
+export function ignoresHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {
+  const usual = readTimingSettings({ cluster: { preset: "opensearch" }, shards: {} });
+  return !BRIEF_FAILURES.includes(failure) && deepEqual(readTimingSettings(setup), usual);
+}
+
+export function shouldSlowHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {
+  return (configOfSetup(setup).shards?.count ?? 1) >= MIN_SHARDS && ignoresHeartbeats(setup, failure);
+}
+
+export function withSlowHeartbeats(setup: ClusterSetup): ClusterSetup {
+  return { ...setup, cluster: { ...setup.cluster, heartbeatInterval: serializeDuration(SLOW_HEARTBEAT) } };
+}
