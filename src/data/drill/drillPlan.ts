@@ -142,17 +142,15 @@ export function listCellTasks(
     : listControllerVariants(task);
 }
 
-function chooseSeeds(columns: readonly DrillColumn[]): number {
-  const isLarge = columns.some(
-    ({ tested }) => (configOfSetup(tested).shards?.count ?? 1) > MAX_SHARDS_FOR_DEFAULT_SEEDS,
-  );
-  return isLarge ? 1 : DEFAULT_DRILL_SEEDS;
+/** True if a single seed of the column takes minutes. */
+export function hasManyShards({ tested }: DrillColumn): boolean {
+  return (configOfSetup(tested).shards?.count ?? 1) > MAX_SHARDS_FOR_DEFAULT_SEEDS;
 }
 
 /** The table before its first run. The setups must have passed `checkSetup`. */
 export function planDrill(clusters: readonly DrillCluster[], requestedSeeds?: number): DrillTable {
   const columns = clusters.map(planColumn);
-  const seeds = requestedSeeds ?? chooseSeeds(columns);
+  const seeds = requestedSeeds ?? (columns.some(hasManyShards) ? 1 : DEFAULT_DRILL_SEEDS);
   const longestFault = columns.reduce((longest, { faultLength }) => later(longest, faultLength), ZERO);
   // The seed decides the placement of shards, and so whether a machine can both fail and lead the controller.
   const runs = Array.from({ length: seeds }).flatMap((_, at) =>

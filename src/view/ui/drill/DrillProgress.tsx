@@ -1,5 +1,6 @@
 /** How far the table is, with a button that cancels, continues or retries it. */
 import type { ReactNode } from "react";
+import { hasManyShards } from "../../../data/drill/drillPlan.ts";
 import type { DrillTable } from "../../../data/drill/drillTypes.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { useServices } from "../hooks/appContext.ts";
@@ -11,8 +12,11 @@ const BUTTON_LABELS = { running: "Cancel", cancelled: "Continue", failed: "Try a
 export function DrillProgress({ work }: { readonly work: Work<DrillTable> }): ReactNode {
   const drill = getDrillSession(useServices());
   if (work.status === "complete") return null;
-  const { finishedRuns, totalRuns } = work.value;
+  const { finishedRuns, totalRuns, columns, seeds } = work.value;
   const count = `${finishedRuns} of ${totalRuns} runs`;
+  // With one seed, a cell's first result is final.
+  const provisional = seeds > 1 ? ", so figures in italics are provisional" : "";
+  const duration = columns.some(hasManyShards) ? ". With this many shards, the drill takes a few minutes." : "";
   return (
     <div className="drill-progress row wrap small">
       {work.status === "failed" ? (
@@ -23,7 +27,7 @@ export function DrillProgress({ work }: { readonly work: Work<DrillTable> }): Re
         <>
           <progress aria-label="Finished runs" value={finishedRuns} max={totalRuns} />
           <p className="quiet digits">
-            {work.status === "running" ? `${count}, so figures in italics are provisional` : `Cancelled after ${count}`}
+            {work.status === "running" ? `${count}${provisional}${duration}` : `Cancelled after ${count}`}
           </p>
         </>
       )}

@@ -4,7 +4,7 @@ import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { deepEqual } from "../../../base/equality.ts";
 import { plural } from "../../../base/formatText.ts";
-import { MAX_DRILL_CLUSTERS } from "../../../data/drill/drillPlan.ts";
+import { hasManyShards, MAX_DRILL_CLUSTERS } from "../../../data/drill/drillPlan.ts";
 import type { DrillColumn, DrillTable } from "../../../data/drill/drillTypes.ts";
 import {
   describeGain,
@@ -106,6 +106,7 @@ export function SuggestionList({ table, column, selected }: SuggestionListProps)
       <p className="small">
         <span role="status">
           {describeStatus(work)}
+          {status === "running" && hasManyShards(column) ? " With this many shards, that takes many minutes." : null}
           {status === "complete" && suggestions.length > 0 ? (
             <span className="only-read">Found {plural(suggestions.length, "change")}.</span>
           ) : null}
