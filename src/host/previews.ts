@@ -65,6 +65,8 @@ async function createHistoryQueries(
 ): Promise<Partial<RunQueryHandlers>> {
   const { inputs, dataset, runId, span, shard } = request;
   const travel = () => new RunNavigator(inputs, dataset, clock);
+  // A long list takes several questions, each of which continues the same replay.
+  const lister = travel();
   const known = span && (await travel().chronicle(span, place, runId, shard));
   return {
     chronicle: async (asked) =>
@@ -72,7 +74,7 @@ async function createHistoryQueries(
     itemHistory: async (id) => (await travel().diagrams()).itemHistory(id, place),
     itemCopies: async (id) =>
       listItemCopies(getShard(place.held ?? (await replayInSlices(request, clock)).way.run, shard).state, id),
-    writeList: (question) => travel().writeList(question, place),
+    writeList: (question) => lister.writeList(question, place),
     load: async () => (await travel().diagrams()).load(place),
     backups: async (category) => (await travel().diagrams()).backups(category, place),
     why: (question) => travel().why(question, shard),

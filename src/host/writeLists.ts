@@ -39,6 +39,7 @@ function startCopy(inputs: RunInputs, dataset: DatasetContent): RecordedCopy {
 function canContinue({ run, inputs: before }: RecordedCopy, inputs: RunInputs, to: Position): boolean {
   const taken = run.commands.length;
   if (run.at > to.at || run.totalEvents > to.totalEvents) return false;
+  if (before === inputs) return true;
   const isSamePast = deepEqual(before.commands.slice(0, taken), inputs.commands.slice(0, taken));
   return isSamePast && (inputs.commands[taken]?.at ?? NEVER) > run.at;
 }
@@ -61,9 +62,13 @@ export class WriteListReader {
     this.#clock = clock;
   }
 
-  read(inputs: RunInputs, to: Position, { shard, omittedClients = [] }: WriteListQuestion): Promise<WriteList> {
+  read(inputs: RunInputs, to: Position, question: WriteListQuestion): Promise<WriteList> {
+    const { shard, omittedClients = [], budgetMs = Number.POSITIVE_INFINITY } = question;
     return this.#reads.take(async () => {
-      const { recorders } = await this.#moveCopy(inputs, to);
+      const last = this.#copy;
+      this.#copy = last && canContinue(last, inputs, to) ? { ...last, inputs } : startCopy(inputs, this.#dataset);
+      const { run, recorders } = this.#copy;
+      if (!(await this.#advance(this.#copy, to, budgetMs))) return { reached: run.at, lost: [], failed: [] };
       const asked = recorders.filter((_, at) => at === (shard ?? at));
       const failed = asked.flatMap((recorder) => recorder.listFailed());
       return {
@@ -73,16 +78,16 @@ export class WriteListReader {
     });
   }
 
-  async #moveCopy(inputs: RunInputs, to: Position): Promise<RecordedCopy> {
-    const last = this.#copy;
-    const copy = last && canContinue(last, inputs, to) ? { ...last, inputs } : startCopy(inputs, this.#dataset);
-    this.#copy = copy;
+  /** Returns false if the time ran out. */
+  async #advance({ run, inputs }: RecordedCopy, to: Position, budgetMs: number): Promise<boolean> {
+    const deadline = this.#clock.now() + budgetMs;
     // A run that was stepped stands between the events of one instant.
     const targets: readonly ReplayTarget[] = [to.at, { totalEvents: to.totalEvents }];
     for (const target of targets) {
-      const replay = new Replay(inputs, this.#dataset, target, copy.run);
-      await advanceInSlices(this.#clock, (shouldStop) => replay.advance(shouldStop));
+      const replay = new Replay(inputs, this.#dataset, target, run);
+      await advanceInSlices(this.#clock, (shouldStop) => replay.advance(shouldStop) || this.#clock.now() >= deadline);
+      if (!replay.hasFound) return false;
     }
-    return copy;
+    return true;
   }
 }

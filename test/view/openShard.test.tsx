@@ -93,10 +93,45 @@ it("tells a rebuilt replica from the replica that the same machine had before", 
   ];
   const page = await open({ shards: { count: 1, machines: 4, healAfter: "1s" }, actions }, 14);
   await openShard(page, 0);
-  expect(page.store.getState().shardNames).toEqual(["m1", "old m2", "m3", "m4", "m2"]);
+  expect(page.store.getState().shardNames.names).toEqual(["m1", "old m2", "m3", "m4", "m2"]);
   await seekTo(page, seconds(1));
   await waitForTime(page, seconds(1));
-  expect(page.store.getState().shardNames).toEqual(["m1", "m2", "m3", "m4", "m2"]);
+  expect(page.store.getState().shardNames.names).toEqual(["m1", "m2", "m3", "m4", "m2"]);
+});
+
+it("names the machine that a replica was on at the time of an event, also after a rewind", async () => {
+  const actions = [
+    { at: "2s", do: "crash", machine: "m2", for: "1s" },
+    { at: "5s", do: "removeMachine", machine: "m2" },
+  ];
+  const page = await open({ shards, actions }, 20);
+  await openShard(page, 0);
+  const listRestarts = () => {
+    const state = page.store.getState();
+    const told = state.feed.map((event) => describeEvent(event, getEventContext(state)));
+    return told.filter((text) => /killed|restarted/.test(text)).map((text) => /m\d/.exec(text)?.[0]);
+  };
+  const later = shownName(replicaId(2));
+  expect(later).not.toBe("m2");
+  const named = listRestarts();
+  expect(named.slice(0, 2)).toEqual(["m2", "m2"]);
+  await seekTo(page, seconds(1));
+  await waitForTime(page, seconds(1));
+  expect([shownName(replicaId(2)), listRestarts()]).toEqual(["m2", named]);
+});
+
+it("keeps the events of two shards apart when a shard is opened during a preview", async () => {
+  const page = await open(LOSSY, 3);
+  const { session, store } = page;
+  await openShard(page, 0);
+  const { feed } = store.getState();
+  await session.preparePreview("same", (await session.inputs()).inputs, seconds(1));
+  await session.showPreview("same");
+  await vi.waitFor(() => expect(store.getState().preview).toBe("same"));
+  await openShard(page, 2);
+  expect(store.getState().feed.filter((event) => feed.includes(event))).toEqual([]);
+  await openShard(page, 0);
+  expect(store.getState().feed).toEqual(feed);
 });
 
 it("shows a violation of another shard at its moment", async () => {

@@ -10,6 +10,8 @@ import type { FailureStep } from "./requests.ts";
 export const MAX_LISTED_WRITES = 200;
 
 export interface WriteListQuestion {
+  /** The real time in milliseconds after which an unfinished answer returns. */
+  readonly budgetMs?: number | undefined;
   /** Undefined for the whole cluster. */
   readonly shard?: number | undefined;
   /** The names of the clients whose failed writes are left out. */
@@ -53,6 +55,8 @@ export interface LostWrite extends ListedWrite {
 
 /** Newest first. */
 export interface WriteList {
+  /** Set if the time ran out. The lists are then empty, and the same question continues from this time. */
+  readonly reached?: Micros;
   readonly lost: readonly LostWrite[];
   readonly failed: readonly FailedWrite[];
 }

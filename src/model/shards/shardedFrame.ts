@@ -5,7 +5,7 @@
 
 import { present } from "../../base/assert.ts";
 import { type Address, CONTROLLER, isReplica, replicaId, slotOf } from "../../base/ids.ts";
-import { between, later, NEVER, seconds } from "../../base/units.ts";
+import { between, later, type Micros, NEVER, seconds } from "../../base/units.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -81,10 +81,15 @@ function shardFrame(
   const monitor = monitorOf(cluster);
   const losses = computeLosses(cluster, monitor);
   const names = listReplicaNames(state, shard);
-  const rename = (text: string): string => text && renameReplicas(text, (id) => names[slotOf(id)]);
+  const rename = (text: string, at: Micros = NEVER): string =>
+    text &&
+    renameReplicas(text, (copy) => {
+      const moved = state.arrived.find((move) => move.shard === shard && move.copy === copy && move.at > at);
+      return moved === undefined ? names[slotOf(copy)] : machineName(moved.from);
+    });
   const verdicts = monitor
     .judged(cluster, losses)
-    .map((one) => ({ ...one, shard, message: rename(one.message), withdrawnBy: rename(one.withdrawnBy) }));
+    .map((one) => ({ ...one, shard, message: rename(one.message, one.at), withdrawnBy: rename(one.withdrawnBy) }));
   const frame = {
     copies: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
       machine: machines[slot],

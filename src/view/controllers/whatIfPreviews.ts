@@ -94,7 +94,10 @@ async function computeRuns(
 
 /** True while a dialog or view is open that can show only the real run, not a preview. */
 function blocksPreview({ dialog, picture, sharded }: ViewState): boolean {
-  return dialog !== undefined || (isStandaloneView(picture) && !isDiagramName(picture) && sharded === undefined);
+  return (
+    (dialog !== undefined && dialog.kind !== "writes") ||
+    (isStandaloneView(picture) && !isDiagramName(picture) && sharded === undefined)
+  );
 }
 
 /** Enables the what-if controls of `offer`. Returns a function that removes them. */

@@ -3,9 +3,8 @@
  * with its host and vector clock, and a line with a description.
  */
 
-import type { Address } from "../../base/ids.ts";
+import { type Address, nameOf } from "../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../model/protocol/chronicle.ts";
-import { shownName } from "../names/shownNames.ts";
 
 /** The regular expression with which ShiViz or another program can parse the log. */
 export const SHIVIZ_PATTERN = "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)";
@@ -16,7 +15,7 @@ const OPERATOR_NAME = "operator";
 type VectorClock = Map<string, number>;
 
 function hostOf({ who, id }: ChronicleEvent): string {
-  return id < 0 || who === undefined ? OPERATOR_NAME : shownName(who);
+  return id < 0 || who === undefined ? OPERATOR_NAME : nameOf(who);
 }
 
 function merge(into: VectorClock, other: ReadonlyMap<string, number> | undefined): void {

@@ -4,16 +4,31 @@
  * instead of a parameter. The simulation never reads them.
  */
 import { type Address, isReplica, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { machineName, renameReplicas } from "../../model/protocol/shards.ts";
+import { type MoveEvent, machineName, renameReplicas } from "../../model/protocol/shards.ts";
+
+export interface ShardNames {
+  /** One name for each replica, at the playhead. Empty if the replicas keep their own names. */
+  readonly names: readonly string[];
+  /** The moves of these replicas to other machines, oldest first. */
+  readonly moves: readonly MoveEvent[];
+}
+
+export const OWN_NAMES: ShardNames = { names: [], moves: [] };
 
 /** Returns undefined for a replica that keeps its own name. */
 type ReplicaNamer = (id: ReplicaId) => string | undefined;
 
-let nameReplica: ReplicaNamer = () => undefined;
+let shown = OWN_NAMES;
+/** Replaces the names at the playhead while one text is written. */
+let override: ReplicaNamer | undefined;
 
-/** The store calls this before it notifies its other subscribers. `names` has one name for each replica. */
-export function setShownNames(names: readonly string[]): void {
-  nameReplica = (id) => names[slotOf(id)];
+/** The store calls this before it notifies its other subscribers. */
+export function setShownNames(names: ShardNames): void {
+  shown = names;
+}
+
+function nameReplica(id: ReplicaId): string | undefined {
+  return override === undefined ? shown.names[slotOf(id)] : override(id);
 }
 
 /** The name of a member of the cluster or shard that is shown: `r1`, `m4`, `c2`. */
@@ -26,13 +41,27 @@ export function withShownNames(message: string): string {
   return renameReplicas(message, nameReplica);
 }
 
-/** Calls `describe` for something whose replica ids are the ids of machines, such as a command to a sharded cluster. */
-export function nameAsMachines<Text>(describe: () => Text): Text {
-  const before = nameReplica;
-  nameReplica = machineName;
+function nameWith<Text>(namer: ReplicaNamer, describe: () => Text): Text {
+  const before = override;
+  override = namer;
   try {
     return describe();
   } finally {
-    nameReplica = before;
+    override = before;
   }
+}
+
+/** Calls `describe` for something whose replica ids are the ids of machines, such as a command to a sharded cluster. */
+export function nameAsMachines<Text>(describe: () => Text): Text {
+  return nameWith(machineName, describe);
+}
+
+/** Calls `describe` for something that happened at `at`, when a replica may have been on another machine. */
+export function nameAsOf<Text>(at: number | undefined, describe: () => Text): Text {
+  if (at === undefined || shown.moves.length === 0 || override === machineName) return describe();
+  return nameWith((id) => {
+    const moves = shown.moves.filter(({ copy }) => copy === id);
+    const machine = moves.find((move) => move.at > at)?.from ?? moves.at(-1)?.to;
+    return machine === undefined ? shown.names[slotOf(id)] : machineName(machine);
+  }, describe);
 }

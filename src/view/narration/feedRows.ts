@@ -5,7 +5,7 @@
 
 import { plural } from "../../base/formatText.ts";
 import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
-import { shownName } from "../names/shownNames.ts";
+import { nameAsOf, shownName } from "../names/shownNames.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
 import { formatCount, formatNames } from "../store/format.ts";
 import { describeEvent, type NarrationContext } from "./eventText.ts";
@@ -196,10 +196,10 @@ export function describeFeedRow(row: FeedRow, context: NarrationContext): string
     case "event":
       return describeEvent(row.event, context);
     case "losses":
-      return `${plural(row.losses.length, "acknowledged write")} lost${describeCause(row.cause, context)}`;
+      return `${plural(row.losses.length, "acknowledged write")} lost${nameAsOf(row.losses[0].at, () => describeCause(row.cause, context))}`;
     case "unknown":
       return describeUnknown(row.writes);
     case "elections":
-      return describeElection(row);
+      return nameAsOf(getRowBounds(row).first.at, () => describeElection(row));
   }
 }

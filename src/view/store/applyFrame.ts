@@ -8,6 +8,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { isDiagramName } from "../../model/protocol/diagrams.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClientFrame, Frame, LagSample, ReplicaFrame } from "../../model/protocol/frame.ts";
+import { OWN_NAMES, type ShardNames } from "../names/shownNames.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import { addConflictMarks } from "./conflictMarks.ts";
 import { findRepeatedElections, getElectionCandidate } from "./electionEvents.ts";
@@ -124,19 +125,29 @@ function truncateAtBranch(
   return { feed: feed.length === before.feed.length ? before.feed : feed, lanes: truncateLanes(before.lanes, cut) };
 }
 
+/** After a rewind, a frame lacks the later replicas and moves, but the feed still has their events. */
+function listShardNames(before: RunState, frame: Frame): ShardNames {
+  const { sharded, runId, travelled, virtualNow } = frame;
+  if (sharded === undefined) return OWN_NAMES;
+  const names = sharded.shards[sharded.shown]?.names ?? [];
+  const moves = sharded.arrived.filter(({ shard }) => shard === sharded.shown);
+  const isSame = before.runId === runId && before.travelled.branch === travelled.branch;
+  const looksBack = isSame && getShownShard(before) === sharded.shown && virtualNow < travelled.end;
+  const known = looksBack ? before.shardNames : OWN_NAMES;
+  return {
+    names: [...names, ...known.names.slice(names.length)],
+    moves: [...moves, ...known.moves.slice(moves.length)],
+  };
+}
+
 /** Returns totals over all shards in the shard overview, and otherwise the values of the visible shard or cluster. */
 function shardFacts(before: RunState & ShardSelection, frame: Frame) {
   const { sharded, counters, doomedWrites, verdicts, cuts } = frame;
   const isWhole = sharded !== undefined && isShardOverview({ ...before, sharded });
   const all = isWhole ? aggregateShards(frame, sharded, before) : undefined;
-  const names = sharded?.shards[sharded.shown]?.names ?? [];
-  const isSameShard = before.runId === frame.runId && getShownShard(before) === getShownShard(frame);
   return {
     sharded: keepIfEqual(before.sharded, sharded),
-    shardNames: keepIfEqual(
-      before.shardNames,
-      isSameShard ? [...names, ...before.shardNames.slice(names.length)] : names,
-    ),
+    shardNames: keepIfEqual(before.shardNames, listShardNames(before, frame)),
     allShards: keepIfEqual(before.allShards, all?.allShards),
     counters: keepIfEqual(before.counters, all?.counters ?? counters),
     requests: keepIfEqual(before.requests, (all && sharded?.requests) ?? frame.requests),
@@ -262,7 +273,6 @@ function noHistory(): History {
 /** Keeps the history of a shard while another shard or a preview is shown, because each event comes only once. */
 class HistoryCache {
   readonly #byShard = new Map<number, History>();
-  #behindPreview = noHistory();
 
   /** The history to which the content of `frame` is added. */
   before(state: ViewState, { frame, cut }: FrameBatch): History {
@@ -272,16 +282,14 @@ class HistoryCache {
     }
     const { feed, feedOmitted, lacksElections, lanes, furthest } = state;
     const own = { feed, feedOmitted, lacksElections, lanes, furthest };
-    if (frame.preview !== state.preview) {
-      if (state.preview === undefined) this.#behindPreview = own;
-      return frame.preview === undefined ? this.#behindPreview : noHistory();
-    }
     const [shown, next] = [getShownShard(state), getShownShard(frame)];
-    if (shown !== next) this.#byShard.set(shown, own);
+    const isSame = shown === next && frame.preview === state.preview;
+    if (!isSame && state.preview === undefined) this.#byShard.set(shown, own);
     if (cut !== undefined)
       for (const [shard, kept] of this.#byShard)
         this.#byShard.set(shard, { ...kept, ...truncateAtBranch(kept, getBranchStart(cut, shard)) });
-    return shown === next ? own : (this.#byShard.get(next) ?? noHistory());
+    if (isSame) return own;
+    return (frame.preview === undefined ? this.#byShard.get(next) : undefined) ?? noHistory();
   }
 }
 

@@ -3,7 +3,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/comparison.ts";
-import { findShardFor, type ShardSelection } from "./shardSelection.ts";
+import { openShardFor, type ShardOpening, type ShardSelection } from "./shardSelection.ts";
 import { getViewName, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 
 /** The selected event or message in the space-time diagram. */
@@ -50,15 +50,12 @@ type ViewsAndShard = OpenViews & ShardSelection;
  * Opens exactly these views, without checking that the run supports them. Views that stay open keep their selection. A
  * view that needs a shard opens one.
  */
-export function withViews(
-  pictures: readonly MainViewName[],
-  before?: ViewsAndShard,
-): OpenViews & Pick<ShardSelection, "shard"> {
+export function withViews(pictures: readonly MainViewName[], before?: ViewsAndShard): OpenViews & ShardOpening {
   const kept = (name: ViewName): OpenViews | undefined =>
     pictures.map(getViewName).includes(name) ? before : undefined;
   const features = pictures.map((picture) => VIEWS[getViewName(picture)].feature);
   return {
-    ...(before && { shard: findShardFor(before, features) }),
+    ...(before && openShardFor(before, features)),
     picture: pictures.at(-1) ?? "stage",
     coveredViews: pictures.slice(0, -1),
     requestedViews: before?.requestedViews && [],

@@ -2,6 +2,7 @@
  * The run state that React components read, updated about ten times a second. Anything faster is drawn directly from
  * frames. Every list is bounded.
  */
+
 import type { HashText } from "../../base/hash.ts";
 import type { Address, ClientId, ReplicaId, Term } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
@@ -37,6 +38,7 @@ import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import type { FaultConditions, Role, Takeover } from "../../model/protocol/step.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
+import { OWN_NAMES, type ShardNames } from "../names/shownNames.ts";
 import { NO_OUTAGES, type OutageHistory } from "./outageHistory.ts";
 
 /** The state of a replica that panels, narration and controls need. */
@@ -173,8 +175,8 @@ export interface RunState {
   readonly runId: number;
   /** Set if the cluster is sharded. `replicas`, `feed` and `lanes` then describe the displayed shard. */
   readonly sharded: ShardedClusterFrame | undefined;
-  /** The names of the displayed shard's replicas, including those that join after the playhead. */
-  readonly shardNames: readonly string[];
+  /** The names of the displayed shard's replicas, including those that join or move after the playhead. */
+  readonly shardNames: ShardNames;
   /** Set while the overview of all shards is displayed. */
   readonly allShards: ShardOverviewState | undefined;
   /** The settings, with the N, W and R of the current voters. */
@@ -250,7 +252,7 @@ export function createEmptyRunState(): RunState {
   return {
     runId: 0,
     sharded: undefined,
-    shardNames: [],
+    shardNames: OWN_NAMES,
     allShards: undefined,
     config: undefined,
     group: undefined,

@@ -3,6 +3,7 @@
 import { FEATURES, type Feature } from "../../model/protocol/featureTable.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
+import { OWN_NAMES, type ShardNames } from "../names/shownNames.ts";
 import { getViewName, isPageView, type MainViewName, VIEWS } from "./views.ts";
 
 /** The fields of the store that tell what is shown. */
@@ -24,12 +25,10 @@ export function getShownShard({ sharded }: Pick<ShardSelection, "sharded">): num
   return sharded?.shown ?? 0;
 }
 
-const OWN_NAMES: readonly string[] = [];
-
 /** The names for `shownName`. Compare and the drill show other runs than the open one. */
 export function selectShownNames(
-  state: ShardSelection & { readonly shardNames: readonly string[]; readonly picture: MainViewName },
-): readonly string[] {
+  state: ShardSelection & { readonly shardNames: ShardNames; readonly picture: MainViewName },
+): ShardNames {
   return isShardOverview(state) || isPageView(state.picture) ? OWN_NAMES : state.shardNames;
 }
 
@@ -65,10 +64,16 @@ export function isShardView(picture: MainViewName): boolean {
   return isPerShard(VIEWS[getViewName(picture)].feature);
 }
 
-/** The shard that is open. If there is none, but one of the features needs a shard, the shard that is in trouble. */
-export function findShardFor(
+/** What the user has selected belongs to the overview or to one shard. */
+export const NO_SELECTION = { supposed: undefined, selection: undefined, comparison: undefined, watched: undefined };
+
+export type ShardOpening = Partial<typeof NO_SELECTION & { readonly shard: number }>;
+
+/** Opens the shard that is in trouble, if no shard is open and one of the features needs a shard. */
+export function openShardFor(
   { sharded, shard }: ShardSelection,
   features: readonly (Feature | undefined)[],
-): number | undefined {
-  return shard ?? (sharded !== undefined && features.some(isPerShard) ? findTroubledShard(sharded) : undefined);
+): ShardOpening {
+  if (sharded === undefined || shard !== undefined || !features.some(isPerShard)) return {};
+  return { ...NO_SELECTION, shard: findTroubledShard(sharded) };
 }

@@ -11,7 +11,7 @@ import type { Branch, BranchName } from "./branch.ts";
 import { FEATURE_OF_DIALOG, selectUnsupportedReason, whyViewUnavailable } from "./featureSupport.ts";
 import { listOpenViews, withViewOnTop, withViews } from "./openViews.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
-import { findShardFor, getShownShard, isShardView, selectShownNames } from "./shardSelection.ts";
+import { getShownShard, isShardView, NO_SELECTION, openShardFor, selectShownNames } from "./shardSelection.ts";
 import {
   INITIAL_UI_STATE,
   type Notice,
@@ -124,10 +124,7 @@ function withShard(state: ViewState, shard: number | undefined): ViewState {
     spacetimeSelection: undefined,
     mapReplica: undefined,
     historyItem: undefined,
-    supposed: undefined,
-    selection: undefined,
-    comparison: undefined,
-    watched: undefined,
+    ...NO_SELECTION,
   };
 }
 
@@ -146,7 +143,7 @@ function createActions(set: SetState): ViewActions {
       set(
         guard(
           (state) => selectUnsupportedReason(state, FEATURE_OF_DIALOG[dialog.kind]),
-          (state) => ({ dialog, shard: findShardFor(state, [FEATURE_OF_DIALOG[dialog.kind]]) }),
+          (state) => ({ dialog, ...openShardFor(state, [FEATURE_OF_DIALOG[dialog.kind]]) }),
         ),
       ),
     closeDialog: () => set({ dialog: undefined }),

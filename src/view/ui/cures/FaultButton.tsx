@@ -1,7 +1,8 @@
 /** The button that starts or ends an outage in the load diagram. */
-import { nameOf } from "../../../base/ids.ts";
+
 import { createKillCommand, type UserCommand } from "../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../controllers/dispatchCommand.ts";
+import { shownName } from "../../names/shownNames.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { Button } from "../controls/Button.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
@@ -22,7 +23,7 @@ export function FaultButton({ replica }: { readonly replica: ReplicaSummary }) {
   const [verb, command] = chooseFaultStep(replica);
   return (
     <Button kind="main" onClick={() => void dispatchCommand(services, command, { resume: "always" })}>
-      {verb} {nameOf(replica.replicaId)}
+      {verb} {shownName(replica.replicaId)}
     </Button>
   );
 }

@@ -1,9 +1,10 @@
 import { useState } from "react";
-import { nameOf, type ReplicaId } from "../../../base/ids.ts";
+import type { ReplicaId } from "../../../base/ids.ts";
 import { millis, toMillis } from "../../../base/units.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { inMillis, LIMITS } from "../../../model/protocol/limits.ts";
 import { dispatchCommand } from "../../controllers/dispatchCommand.ts";
+import { shownName } from "../../names/shownNames.ts";
 import { selectClusterKindText } from "../../store/clusterKindText.ts";
 import type { ReplicaSummary } from "../../store/viewStore.ts";
 import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
@@ -118,11 +119,12 @@ function DiskFaults({ replica: { replicaId, conditions, disk } }: PartProps) {
 /** The dialog for the faults of one replica's machine: speed, pause, clock and disk. */
 export function MachineFaultsDialog({ replicaId }: { readonly replicaId: ReplicaId }) {
   const replica = useView((state) => state.replicas.find((summary) => summary.replicaId === replicaId));
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
   if (replica === undefined) return null;
   return (
     <DialogFrame
-      title={`Inspect ${nameOf(replicaId)}`}
-      description="These faults affect only this replica and apply immediately. All except a pause survive a restart."
+      title={`Inspect ${shownName(replicaId)}`}
+      description={`These faults affect ${isSharded ? "this replica’s machine" : "only this replica"} and apply immediately. All except a pause survive a restart.`}
     >
       <ProcessFaults replica={replica} />
       <ClockFaults replica={replica} />

@@ -1,7 +1,9 @@
 /** The explanation of an event: a paragraph, and a list of its steps. Each step leads to its event. */
+
 import { formatClock } from "../../../base/formatTime.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Explanation, Reason } from "../../../model/protocol/chronicle.ts";
+import { nameAsOf } from "../../names/shownNames.ts";
 import { formatExplanation } from "../../narration/causalExplanation.ts";
 import { describeClaim } from "../../narration/claimText.ts";
 import type { NarrationContext } from "../../narration/eventText.ts";
@@ -21,7 +23,7 @@ function Steps({ reasons, context, onGo }: StepsProps) {
     <ul className="pad-x-2">
       {reasons.map((reason, position) => {
         const { claim, event, flight, at, because, isRepeated } = reason;
-        const words = describeClaim(claim, context);
+        const words = nameAsOf(at, () => describeClaim(claim, context));
         return (
           <li key={`${event} ${flight} ${position}`} className="small">
             {event === undefined ? (
@@ -54,7 +56,7 @@ function ExplanationText({
   const { lookedBack } = explanation;
   return (
     <>
-      <p>{formatExplanation(explanation, context)}</p>
+      <p>{nameAsOf(explanation.reason.at, () => formatExplanation(explanation, context))}</p>
       {lookedBack === undefined ? null : (
         <p className="note">
           Traced back to {formatClock(lookedBack.to)}. Earlier causes are not shown.

@@ -6,7 +6,7 @@
 import { formatClock } from "../../../base/formatTime.ts";
 import { CONTROLLER } from "../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../model/protocol/chronicle.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { nameAsOf, shownName } from "../../names/shownNames.ts";
 import { describeTracedMessage, toMidSentence } from "../../narration/claimText.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../../narration/eventText.ts";
 import { formatItem } from "../../narration/itemNames.ts";
@@ -30,6 +30,14 @@ const REQUEST_DESCRIPTIONS = {
 
 /** The event as one sentence without a full stop. `received` is the message that caused it, if there was one. */
 export function describeDiagramEvent(
+  event: ChronicleEvent,
+  received: ChronicleMessage | undefined,
+  context: NarrationContext,
+): string {
+  return nameAsOf(event.at, () => describeTrigger(event, received, context));
+}
+
+function describeTrigger(
   event: ChronicleEvent,
   received: ChronicleMessage | undefined,
   context: NarrationContext,
@@ -62,7 +70,7 @@ export function describeDiagramEvent(
 export function describeMessageTiming(message: ChronicleMessage): string {
   const { sentAt, arrivesAt, lost } = message;
   const end = lost === undefined ? `arrives at ${formatClock(arrivesAt)}` : `lost at ${formatClock(lost.at)}`;
-  return `${describeTracedMessage(message)}, sent at ${formatClock(sentAt)}, ${end}`;
+  return `${nameAsOf(sentAt, () => describeTracedMessage(message))}, sent at ${formatClock(sentAt)}, ${end}`;
 }
 
 /** True for commands and for events that are more than routine, which the list always shows. */

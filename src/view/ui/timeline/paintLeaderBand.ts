@@ -7,7 +7,7 @@ import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { type LeaderInterval, leaderIntervalsBetween } from "../../layout/leaderIntervals.ts";
 import type { AxisRow } from "../../layout/timelineRows.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { nameAsOf, shownName } from "../../names/shownNames.ts";
 import type { Palette } from "../draw/palette.ts";
 import { defaultTermHue, GREY_HUE, stableTermHues, type TermHues } from "../draw/termHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
@@ -128,7 +128,7 @@ function paintName(
 ): void {
   const left = Math.max(0, box.left);
   const room = box.right - left;
-  const leader = shownName(leadership.replicaId);
+  const leader = nameLeader(leadership);
   context.font = ink.strong;
   const text = [
     `term ${leadership.term} · leader ${leader}`,
@@ -149,8 +149,8 @@ function paintNumbers(
   box: Box,
 ): void {
   const left = Math.max(0, box.left) + 5;
-  const names = leaderships.map((span) => shownName(span.replicaId));
-  const full = leaderships.map((span) => `${shownName(span.replicaId)} in term ${span.term}`).join(", ");
+  const names = leaderships.map(nameLeader);
+  const full = leaderships.map((span) => `${nameLeader(span)} in term ${span.term}`).join(", ");
   context.font = ink.strong;
   const labels = [`leaders: ${full}`, `leaders ${names.join(" and ")}`, names.join(", ")];
   const shown = labels.find((one) => textWidth(context, ink, "strong", one) + 18 <= box.right - left);
@@ -161,4 +161,8 @@ function paintNumbers(
   context.fill();
   context.fillStyle = ink.ink;
   context.fillText(shown, left + 5, box.top + box.height / 2 + 1);
+}
+
+function nameLeader({ from, replicaId }: Leadership): string {
+  return nameAsOf(from, () => shownName(replicaId));
 }

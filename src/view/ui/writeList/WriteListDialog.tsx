@@ -1,7 +1,6 @@
 /** The writes behind the counters of lost, at-risk and failed writes, as of the playhead. */
-import { useCallback } from "react";
+
 import { useShallow } from "zustand/react/shallow";
-import type { ClusterSession } from "../../../model/protocol/session.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { describeFailedQueries, describeFailedWrites } from "../../narration/counterText.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
@@ -16,9 +15,9 @@ import { FieldError } from "../controls/Field.tsx";
 import { SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { useDiagramLag } from "../hooks/diagramLag.ts";
-import { useRunQuery } from "../hooks/useRunQuery.ts";
 import { countListedWrites } from "./listCounts.ts";
 import { usePausedRun } from "./usePausedRun.ts";
+import { useWriteList } from "./useWriteList.ts";
 import { FailedWriteRow, LostWriteRow } from "./WriteRow.tsx";
 import { describeCommonestCause, describeLosses, describeUnlisted } from "./writeListText.ts";
 
@@ -38,15 +37,17 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
   const shard = useView(selectOpenShard);
   const omittedClients = useView((state) => selectDrillResult(state)?.isolatedClients);
   const total = useView((state) => countListedWrites(state)[list]);
-  const { answer, problem } = useRunQuery(
-    useCallback(
-      (session: ClusterSession) => session.ask("writeList", { shard, omittedClients }),
-      [shard, omittedClients],
-    ),
-  );
+  const { answer, problem, reached } = useWriteList({ shard, omittedClients });
+  const now = useView((state) => state.virtualNow);
   const isOutdated = useDiagramLag() !== "none";
   if (problem !== undefined) return <FieldError>{problem}</FieldError>;
-  if (answer === undefined || isOutdated) return <p role="status">Replaying the run to find the writes…</p>;
+  if (answer === undefined || isOutdated)
+    return (
+      <p>
+        <span role="status">Replaying the run to find the writes…</span>{" "}
+        {reached === undefined ? null : `${Math.floor((100 * reached) / now)}%`}
+      </p>
+    );
   const unlisted = describeUnlisted(total, answer[list].length);
   const cause = list === "failed" ? describeCommonestCause(answer.failed) : undefined;
   return (

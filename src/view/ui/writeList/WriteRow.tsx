@@ -1,8 +1,10 @@
 /** One write in the list: which write it was, what happened to it, and the ways to its moments and its explanation. */
+
 import { formatClock } from "../../../base/formatTime.ts";
 import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../model/protocol/writeList.ts";
 import { seekTo } from "../../controllers/seek.ts";
 import { areLossesPending } from "../../store/lostWrites.ts";
+import { getShownShard } from "../../store/shardSelection.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useNarrationContext } from "../hooks/narrationContext.ts";
 import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "./writeListText.ts";
@@ -32,6 +34,8 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
   const canSeek = useView((state) => state.preview === undefined);
   const words = describeListedWrite(write, useNarrationContext(), isSharded);
   const { shard } = write;
+  // Opening another shard would end the preview, too.
+  const canExplain = useView((state) => canSeek || getShownShard(state) === shard);
   const explain = (): void => {
     const { at, sequence } = moments.at(-1) ?? moments[0];
     onLeave();
@@ -46,14 +50,16 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
     <li className="line-above pad-y-1 pad-x-1">
       <div className="row apart">
         <p className="strong breaks">{words}</p>
-        <button
-          type="button"
-          className="link-button target fixed"
-          aria-label={`Why? ${outcome}: ${words}`}
-          onClick={explain}
-        >
-          Why?
-        </button>
+        {canExplain ? (
+          <button
+            type="button"
+            className="link-button target fixed"
+            aria-label={`Why? ${outcome}: ${words}`}
+            onClick={explain}
+          >
+            Why?
+          </button>
+        ) : null}
       </div>
       <p>
         <strong className={tone}>{outcome}.</strong> {reason}
