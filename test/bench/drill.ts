@@ -1,4 +1,7 @@
 /** The failover drill's benchmarks: the presets, the growth with the number of shards, and the gain over another build. */
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import type * as DrillLink from "../../src/data/drill/drillLink.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
 import { type DrillMeasurement, measureDrill } from "./drillPage.ts";
@@ -113,8 +116,10 @@ export function benchmarkDrillGrowth(): Promise<readonly BenchmarkResult[]> {
   });
 }
 
-/** `dist` is another version's build. With 50 shards, only the first seed counts, because that may take minutes. */
-export function benchmarkDrillAgainst(dist: string): Promise<readonly BenchmarkResult[]> {
+/** The checkout at `path` must be built. With 50 shards, only the first seed counts, because that may take minutes. */
+export async function benchmarkDrillAgainst(path: string): Promise<readonly BenchmarkResult[]> {
+  // An older version refuses this version's links.
+  const links: typeof DrillLink = await import(pathToFileURL(resolve(path, "src/data/drill/drillLink.ts")).href);
   const compare = async (own: string, other: string): Promise<readonly BenchmarkResult[]> => {
     const results: BenchmarkResult[] = [];
     for (const [count, extent] of [
@@ -122,7 +127,7 @@ export function benchmarkDrillAgainst(dist: string): Promise<readonly BenchmarkR
       [50, "firstResults"],
     ] as const) {
       const here = await measureDrill(own, withShards(count), extent);
-      const there = await measureDrill(other, withShards(count), extent);
+      const there = await measureDrill(other, withShards(count), extent, links.drillLinkFragment);
       const name = `${count} shards, ${extent === "complete" ? "complete" : "a result in every cell"}`;
       for (const [figure, clock] of CLOCKS)
         results.push(
@@ -134,5 +139,7 @@ export function benchmarkDrillAgainst(dist: string): Promise<readonly BenchmarkR
     }
     return results;
   };
-  return withServer(buildAndServeApp(), (own) => withServer(serveBuild(dist), (other) => compare(own, other)));
+  return withServer(buildAndServeApp(), (own) =>
+    withServer(serveBuild(resolve(path, "dist")), (other) => compare(own, other)),
+  );
 }

@@ -96,7 +96,12 @@ async function watchProcess(browser: Browser) {
 }
 
 /** Uses a new browser, so that no result comes from a cache. A cluster without shards also gets its suggestions timed. */
-export function measureDrill(address: string, setup: ClusterSetup, extent: Extent): Promise<DrillMeasurement> {
+export function measureDrill(
+  address: string,
+  setup: ClusterSetup,
+  extent: Extent,
+  createLink = drillLinkFragment,
+): Promise<DrillMeasurement> {
   return withBrowser((browser) =>
     withPage(browser, async (page) => {
       let fallbacks = 0;
@@ -113,7 +118,11 @@ export function measureDrill(address: string, setup: ClusterSetup, extent: Exten
         peak = Math.max(peak, readMemory());
       }, MEMORY_SAMPLE_INTERVAL_MS);
       try {
-        const timings = await timeDrill(page, drillLinkFragment(nameClusters([setup])), extent);
+        // A link that the page refuses would otherwise be watched forever.
+        const [timings] = await Promise.all([
+          timeDrill(page, createLink(nameClusters([setup])), extent),
+          page.waitForSelector(".drill-table"),
+        ]);
         const cpuSeconds = (await readCpuSeconds()) - cpuBefore;
         const memory = { peakMegabytes: peak, addedMegabytes: peak - memoryBefore };
         const suggestions = setup.shards === undefined && (await timeSuggestions(page));

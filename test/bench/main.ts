@@ -6,7 +6,7 @@
  *   `drill-200`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
- * - `drill-against DIST`: compare the speed of sharded drills with another build.
+ * - `drill-against DIR`: compare the speed of sharded drills with another checkout, which must be built.
  * - `loading DIST...`: compare the loading cost of builds.
  * - `frames DIST...`: compare the CPU time per frame of builds.
  * - `numbers DIST`: measure the cost of dragging each what-if value in the lessons.
@@ -66,7 +66,7 @@ if (unknown.length > 0) {
   const known = [
     ...Object.keys(parts),
     "against DIR",
-    "drill-against DIST",
+    "drill-against DIR",
     "loading DIST...",
     "frames DIST...",
     "numbers DIST",
