@@ -110,7 +110,7 @@ describe("a sharded cluster", () => {
       { shards: { machines: 2 } },
       "shards.machines: must be at least 3, not 2. Each replica of a shard needs its own machine.",
     ],
-    [{ shards: { count: 51 } }, "shards.count: must be from 1 to 50, not 51"],
+    [{ shards: { count: 201 } }, "shards.count: must be from 1 to 200, not 201"],
     [
       { shards: {}, actions: [{ ...crash, replica: "r1" }] },
       'actions[0].replica: needs a "shard" in a sharded cluster',
