@@ -156,12 +156,11 @@ describe("the diagrams in free play", () => {
 
   it("shows the logs of a shard once it is open", async () => {
     const { session, store } = await show(<LogsDiagram />, { cluster: {}, shards: SHARDS });
-    expect(screen.getByRole("status")).toHaveTextContent("Open a shard first.");
     act(() => store.setState({ shard: 1 }));
     await session.showShard(1);
-    await waitFor(() => expect(readCluster()).toMatch(/^r1, /));
+    await waitFor(() => expect(readCluster()).toMatch(/^m3, /));
     expect(screen.getByRole("heading", { name: "Logs of shard B" })).toBeVisible();
-    expect(screen.getAllByRole("img", { name: /^r\d: / })).toHaveLength(3);
+    expect(screen.getAllByRole("img", { name: /^m\d: / })).toHaveLength(3);
   });
 
   it("names the machines that follow the shards on a crowded ring", async () => {

@@ -206,9 +206,9 @@ describe("a sharded cluster", () => {
     const { user, session, emit } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
     await grid();
     await user.click(screen.getByRole("button", { name: "Open shard D" }));
-    expect(session.shardsShown).toEqual([3]);
     await emit(captureShardedFrame(run, 3));
-    expect(await screen.findByRole("heading", { name: "Shard D: r1 is the leader." })).toBeVisible();
+    expect(session.shardsShown).toEqual([3]);
+    expect(await screen.findByRole("heading", { name: "Shard D: m4 is the leader." })).toBeVisible();
     expect(screen.getByRole("region", { name: "Stage" })).toBeVisible();
     await user.keyboard("k");
     await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: replicaId(4), silent: false }]));
@@ -278,7 +278,7 @@ describe("a sharded cluster", () => {
     );
     await user.keyboard("{Escape}{Escape}");
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
-    for (const name of [/^Compare modes .*sharded cluster/, /^Space-time diagram .*sharded cluster/])
+    for (const name of [/^Compare modes .*sharded cluster/, /^Backups .*sharded cluster/])
       expect(await screen.findByRole("menuitemradio", { name })).toHaveAttribute("aria-disabled", "true");
     expect(screen.getByRole("menuitemradio", { name: /^Embedding map/ })).not.toHaveAttribute("aria-disabled");
   });

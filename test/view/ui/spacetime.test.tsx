@@ -69,7 +69,7 @@ describe("the space-time diagram", () => {
     const diagram = within(await screen.findByRole("region", { name: "Space-time diagram" }));
     await user.click(await diagram.findByRole("button", { name: /r\d is elected leader in term \d+ with 2 votes/ }));
     await user.click(diagram.getByRole("button", { name: "Jump to event" }));
-    expect(session.sought.at(-1)).toEqual({ event: elected.id });
+    expect(session.sought.at(-1)).toEqual({ shard: 0, event: elected.id });
     expect(diagram.getByRole("button", { name: "Why?" })).toHaveAttribute("data-kind", "main");
     await user.click(diagram.getByRole("button", { name: "Why?" }));
     expect(session.whyAsked).toEqual([{ kind: "event", at: elected.at, event: elected.id }]);

@@ -252,15 +252,15 @@ describe("the axis", () => {
     expect(session.sought.at(-1)).toBe(millis(11_742));
     await emit({ travelled: { end: millis(12_742), fact: 3, branch: 0 } });
     await user.keyboard("{PageUp}");
-    expect(session.sought.at(-1)).toEqual({ at: lost.at, sequence: lost.sequence });
+    expect(session.sought.at(-1)).toEqual({ shard: 0, at: lost.at, sequence: lost.sequence });
     await emit({ travelled: { end: millis(12_742), fact: 3, branch: 0 } });
     await user.keyboard("{PageUp}");
-    expect(session.sought.at(-1)).toEqual({ at: election.at, sequence: election.sequence });
+    expect(session.sought.at(-1)).toEqual({ shard: 0, at: election.at, sequence: election.sequence });
     await user.keyboard("{Home}");
     expect(session.sought.at(-1)).toBe(0);
     await emit({ travelled: { end: millis(12_742), fact: 0, branch: 0 } });
     await user.keyboard("{PageDown}");
-    expect(session.sought.at(-1)).toEqual({ at: crash.at, sequence: crash.sequence });
+    expect(session.sought.at(-1)).toEqual({ shard: 0, at: crash.at, sequence: crash.sequence });
     await emit({ travelled: { end: millis(12_742), fact: 1, branch: 0 } });
     await user.keyboard("{End}");
     expect(session.sought.at(-1)).toBe(millis(12_742));
@@ -346,7 +346,7 @@ describe("the axis", () => {
     const marks = within(screen.getByRole("group", { name: "Timeline markers" }));
     expect(marks.getByRole("button", { name: "3.250 s: r1 asks for votes in term 4" })).toBeInTheDocument();
     await user.click(marks.getByRole("button", { name: /^3\.000 s: You killed r2/ }));
-    expect(session.sought).toEqual([{ at: crash.at, sequence: crash.sequence }]);
+    expect(session.sought).toEqual([{ shard: 0, at: crash.at, sequence: crash.sequence }]);
   });
 
   it("has one mark in the tab order, and arrow keys continue from there", async () => {
