@@ -78,10 +78,10 @@ function listProbes(path: string, { cluster, workload, shards }: RunConfig): rea
     case "promotionTime":
       return set("10ms", ...[half, double].map((scale) => scale(Number(readOption({ cluster }, path)))));
     case "workload.clientTimeout":
-      return set(half(workload.clientTimeout));
+      return set(half(workload.clientTimeout), double(workload.clientTimeout));
     case "workload.writesPerSecond":
-      // A restart of exactly one second looks the same at every whole multiple of one write a second.
-      return set(...[4, 10, 2.5].map((factor) => factor * workload.writesPerSecond));
+      // A restart of exactly one second lasts as long as the gap between writes, so only a lower rate shows the gap.
+      return set(...[4, 10, 0.5].map((factor) => factor * workload.writesPerSecond));
     default:
       throw new Error(`No probe for ${path}`);
   }
