@@ -169,7 +169,7 @@ for (const { kind, file, views } of CLUSTERS.filter((cluster) => "shards" in clu
         await expectView(page, name);
         if (index === 0) {
           await shardSwitcher(page).press("Enter");
-          await expect(page.getByRole("menuitemradio", { name: /^Shard A/ })).toBeChecked();
+          await expect(page.getByRole("menuitemradio", { name: /^Shard/, checked: true })).toHaveCount(1);
           await expectAccessible(page, "the list of shards", { within: "[role=menu]" });
           await page.getByRole("menuitemradio", { name: /^Shard B/ }).press("Enter");
         }

@@ -13,6 +13,7 @@ import type { DrillColumn, DrillTable } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
 import { describeSetup, presetOfSetup } from "./setupChanges.ts";
 import { describeSetupSize, listSetupAssumptions } from "./setupText.ts";
+import { describeSlowHeartbeats } from "./slowHeartbeats.ts";
 
 export interface ColumnText {
   readonly size: string;
@@ -80,6 +81,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
       ...describeTargets(config, preset),
       ...describeControllerPlacement(config, preset),
       ...describeClients(config, preset),
+      ...describeSlowHeartbeats(tested),
       ...listSetupAssumptions(setup),
     ],
     differences: preset?.differences ?? [],

@@ -18,7 +18,7 @@ import { presetOfSetup } from "./setupChanges.ts";
 import { shouldSlowHeartbeats, withSlowHeartbeats } from "./slowHeartbeats.ts";
 
 export const DEFAULT_DRILL_SEEDS = 5;
-/** With more shards, a drill has one seed by default, because each seed takes minutes. */
+/** With more shards, a drill has one seed by default, because each seed takes a minute or so. */
 export const MAX_SHARDS_FOR_DEFAULT_SEEDS = 50;
 export const MAX_DRILL_SEEDS = 100;
 /** The most columns that fit on the page. */
@@ -142,7 +142,7 @@ export function listCellTasks(
     : listControllerVariants(task);
 }
 
-/** True if a single seed of the column takes minutes. */
+/** True if the column has too many shards for several seeds by default. */
 export function hasManyShards({ tested }: DrillColumn): boolean {
   return (configOfSetup(tested).shards?.count ?? 1) > MAX_SHARDS_FOR_DEFAULT_SEEDS;
 }

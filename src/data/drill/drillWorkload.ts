@@ -71,7 +71,7 @@ export function planWorkload(setup: ClusterSetup): WorkloadFile {
 /** `config` has the workload that was planned for `setup`. */
 export function warnAboutWorkload(setup: ClusterSetup, config: RunConfig): readonly string[] {
   const { workload: tested, shards } = config;
-  const writeGap = Math.round((tested.clients * (shards?.count ?? 1)) / tested.writesPerSecond);
+  const writeGap = Math.ceil((10 * tested.clients * (shards?.count ?? 1)) / tested.writesPerSecond) / 10;
   const sparse = `The drill sends at most ${formatCount(LIMITS.rate.max)} writes a second, so each client writes to each shard only about every ${writeGap} s. An outage can be up to that much longer than its figure.`;
   const waiting = countWaitingRequests(tested);
   const crowded = `workload.maxInFlight is ${formatCount(tested.maxOpen)}, but an outage can keep ${formatCount(waiting)} requests of each client waiting. Requests that a client cannot send count as failed. Raise the limit, or add clients.`;

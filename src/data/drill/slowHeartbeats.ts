@@ -2,12 +2,13 @@
  * Where a controller's pings detect failures, idle heartbeats decide nothing, yet they are half of a shard's events.
  * Large drills send them less often, but only in the cases in which a test finds the same cells either way.
  */
+
 import { deepEqual } from "../../base/equality.ts";
 import { millis } from "../../base/units.ts";
 import { serializeDuration } from "../scenarios/duration.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
-import type { FailureId } from "./failures.ts";
+import { FAILURE_IDS, type FailureId } from "./failures.ts";
 
 /** Below the 300 ms of silence after which a leader stops streaming entries to a follower. */
 const SLOW_HEARTBEAT = millis(250);
@@ -33,4 +34,10 @@ export function shouldSlowHeartbeats(setup: ClusterSetup, failure: FailureId): b
 
 export function withSlowHeartbeats(setup: ClusterSetup): ClusterSetup {
   return { ...setup, cluster: { ...setup.cluster, heartbeatInterval: serializeDuration(SLOW_HEARTBEAT) } };
+}
+
+/** The assumption to state beside the results; empty if every failure keeps its heartbeats. */
+export function describeSlowHeartbeats(setup: ClusterSetup): readonly string[] {
+  if (!FAILURE_IDS.some((failure) => shouldSlowHeartbeats(setup, failure))) return [];
+  return [`To save time, the long failures send a heartbeat only every ${SLOW_HEARTBEAT / 1_000} ms.`];
 }

@@ -26,7 +26,7 @@ const double = (duration = 0) => `${duration / 500}ms`;
 const half = (duration = 0) => `${duration / 2_000}ms`;
 
 /** For each option that a cause can blame, other values for it. A cause is right if one of them changes the result. */
-function listProbes(path: string, { cluster, workload, shards }: RunConfig): readonly object[] {
+function listProbes(path: string, { cluster, workload, shards }: RunConfig, isRestart: boolean): readonly object[] {
   const { controller = DEFAULT_CONTROLLER, replicaCount, electionTimeout } = cluster;
   const grow = (more: number) => ({
     [path]: replicaCount + more,
@@ -81,7 +81,7 @@ function listProbes(path: string, { cluster, workload, shards }: RunConfig): rea
       return set(half(workload.clientTimeout), double(workload.clientTimeout));
     case "workload.writesPerSecond":
       // A restart of exactly one second lasts as long as the gap between writes, so only a lower rate shows the gap.
-      return set(...[4, 10, 0.5].map((factor) => factor * workload.writesPerSecond));
+      return set(...[4, 10, ...(isRestart ? [0.5] : [])].map((factor) => factor * workload.writesPerSecond));
     default:
       throw new Error(`No probe for ${path}`);
   }
@@ -99,14 +99,15 @@ function measure(of: BlamedOption["of"], { figures }: FailureTrial) {
 /** The blamed options that do not change the result. Obstacles that last equally long are removed together. */
 function listInnocent(task: FailureTask, trial: FailureTrial, blamed: readonly BlamedOption[]) {
   const config = configOfSetup(task.setup);
+  const isRestart = task.failure === "leader-restart" || task.failure === "rolling-restart";
   const isJoint = trial.outage?.phases.some(({ alongside }) => alongside.length > 0);
   return blamed.filter(({ of, path }) => {
     // Such a pause is shorter than the time between a client's writes, so any change leaves a similar one.
     if (of === "outage" && measure(of, trial) < 0.5) return false;
     const others = blamed
       .filter((other) => (isJoint || of === "loss") && other.of === of)
-      .map((other) => listProbes(other.path, config)[0]);
-    const probes = listProbes(path, config).flatMap((probe) => [
+      .map((other) => listProbes(other.path, config, isRestart)[0]);
+    const probes = listProbes(path, config, isRestart).flatMap((probe) => [
       probe,
       ...(others.length > 1 ? [Object.assign({}, ...others, probe)] : []),
     ]);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { explainTrial } from "../../../src/data/drill/causeText.ts";
 import { summarizeCell } from "../../../src/data/drill/cellResult.ts";
+import { describeColumn } from "../../../src/data/drill/drillAssumptions.ts";
 import { listCellTasks, planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { formatCell } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup, DrillColumn, FailureTask } from "../../../src/data/drill/drillTypes.ts";
@@ -12,8 +13,8 @@ const cluster = { preset: "opensearch" } as const;
 const shards = { count: 2, machines: 4 };
 
 const SETUPS: readonly ClusterSetup[] = [
-  { cluster, shards: { ...shards, zones: 2 } },
   { cluster, shards: { count: 13, machines: 10 } },
+  { cluster, shards: { ...shards, zones: 2 } },
   { cluster, shards: { count: 3, machines: 2 } },
   { cluster, shards: { count: 6, machines: 6, zones: 3, placement: "ring", by: "nearness", nprobe: 2 } },
   { cluster, shards: { ...shards, partialAnswers: false, routing: "random" } },
@@ -35,7 +36,7 @@ function listSlowed(setup: ClusterSetup): readonly string[] {
 }
 
 describe("slower heartbeats", () => {
-  const cases = [1, 2, 3].flatMap((seed) => SETUPS.map((setup) => ({ seed, setup })));
+  const cases = [1, 2, 3, 4, 5].flatMap((seed) => SETUPS.map((setup) => ({ seed, setup })));
   it.each(cases.slice(0, caseCount(cases.length, 1)))("change no cell: case %#", ({ seed, setup }) => {
     const column = planColumn({ name: "", setup });
     const cells = column.cells.filter(({ id, status }) => status === "pending" && ignoresHeartbeats(column.tested, id));
@@ -67,5 +68,8 @@ describe("slower heartbeats", () => {
       { cluster: { preset: "qdrant" }, shards: many },
     ];
     expect(others.flatMap(listSlowed)).toEqual([]);
+    const listAssumptions = (setup: ClusterSetup) => describeColumn(planColumn({ name: "", setup }), []).assumptions;
+    expect(listAssumptions({ cluster, shards: many }).join()).toContain("a heartbeat only every 250 ms");
+    expect(others.flatMap(listAssumptions).join()).not.toContain("a heartbeat only");
   });
 });

@@ -12,7 +12,7 @@ import LogsDiagram from "../../../src/view/ui/diagrams/logs/LogsDiagram.tsx";
 import LoadDiagram from "../../../src/view/ui/diagrams/overload/LoadDiagram.tsx";
 import { AppContext } from "../../../src/view/ui/hooks/appContext.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
-import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
+import { createHeadlessPage, type HeadlessPage, openShard } from "../../support/headlessPage.ts";
 import { lessonNamed, lessonStops } from "../../support/lessonStops.ts";
 
 const TENT = "p-082";
@@ -155,9 +155,13 @@ describe("the diagrams in free play", () => {
   });
 
   it("shows the logs of a shard once it is open", async () => {
-    const { session, store } = await show(<LogsDiagram />, { cluster: {}, shards: SHARDS });
-    act(() => store.setState({ shard: 1 }));
-    await session.showShard(1);
+    const page = await show(null, { cluster: {}, shards: SHARDS });
+    await openShard(page, 1);
+    render(
+      <AppContext value={page}>
+        <LogsDiagram />
+      </AppContext>,
+    );
     await waitFor(() => expect(readCluster()).toMatch(/^m3, /));
     expect(screen.getByRole("heading", { name: "Logs of shard B" })).toBeVisible();
     expect(screen.getAllByRole("img", { name: /^m\d: / })).toHaveLength(3);

@@ -16,7 +16,7 @@ export function DrillProgress({ work }: { readonly work: Work<DrillTable> }): Re
   const count = `${finishedRuns} of ${totalRuns} runs`;
   // With one seed, a cell's first result is final.
   const provisional = seeds > 1 ? ", so figures in italics are provisional" : "";
-  const duration = columns.some(hasManyShards) ? ", which take a few minutes" : "";
+  const duration = columns.some(hasManyShards) ? ", which can take minutes" : "";
   return (
     <div className="drill-progress row wrap small">
       {work.status === "failed" ? (
