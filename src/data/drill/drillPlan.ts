@@ -18,7 +18,7 @@ import { presetOfSetup } from "./setupChanges.ts";
 import { shouldSlowHeartbeats, withSlowHeartbeats } from "./slowHeartbeats.ts";
 
 export const DEFAULT_DRILL_SEEDS = 5;
-/** With more shards, a drill has one seed by default, because each seed takes a minute or so. */
+/** With more shards, a drill has one seed by default, because each seed can take a minute. */
 export const MAX_SHARDS_FOR_DEFAULT_SEEDS = 50;
 export const MAX_DRILL_SEEDS = 100;
 /** The most columns that fit on the page. */
