@@ -45,7 +45,7 @@ export function createOutbox(awaited: boolean, known: ViewCursor = INITIAL_VIEW_
 
 /**
  * Takes over what the view has not yet pulled from `earlier`, as far as `outbox` counts it as known. A frame carries the
- * events of only one shard, so those of the other shards must survive a seek.
+ * events of only one shard, so the other shards' events must survive a seek.
  */
 export function inheritBacklog(outbox: Outbox, earlier: Outbox): void {
   if (outbox === earlier) return;

@@ -1,7 +1,7 @@
 /**
  * Advances a sharded run with the same history as `ShardedRun.runUntil`, but lets each shard process many events in a
  * row. Switching shards after every event misses the processor's cache once there are dozens of them. Observers see
- * the events of each shard in order, but not those of different shards.
+ * the events of each shard in order, but not the events of different shards.
  */
 import { present } from "../../base/assert.ts";
 import { clientIds } from "../../base/ids.ts";

@@ -71,7 +71,7 @@ class PooledKernel implements Kernel {
   }
 }
 
-/** Makes kernels that behave like those of `create`, but call it only once for many small ones. */
+/** Makes kernels that behave as if `create` had made them, but calls `create` only once for many small kernels. */
 export function poolKernels(create: KernelFactory): KernelFactory {
   const allocator = new RegionAllocator(create);
   return () => new PooledKernel(allocator);

@@ -18,7 +18,7 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   const next = moments.find(({ at }) => at > now);
   if (next === undefined)
     return { sentence: headline, reason: cause ?? lesson?.about ?? "", ...link, step: TABLE_BUTTON };
-  // The phases are those of one shard's outage, and an opened shard gives its own reason.
+  // The phases belong to one shard's outage, and an opened shard gives its own reason.
   const phase =
     outage && state.shard === undefined && now >= outage.from ? outage.phases.find(({ to }) => now < to) : undefined;
   // The run pauses at the repair, just before the rollback that the ordinary story already reports.
