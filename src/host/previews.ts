@@ -65,7 +65,7 @@ async function createHistoryQueries(
 ): Promise<Partial<RunQueryHandlers>> {
   const { inputs, dataset, runId, span, shard } = request;
   const travel = () => new RunNavigator(inputs, dataset, clock);
-  // A long list takes several questions, each of which continues the same replay.
+  // A long list takes several queries, each of which continues the same replay.
   const lister = travel();
   const known = span && (await travel().chronicle(span, place, runId, shard));
   return {

@@ -58,7 +58,10 @@ it.each([
   ["the first shard of a healthy cluster", { shards }, 0, "Shard A: m1 is the leader."],
 ])("opens %s for a view, and closes the view with the shard", async (_, file, shard, sentence) => {
   const { store } = await open(file, 6);
+  // The product was chosen before the run had shards, and may belong to another shard.
+  store.setState({ historyItem: "p-001" });
   store.getState().showPicture("logs");
+  expect(store.getState().historyItem).toBeUndefined();
   await vi.waitFor(() =>
     expect(store.getState()).toMatchObject({ shard, sharded: { shown: shard }, allShards: undefined }),
   );

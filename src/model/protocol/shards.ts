@@ -1,5 +1,5 @@
 /** Types for a sharded cluster: several replica groups that share machines, clients and a workload. */
-import { type Address, type ClientId, MAX_REPLICAS, type ReplicaId, replicaId } from "../../base/ids.ts";
+import { type Address, type ClientId, MAX_REPLICAS, type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
 import { type Micros, seconds } from "../../base/units.ts";
 import type { ItemPayload, Neighbour } from "./item.ts";
 
@@ -176,6 +176,20 @@ export function machineAt(
   now: MachineId,
 ): MachineId {
   return arrived.find((one) => one.shard === shard && one.copy === copy && one.at > at)?.from ?? now;
+}
+
+/** What the replicas of one shard are called on the page. */
+export interface ShardNames {
+  /** One name for each replica, at the playhead. Empty if the replicas keep their own names. */
+  readonly names: readonly string[];
+  /** The moves of these replicas to other machines, oldest first. */
+  readonly moves: readonly MoveEvent[];
+}
+
+/** The name that a replica had at `at`, when it may have been on another machine. */
+export function nameReplicaAt({ names, moves }: ShardNames, id: ReplicaId, at: Micros): string | undefined {
+  const last = moves.findLast(({ copy }) => copy === id);
+  return last === undefined ? names[slotOf(id)] : machineName(machineAt(moves, last, at, last.to));
 }
 
 export interface FoundInShard extends Neighbour {

@@ -55,7 +55,7 @@ export interface LostWrite extends ListedWrite {
 
 /** Newest first. */
 export interface WriteList {
-  /** Set if the time ran out. The lists are then empty, and the same question continues from this time. */
+  /** Set if the time ran out. The lists are then empty, and asking again continues from this time. */
   readonly reached?: Micros;
   readonly lost: readonly LostWrite[];
   readonly failed: readonly FailedWrite[];

@@ -4,7 +4,7 @@
  */
 
 import { present } from "../../base/assert.ts";
-import { type Address, CONTROLLER, isReplica, replicaId, slotOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica, replicaId } from "../../base/ids.ts";
 import { between, later, type Micros, NEVER, seconds } from "../../base/units.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
@@ -20,7 +20,7 @@ import { hasController } from "../protocol/clusterTraits.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { DisconnectedLink, Frame, MessageFrame, ShardedClusterFrame, ShardFrame } from "../protocol/frame.ts";
 import type { MissingReplica } from "../protocol/healing.ts";
-import { machineName, renameReplicas, withoutAddedMachines } from "../protocol/shards.ts";
+import { machineName, nameReplicaAt, renameReplicas, withoutAddedMachines } from "../protocol/shards.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { worstVerdict } from "./combinedVerdicts.ts";
 import { listMachineGroups, withControllerLinks } from "./controllerMachines.ts";
@@ -81,12 +81,9 @@ function shardFrame(
   const monitor = monitorOf(cluster);
   const losses = computeLosses(cluster, monitor);
   const names = listReplicaNames(state, shard);
+  const moves = state.arrived.filter((move) => move.shard === shard);
   const rename = (text: string, at: Micros = NEVER): string =>
-    text &&
-    renameReplicas(text, (copy) => {
-      const moved = state.arrived.find((move) => move.shard === shard && move.copy === copy && move.at > at);
-      return moved === undefined ? names[slotOf(copy)] : machineName(moved.from);
-    });
+    text && renameReplicas(text, (id) => nameReplicaAt({ names, moves }, id, at));
   const verdicts = monitor
     .judged(cluster, losses)
     .map((one) => ({ ...one, shard, message: rename(one.message, one.at), withdrawnBy: rename(one.withdrawnBy) }));

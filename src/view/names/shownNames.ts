@@ -3,15 +3,10 @@
  * overview. Nearly every label and sentence names a replica, so the names are a setting of the page, like a locale,
  * instead of a parameter. The simulation never reads them.
  */
-import { type Address, isReplica, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { type MoveEvent, machineName, renameReplicas } from "../../model/protocol/shards.ts";
 
-export interface ShardNames {
-  /** One name for each replica, at the playhead. Empty if the replicas keep their own names. */
-  readonly names: readonly string[];
-  /** The moves of these replicas to other machines, oldest first. */
-  readonly moves: readonly MoveEvent[];
-}
+import { type Address, isReplica, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
+import { micros } from "../../base/units.ts";
+import { machineName, nameReplicaAt, renameReplicas, type ShardNames } from "../../model/protocol/shards.ts";
 
 export const OWN_NAMES: ShardNames = { names: [], moves: [] };
 
@@ -59,9 +54,5 @@ export function nameAsMachines<Text>(describe: () => Text): Text {
 /** Calls `describe` for something that happened at `at`, when a replica may have been on another machine. */
 export function nameAsOf<Text>(at: number | undefined, describe: () => Text): Text {
   if (at === undefined || shown.moves.length === 0 || override === machineName) return describe();
-  return nameWith((id) => {
-    const moves = shown.moves.filter(({ copy }) => copy === id);
-    const machine = moves.find((move) => move.at > at)?.from ?? moves.at(-1)?.to;
-    return machine === undefined ? shown.names[slotOf(id)] : machineName(machine);
-  }, describe);
+  return nameWith((id) => nameReplicaAt(shown, id, micros(Math.round(at))), describe);
 }

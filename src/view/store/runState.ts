@@ -35,10 +35,10 @@ import type { Version } from "../../model/protocol/item.ts";
 import type { Members, Membership } from "../../model/protocol/membership.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
-import type { MachineId } from "../../model/protocol/shards.ts";
+import type { MachineId, ShardNames } from "../../model/protocol/shards.ts";
 import type { FaultConditions, Role, Takeover } from "../../model/protocol/step.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
-import { OWN_NAMES, type ShardNames } from "../names/shownNames.ts";
+import { OWN_NAMES } from "../names/shownNames.ts";
 import { NO_OUTAGES, type OutageHistory } from "./outageHistory.ts";
 
 /** The state of a replica that panels, narration and controls need. */

@@ -3,7 +3,8 @@
 import { FEATURES, type Feature } from "../../model/protocol/featureTable.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
-import { OWN_NAMES, type ShardNames } from "../names/shownNames.ts";
+import type { ShardNames } from "../../model/protocol/shards.ts";
+import { OWN_NAMES } from "../names/shownNames.ts";
 import { getViewName, isPageView, type MainViewName, VIEWS } from "./views.ts";
 
 /** The fields of the store that tell what is shown. */
@@ -65,7 +66,13 @@ export function isShardView(picture: MainViewName): boolean {
 }
 
 /** What the user has selected belongs to the overview or to one shard. */
-export const NO_SELECTION = { supposed: undefined, selection: undefined, comparison: undefined, watched: undefined };
+export const NO_SELECTION = {
+  supposed: undefined,
+  selection: undefined,
+  comparison: undefined,
+  watched: undefined,
+  historyItem: undefined,
+};
 
 export type ShardOpening = Partial<typeof NO_SELECTION & { readonly shard: number }>;
 

@@ -123,7 +123,6 @@ function withShard(state: ViewState, shard: number | undefined): ViewState {
     why: undefined,
     spacetimeSelection: undefined,
     mapReplica: undefined,
-    historyItem: undefined,
     ...NO_SELECTION,
   };
 }

@@ -6,7 +6,6 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { WhyQuestion } from "../../../model/protocol/chronicle.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
-import { selectSupports } from "../../store/featureSupport.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { findLiveLeader } from "../draw/replicaViewModel.ts";
 import type { MenuEntry } from "./menuEntry.ts";
@@ -40,6 +39,6 @@ export function explainRollbackEntries(
 ): readonly MenuEntry[] {
   const count = state.replicas.find((replica) => replica.replicaId === replicaId)?.doomedCount ?? 0;
   const asked = frame === undefined || count === 0 ? undefined : buildRollbackQuery(replicaId, state, frame);
-  if (asked === undefined || !selectSupports(state, "spacetime")) return [];
+  if (asked === undefined) return [];
   return [{ id: "why", name: "Explain the rollback", perform: ({ store }) => store.getState().askWhy(asked) }];
 }
