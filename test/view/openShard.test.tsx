@@ -1,4 +1,6 @@
 // What the page shows and does in an opened shard, against a real session.
+
+import { render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { CONTROLLER, replicaId } from "../../src/base/ids.ts";
@@ -18,8 +20,10 @@ import { describeEvent } from "../../src/view/narration/eventText.ts";
 import { selectShardedStory } from "../../src/view/narration/shardedStories.ts";
 import { getEventContext } from "../../src/view/store/clusterKind.ts";
 import { SELECT_ACTIONS } from "../../src/view/ui/actions/viewActions.ts";
+import { AppContext } from "../../src/view/ui/hooks/appContext.ts";
 import { captureOpenRun, openRunContent } from "../../src/view/ui/share/runContent.ts";
 import { buildControllerMenu } from "../../src/view/ui/stage/controllerMenu.ts";
+import MetricsDialog from "../../src/view/ui/timeline/MetricsDialog.tsx";
 import { compileInputs } from "../support/compileInputs.ts";
 import { createHeadlessPage, type HeadlessPage, openShard } from "../support/headlessPage.ts";
 
@@ -135,6 +139,23 @@ it("keeps the events of two shards apart when a shard is opened during a preview
   expect(store.getState().feed.filter((event) => feed.includes(event))).toEqual([]);
   await openShard(page, 0);
   expect(store.getState().feed).toEqual(feed);
+});
+
+it("fills the table of values from the shard that it opens", async () => {
+  const page = await open(LOSSY, 6);
+  page.store.getState().openDialog({ kind: "values" });
+  const dialog = (
+    <AppContext value={page}>
+      <MetricsDialog />
+    </AppContext>
+  );
+  const readTable = async () => (await screen.findByRole("dialog", { name: "Timeline values of shard B" })).textContent;
+  const first = render(dialog);
+  const early = await readTable();
+  first.unmount();
+  await openShard(page, 1);
+  render(dialog);
+  expect(early).toBe(await readTable());
 });
 
 it("shows a violation of another shard at its moment", async () => {

@@ -1,6 +1,8 @@
 /** Shows the timeline's metrics as a table, sampled at regular times from the start of the run to the playhead. */
+
 import { useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
+import { shardName } from "../../../model/protocol/shards.ts";
 import { describeDuration } from "../../store/format.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
@@ -8,14 +10,14 @@ import { axisKindOf } from "./axisKinds.ts";
 import { formatLaneValues, formatValueWithReplica } from "./laneValues.ts";
 import { sampleLaneValues } from "./metricsExport.ts";
 
-export default function MetricsDialog() {
+function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
   const { store } = useServices();
   const [rows] = useState(() => sampleLaneValues(store.getState()));
   const kind = useView(axisKindOf);
   const kept = kind.keepsWrites ? ["Hints"] : [];
   return (
     <DialogFrame
-      title="Timeline values"
+      title={shard === undefined ? "Timeline values" : `Timeline values of shard ${shardName(shard)}`}
       description="Each row shows the worst replica: the one furthest behind, or with the lowest recall. Latency percentiles and availability cover the writes sent around that time."
       wide
     >
@@ -56,4 +58,11 @@ export default function MetricsDialog() {
       </div>
     </DialogFrame>
   );
+}
+
+/** The table is sampled once, so it waits for the first frame of a shard that has just been opened. */
+export default function MetricsDialog() {
+  const shard = useView((state) => state.shard);
+  const isShown = useView(({ sharded }) => sharded?.shown === shard);
+  return isShown ? <ValuesDialog shard={shard} /> : null;
 }
