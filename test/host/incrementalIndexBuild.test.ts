@@ -1,7 +1,8 @@
 // Checks that no single call builds a large index, which could exceed the RPC timeout.
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { micros, seconds } from "../../src/base/units.ts";
+import { systemClock, yieldToOtherTasks } from "../../src/host/realClock.ts";
 import type { ReplicaQueries } from "../../src/host/replicaHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { isFarBehind } from "../../src/model/cluster/indexBuilding.ts";
@@ -189,6 +190,13 @@ describe("replicas without an index", () => {
 
   it("keep serving frames while a query waits", async () => {
     const { session } = await opened(false);
+    // Every slice of the build runs out of time at once, however fast the machine is.
+    let now = systemClock.now();
+    const clock = vi.spyOn(systemClock, "now").mockImplementation(() => {
+      now += 100;
+      return now;
+    });
+    onTestFinished(() => clock.mockRestore());
     let isAnswered = false;
     const answer = session.ask("search", query, 5).then(() => {
       isAnswered = true;
@@ -197,7 +205,7 @@ describe("replicas without an index", () => {
     while (!isAnswered) {
       await session.pull();
       pulled += 1;
-      await new Promise((resolve) => setTimeout(resolve, 0));
+      await yieldToOtherTasks(systemClock);
     }
     await answer;
     expect(pulled).toBeGreaterThan(2);
