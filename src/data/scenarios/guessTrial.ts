@@ -21,7 +21,7 @@ export interface NarratedRun {
  */
 export function buildGuessTrialRun(
   { inputs, until }: Omit<NarratedRun, "scenes">,
-  { ask, picture, item, dots, speed, figure }: Scene,
+  { ask, picture, compare, item, dots, speed, figure }: Scene,
   at: Micros,
   trial: GuessTrial,
 ): NarratedRun | undefined {
@@ -32,6 +32,7 @@ export function buildGuessTrialRun(
     // The load diagram teaches how long a recovery takes, so it keeps its speed.
     speed: picture === "load" ? speed : Math.min(MAX_SCENE_SPEED, Math.max(speed, way / MAX_PLAYBACK_SECONDS)),
     figure,
+    compare,
     item,
     dots,
     notes: "",

@@ -201,6 +201,21 @@ function historyItemProblem(path: JsonPath, { picture, item }: SceneFile): Probl
   return problemAt([...path, "item"], 'is missing. The picture "history" needs the id of a product, such as "p-082".');
 }
 
+function comparisonProblem(
+  member: MemberProblem,
+  path: JsonPath,
+  { picture, compare }: SceneFile,
+  { shards, actions = [] }: Pick<ScenarioFile, "shards" | "actions">,
+): Problem {
+  if (compare === undefined) return undefined;
+  if (picture !== "map") return problemAt(path, 'applies only to the embedding map. Set picture to "map".');
+  if (shards !== undefined) return problemAt(path, "is not available in a sharded cluster. Remove it.");
+  if (!actions.some((action) => action.do === "search" && action.text !== undefined)) {
+    return problemAt(path, 'needs a search to show. Add an action "search" with a "text".');
+  }
+  return findFirstProblem(compare, (name, at) => member([...path, at], name));
+}
+
 /** What-if values cannot update an unsharded cluster's map. */
 function whatIfPictureProblem(path: JsonPath, { ask, picture }: SceneFile, hasShards: boolean): Problem {
   if (hasShards || picture !== "map" || ask?.drag === undefined) return undefined;
@@ -211,8 +226,9 @@ function whatIfPictureProblem(path: JsonPath, { ask, picture }: SceneFile, hasSh
 export function validateLessonScenes(
   member: MemberProblem,
   action: ActionProblem,
-  { lesson, scenes = [], shards, cluster }: Pick<ScenarioFile, "lesson" | "scenes" | "shards" | "cluster">,
+  file: Pick<ScenarioFile, "lesson" | "scenes" | "shards" | "cluster" | "actions">,
 ): Problem {
+  const { lesson, scenes = [], shards, cluster } = file;
   if (scenes.length > 0 && lesson === undefined) {
     return problemAt(["lesson"], "is missing. A scenario with scenes must describe its lesson.");
   }
@@ -225,6 +241,7 @@ export function validateLessonScenes(
       findSceneFeatureProblem(path, scene, measures, { cluster, shards }) ??
       historyItemProblem(path, scene) ??
       virtualNodesProblem(path, scene) ??
+      comparisonProblem(member, [...path, "compare"], scene, file) ??
       member([...path, "figure", "replica"], figure?.replica) ??
       // Braces are plain text in a sentence without conditions.
       (provided && unknownName([...path, "say"], say, Object.keys(provided))) ??

@@ -1,5 +1,13 @@
 /** The questions that the lesson editor offers to authors, with default choices and scales. */
-import { type Address, type ClientId, clientIds, nameOf, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import {
+  type Address,
+  type ClientId,
+  clientId,
+  clientIds,
+  nameOf,
+  type ReplicaId,
+  replicaIds,
+} from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
 import type {
@@ -162,6 +170,14 @@ function clientQuestions(client: ClientId): readonly QuestionTemplate[] {
   ];
 }
 
+const DISAGREEMENT_QUESTION: QuestionTemplate = {
+  measure: { of: "differingAnswers", clients: [clientId(1), clientId(2)] },
+  name: "Different answers for c1 and c2",
+  words: "For how many queries do c1 and c2 get different results?",
+  after: "Queries with different results: {answer}.",
+  unit: "searches",
+};
+
 interface TemplateSet {
   readonly ofAll: readonly QuestionTemplate[];
   readonly ofReplica: (replica: ReplicaId) => readonly QuestionTemplate[];
@@ -180,7 +196,8 @@ export function listQuestionTemplates({ cluster, workload }: RunConfig): readonl
   const replicas = replicaIds(Math.min(cluster.replicaCount, MAX_OFFERED_MEMBERS));
   const clients = clientIds(Math.min(workload.clients, MAX_OFFERED_MEMBERS));
   const { ofAll, ofReplica } = TEMPLATES[kindOfCluster(cluster)];
-  return [...ofAll, ...replicas.flatMap(ofReplica), ...clients.flatMap(clientQuestions)];
+  const ofPair = clients.length > 1 ? [DISAGREEMENT_QUESTION] : [];
+  return [...ofAll, ...replicas.flatMap(ofReplica), ...clients.flatMap(clientQuestions), ...ofPair];
 }
 
 function memberOf(measure: Measure): Address | undefined {
@@ -190,6 +207,9 @@ function memberOf(measure: Measure): Address | undefined {
 
 /** True when two measures are of one quantity, for the same replica or client; their time spans may differ. */
 export function isSameMeasure(one: Measure, other: Measure): boolean {
+  if (one.of === "differingAnswers" && other.of === one.of) {
+    return one.clients.every((client) => other.clients.includes(client));
+  }
   return one.of === other.of && memberOf(one) === memberOf(other);
 }
 

@@ -36,7 +36,16 @@ import {
   orMissing,
   strictRecord,
 } from "./validators.ts";
-import { client, durationCodec, memberOrController, mode, replica, sceneHighlight } from "./valueCodecs.ts";
+import {
+  client,
+  clientPair,
+  durationCodec,
+  memberOrController,
+  mode,
+  replica,
+  replicaPair,
+  sceneHighlight,
+} from "./valueCodecs.ts";
 
 /** Placeholder for a text that the author has not written yet, because the format does not allow empty texts. */
 const BLANK = " ";
@@ -127,6 +136,7 @@ const measure = unionCodec("of", [
   measureCodec("wrongAnswers", { client }),
   measureCodec("emptyAnswers", { client }),
   measureCodec("unanswered", { client }),
+  measureCodec("differingAnswers", { clients: clientPair }),
   measureCodec("found", { client }),
   measureCodec("searchTime", { client }),
   measureCodec("place", { client, id: nonEmptyString }),
@@ -335,6 +345,8 @@ export const sceneCodec = objectCodec({
   look: optionalField(sceneHighlight),
   /** A view to show instead of the cluster. */
   picture: z.optional(oneOf(["map", "twoSearches", "messages", ...DIAGRAM_NAMES])),
+  /** Two replicas whose searches the map shows side by side. */
+  compare: optionalField(replicaPair),
   item: z.optional(nonEmptyString),
   dots: z.optional(z.boolean()),
   virtualNodes: z.optional(integerWithin(1, 64)),

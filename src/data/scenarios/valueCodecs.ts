@@ -102,6 +102,21 @@ export const client = defineCodec(
   nameOf,
 );
 
+/** Two different replicas or clients. `expected` describes such a pair in error messages. */
+function pairCodec<Id>(one: ReturnType<typeof defineCodec<z.ZodMiniString<string>, Id>>, expected: string) {
+  return defineCodec(
+    z
+      .tuple([one.check, one.check], { error: orMissing(`must be ${expected}`) })
+      .check(z.refine(([first, second]) => first !== second, `must be ${expected}`)),
+    ([first, second]): readonly [Id, Id] => [one.read(first), one.read(second)],
+    ([first, second]): [string, string] => [one.write(first), one.write(second)],
+  );
+}
+
+export const replicaPair = pairCodec(replica, 'two different replicas, such as ["r1", "r2"]');
+
+export const clientPair = pairCodec(client, 'two different clients, such as ["c1", "c2"]');
+
 /** A replica, client or machine. */
 export const member = defineCodec(
   name(/^[rmc][1-9][0-9]?[0-9]?$/, 'must be a replica or a client, such as "r1" or "c1"'),

@@ -12,6 +12,7 @@ import type { RequestId } from "../protocol/log.ts";
 import { createAssignmentMeter } from "./assignmentMeter.ts";
 import { countCategoryAt } from "./categoryCounts.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
+import { createDifferingAnswersGauge } from "./differingAnswersGauge.ts";
 import type { Gauge, GaugeSpan, ObservingGauge } from "./gauge.ts";
 import { createLinearizableGauge } from "./itemHistoryRecorder.ts";
 import { createLoadGauge } from "./loadCounts.ts";
@@ -260,6 +261,8 @@ export function createGauge(
     case "answers":
     case "wrongAnswers":
       return countSearches(span, measure.of, measure.client, judge);
+    case "differingAnswers":
+      return createDifferingAnswersGauge(span, measure.clients);
     case "found":
       return countFoundItems(span, measure.client);
     case "searchTime":

@@ -73,6 +73,7 @@ export type Measure = {
   | { readonly of: "pause" } // The longest time in milliseconds in which no write was acknowledged.
   | { readonly of: "pauses"; readonly longerThan: Micros } // The number of gaps between acknowledged writes that exceed `longerThan`.
   | { readonly of: "unanswered" | "emptyAnswers" | "answers" | "wrongAnswers"; readonly client: ClientId } // Searches of this client by their outcome.
+  | { readonly of: "differingAnswers"; readonly clients: readonly [ClientId, ClientId] } // Queries that the two clients saw answered with different sets of items.
   | { readonly of: "found"; readonly client: ClientId } // Items in the answer to the client's last search; 0 without an answer.
   | { readonly of: "searchTime"; readonly client: ClientId } // Milliseconds from the client's last search to its answer.
   | { readonly of: "place"; readonly client: ClientId; readonly id: string } // Position of the item in the answer to the client's last search, from 1; 0 if it is missing.
@@ -259,6 +260,8 @@ export interface Scene {
    * "messages": a diagram of the messages since the previous scene.
    */
   readonly picture?: "map" | "twoSearches" | "messages" | DiagramName | undefined;
+  /** Two replicas whose searches the map shows side by side. */
+  readonly compare?: readonly [ReplicaId, ReplicaId] | undefined;
   /** The id of the item that the map points at, or whose history is shown. */
   readonly item?: string | undefined;
   /** With false, a history shows only its bars, without the dots and the verdict. */

@@ -29,6 +29,7 @@ const text = fc.string({ maxLength: 20, unit: "grapheme" }).filter((words) => wo
 const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined });
 const replica = fc.integer({ min: 1, max: 5 }).map(replicaId);
 const client = fc.integer({ min: 1, max: 3 }).map(clientId);
+const [c1, c3] = [clientId(1), clientId(3)];
 const instant = fc.integer({ min: 0, max: 3_600_000_000 }).map(micros);
 const time = fc.oneof(
   instant,
@@ -57,6 +58,7 @@ const measure: fc.Arbitrary<Measure> = fc.oneof(
   fc.record({ ...span, of: fc.constant("saved" as const), clients: maybe(fc.array(client, { minLength: 1 })) }),
   fc.record({ ...span, of: fc.constantFrom("answers" as const, "wrongAnswers" as const), client }),
   fc.record({ ...span, of: fc.constantFrom("emptyAnswers" as const, "unanswered" as const), client }),
+  fc.record({ ...span, of: fc.constant("differingAnswers" as const), clients: fc.constant([c3, c1] as const) }),
   fc.record({ ...span, of: fc.constant("found" as const), client }),
 );
 const leader: fc.Arbitrary<Measure> = fc.record({ ...span, of: fc.constant("leader" as const) });

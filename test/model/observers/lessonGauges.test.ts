@@ -255,6 +255,37 @@ describe("a search", () => {
   });
 });
 
+describe("the answers of two clients", () => {
+  const measures = { differing: { of: "differingAnswers", clients: [c1, c3] } } as const;
+  const { id, drafts } = present(tinyDataset.items[0], "an item");
+
+  it("are not compared until both clients have an answer to the same query", () => {
+    const { run, read } = watched(measures);
+    search(run, seconds(1), c1);
+    search(run, seconds(1), c2);
+    run.command({ kind: "search", client: c3, values: present(drafts[1], "a second draft").embedding, k: 4 });
+    run.runUntil(seconds(2));
+    expect(read("differing")).toBeNull();
+    search(run, seconds(2), c3);
+    run.runUntil(seconds(3));
+    expect(read("differing")).toBe(0);
+  });
+
+  it("differ once for a repeated query, and only while the last answers have different items", () => {
+    const { run, read } = watched(measures);
+    search(run, seconds(1), c1);
+    run.runUntil(seconds(2));
+    run.command({ kind: "write", client: c1, draft: { kind: "delete", id } });
+    search(run, seconds(3), c3);
+    search(run, seconds(4), c3);
+    run.runUntil(seconds(5));
+    expect(read("differing")).toBe(1);
+    search(run, seconds(5), c1);
+    run.runUntil(seconds(6));
+    expect(read("differing")).toBe(0);
+  });
+});
+
 describe("a leaderless cluster", () => {
   const leaderless = { mode: "leaderless", initialLeader: undefined, writeQuorum: 2, readQuorum: 1 } as const;
 
