@@ -6,6 +6,7 @@ import { LESSON_VALIDATION_SEEDS, validateLesson } from "../../src/cli/validateL
 import { datasetByName } from "../../src/data/dataset.ts";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
+import { suggestedLectures } from "../../src/data/lessons/suggestedLectures.ts";
 import {
   explainWrongGuess,
   formatGuess,
@@ -150,6 +151,50 @@ describe("a wrong guess", () => {
     }
     if (lesson?.firstStep !== undefined)
       expect(compileButtonActions(lesson.firstStep, config).length).toBeGreaterThan(0);
+  });
+});
+
+/** The names of the positions of each right choice in a lesson's run. One choice can be both "option 2" and "last". */
+function findWinningPositions(name: string): readonly (readonly string[])[] {
+  const lesson = compileLesson(name);
+  const { plan } = isTried(name) ? checkLessonCached(name) : validateLesson(ownRunOf(lesson), []);
+  return lesson.scenes.flatMap(({ ask }, scene) => {
+    const answer = plan[scene]?.answer;
+    if (ask?.kind !== "choose") return [];
+    if (answer === undefined) throw new Error(`Scene ${scene + 1} of ${name} has no answer.`);
+    const at = ask.choices.findIndex((_, guess) => isCorrectGuess(ask, answer, guess));
+    return [at === ask.choices.length - 1 ? [`option ${at + 1}`, "last"] : [`option ${at + 1}`]];
+  });
+}
+
+/** Describes each position that wins more than two thirds of the lessons' questions with choices. */
+function findDominantPositions(names: readonly string[]): readonly string[] {
+  const questions = names.flatMap(findWinningPositions);
+  return [...new Set(questions.flat())].flatMap((position) => {
+    const wins = questions.filter((positions) => positions.includes(position)).length;
+    return 3 * wins > 2 * questions.length ? [`${position} wins ${wins} of ${questions.length}`] : [];
+  });
+}
+
+describe("the position of the right choice", () => {
+  it.each(suggestedLectures)("varies in the lecture $name, with and without follow-ups", ({ lessons }) => {
+    expect(findDominantPositions(lessons)).toEqual([]);
+    expect(findDominantPositions(lessons.flatMap((name) => [name, `again/${name}`]))).toEqual([]);
+  });
+
+  it("is reported when it wins more than two thirds of the questions", () => {
+    expect(findDominantPositions(["one-write", "just-saved", "again/just-saved"])).toEqual([]);
+    expect(findDominantPositions(["one-write", "just-saved", "one-more-replica", "again/just-saved"])).toEqual([
+      "option 2 wins 3 of 4",
+    ]);
+    expect(findDominantPositions(["just-saved", "cut-off-shop"])).toEqual(["last wins 2 of 2"]);
+  });
+
+  it.each(ALL)("is not hidden by putting no before yes in %s", (name) => {
+    const orders = compileLesson(name).scenes.map(({ ask }) =>
+      (ask?.kind === "choose" ? ask.choices : []).flatMap(({ say }) => /^(yes|no)(?=$|[,:])/i.exec(say)?.[0] ?? []),
+    );
+    expect(orders.map((words) => words.join(" ")).join("; ")).not.toMatch(/no yes/i);
   });
 });
 

@@ -8,6 +8,7 @@ export interface CatalogEntry {
   readonly name: string;
   /** Lessons and puzzles are numbered separately. Corner cases have no number. */
   readonly number: number | undefined;
+  /** Names the topic or the situation. It is on screen during the question, so it must not state the outcome. */
   readonly title: string;
   /** Other terms that a search finds the entry by. */
   readonly keywords: readonly string[];
@@ -44,7 +45,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
       lesson("six-seconds", "Replication lag", ["catch-up", "log replication", "state machine replication"]),
       lesson("what-is-an-embedding", "Embeddings", ["similarity"]),
       lesson("just-saved", "Read-your-writes consistency", ["session guarantee"]),
-      lesson("cut-off-shop", "Stale reads", ["follower reads"]),
+      lesson("cut-off-shop", "Follower reads", ["Stale reads"]),
       cornerCase("slow-replica", "Synchronous replication", ["straggler"]),
       cornerCase("write-spike", "Lag under load", ["backlog"]),
       cornerCase("write-ceiling", "Read scaling", ["throughput"]),
@@ -57,7 +58,11 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
       lesson("who-leads", "Leader election", ["Raft", "term", "failover"]),
       lesson("who-can-save", "Partitions and split brain", ["CAP", "minority", "cut"]),
       lesson("forty-orders", "Asynchronous failover", ["durability", "rollback"]),
-      lesson("week-asleep", "Raft’s election restriction", ["leader completeness", "up-to-date log"]),
+      lesson("week-asleep", "Raft’s voting rule", [
+        "Raft’s election restriction",
+        "leader completeness",
+        "up-to-date log",
+      ]),
       lesson("log-repair", "Log repair", [
         "Raft",
         "nextIndex",
@@ -144,7 +149,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
     title: "Sharding",
     entries: [
       lesson("one-dead-machine", "Scatter-gather queries", ["hedging", "tail latency"]),
-      lesson("one-leader-of-six", "Fault isolation", ["blast radius"]),
+      lesson("one-leader-of-six", "One leader per shard", ["Fault isolation", "blast radius"]),
       lesson("six-times-the-saves", "Horizontal scaling", ["throughput"]),
       lesson("seventh-machine", "Rebalancing", ["resharding", "data movement"]),
       lesson("hash-ring", "Consistent hashing", ["hash ring", "virtual nodes", "modulo"]),
@@ -160,7 +165,12 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
     entries: [
       lesson("all-restart", "Rolling restarts", ["leadership transfer"]),
       lesson("retry-storm", "Overload and retries", ["retry storm", "metastable failure", "goodput", "backoff"]),
-      lesson("bad-delete", "Replication is not a backup", ["restore", "point-in-time recovery", "PITR"]),
+      lesson("bad-delete", "An accidental delete", [
+        "Replication is not a backup",
+        "restore",
+        "point-in-time recovery",
+        "PITR",
+      ]),
       puzzle("end-the-storm", "End a retry storm", ["overload", "goodput"]),
       cornerCase("corrupt-disk", "Disk corruption", ["checksum"]),
     ],
@@ -175,7 +185,8 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
   {
     title: "Real databases",
     entries: [
-      lesson("not-yet-searchable", "Acknowledged but not searchable", [
+      lesson("not-yet-searchable", "Index refreshes", [
+        "Acknowledged but not searchable",
         "refresh interval",
         "near real-time",
         "OpenSearch",
@@ -188,7 +199,13 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
         "OpenSearch",
         "Qdrant",
       ]),
-      lesson("unclean-election", "Unclean election", ["controller", "stale replica", "forced promotion", "Kafka"]),
+      lesson("unclean-election", "When both replicas crash", [
+        "Unclean election",
+        "controller",
+        "stale replica",
+        "forced promotion",
+        "Kafka",
+      ]),
       lesson("leases-and-fencing", "Leases and fencing", [
         "controller",
         "fencing token",

@@ -5,6 +5,7 @@ import { micros } from "../../base/units.ts";
 import { MODEL_VERSION } from "../../model/protocol/config.ts";
 import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../model/protocol/session.ts";
+import { CHOICE_ORDER, upgradeGuesses } from "../lessons/choiceOrder.ts";
 import { actionCodec } from "../scenarios/actionSchema.ts";
 import { commandsToActions } from "../scenarios/commandsToActions.ts";
 import { parseDuration, serializeDuration } from "../scenarios/duration.ts";
@@ -87,7 +88,9 @@ const document = strictRecord({
   branch: z.optional(nonEmptyString),
   branches: z.optional(listSchema(branch)),
   scene: z.optional(savedScene),
-  within: z.optional(strictRecord({ lesson: nonEmptyString, scene: savedScene })),
+  within: z.optional(
+    strictRecord({ lesson: nonEmptyString, scene: savedScene, choiceOrder: z.optional(z.literal(CHOICE_ORDER)) }),
+  ),
   puzzle: z.optional(savedPuzzle),
 });
 
@@ -128,6 +131,12 @@ function decodeScene({ guesses, ...scene }: NonNullable<LinkDocument["scene"]>):
   return { ...scene, guesses: guesses.map((guess) => guess ?? undefined) };
 }
 
+function decodeParentLesson({ lesson, scene, choiceOrder }: NonNullable<LinkDocument["within"]>): RunContent["within"] {
+  const saved = decodeScene(scene);
+  const guesses = choiceOrder === undefined ? upgradeGuesses(lesson, saved.guesses) : saved.guesses;
+  return { lesson, scene: { ...saved, guesses } };
+}
+
 function puzzleDocument(puzzle: Puzzle): z.infer<typeof savedPuzzle> {
   const { from, until, friend } = puzzle;
   return { ...puzzleToFile(puzzle), from: serializeDuration(from), until: serializeDuration(until), friend };
@@ -162,7 +171,7 @@ export function serializeRunDocument(content: RunContent): string {
     branch: name,
     branches: branches.length === 0 ? undefined : branches.map((kept) => branchDocument(kept, inputs)),
     scene: scene && sceneDocument(scene),
-    within: within && { lesson: within.lesson, scene: sceneDocument(within.scene) },
+    within: within && { lesson: within.lesson, scene: sceneDocument(within.scene), choiceOrder: CHOICE_ORDER },
     puzzle: puzzle && puzzleDocument(puzzle),
   };
   // JSON.stringify omits undefined properties.
@@ -237,7 +246,7 @@ function decodeContent(found: LinkDocument): LinkResult {
       branches,
       ...(chapter === undefined ? {} : { chapter }),
       ...(scene === undefined ? {} : { scene: decodeScene(scene) }),
-      ...(within === undefined ? {} : { within: { lesson: within.lesson, scene: decodeScene(within.scene) } }),
+      ...(within === undefined ? {} : { within: decodeParentLesson(within) }),
       ...(puzzle === undefined ? {} : { puzzle }),
     },
   };

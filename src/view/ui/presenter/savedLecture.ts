@@ -1,5 +1,7 @@
 /** Saves a lecture's lesson, scene, timers, votes and exercises in the browser, so that it resumes after a reload. */
 import * as z from "zod/mini";
+import { deepEqual } from "../../../base/equality.ts";
+import { CHOICE_ORDER, REVERSED_QUESTIONS, upgradeChoice, upgradeGuesses } from "../../../data/lessons/choiceOrder.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../data/link/runDocument.ts";
 import { getHistoryLectureId, loadLectureText, storeLecture } from "../../storage/lectureStorage.ts";
 import {
@@ -26,7 +28,7 @@ const guess = z.union([z.number(), z.array(z.number())]);
 const place = z.object({
   name: z.string(),
   seed: z.number(),
-  /** The serialized lesson, or null if it is built in. */
+  /** The serialized lesson, or null if it has the scenes of the built-in lesson. */
   text: z.nullable(z.string()),
   at: natural,
   step: z.enum(LESSON_PHASES),
@@ -40,22 +42,24 @@ const turn = z.object({
   isRevealed: z.boolean(),
 });
 
+const savedVotes = z.object({
+  first: count,
+  second: z.nullish(count),
+  talkingSince: z.nullish(z.number()),
+  phones: z.optional(z.record(z.string(), z.tuple([answerPlace, answerPlace]))),
+  isExplained: z.optional(z.boolean()),
+});
+
+type SavedVotes = z.infer<typeof savedVotes>;
+
 const savedLectureSchema = z.object({
   leftAt: z.number(),
   began: z.number(),
   course: z.nullable(z.object({ began: z.number(), minute: z.number() })),
   /** Missing in lectures that were saved before model version 8. */
   followedLecture: z.nullish(z.string()),
-  votes: z.record(
-    z.string(),
-    z.object({
-      first: count,
-      second: z.nullish(count),
-      talkingSince: z.nullish(z.number()),
-      phones: z.optional(z.record(z.string(), z.tuple([answerPlace, answerPlace]))),
-      isExplained: z.optional(z.boolean()),
-    }),
-  ),
+  choiceOrder: z.optional(z.literal(CHOICE_ORDER)),
+  votes: z.record(z.string(), savedVotes),
   turns: z.optional(z.record(z.string(), turn)),
   place: z.nullable(place),
 });
@@ -74,13 +78,13 @@ function capturePosition(state: ViewState, realNow: number) {
   const [lesson, progress] =
     within === undefined ? [state.lesson, selectLessonProgress(state)] : [within.lesson, within.left];
   if (lesson === undefined || progress === undefined) return null;
+  // A link can hold another version of a built-in lesson, and the guesses belong to that version.
+  const builtIn = loadBuiltInLesson(lesson.name);
+  const isBuiltIn = !("problem" in builtIn) && deepEqual(builtIn.chapter.scenes, progress.chapter.scenes);
   return {
     name: lesson.name,
     seed: lesson.inputs.config.seed,
-    text:
-      "problem" in loadBuiltInLesson(lesson.name)
-        ? serializeRunDocument(serializeLesson(lesson, progress.chapter))
-        : null,
+    text: isBuiltIn ? null : serializeRunDocument(serializeLesson(lesson, progress.chapter)),
     at: progress.at,
     step: progress.step,
     guesses: progress.guesses,
@@ -100,10 +104,36 @@ export function serializeLecture(state: ViewState, presenting: Lecture, realNow:
     began,
     course,
     followedLecture,
+    choiceOrder: CHOICE_ORDER,
     votes,
     turns,
     place: capturePosition(state, realNow),
   });
+}
+
+function upgradeVotes(question: string, votes: SavedVotes): SavedVotes {
+  const length = REVERSED_QUESTIONS.get(question);
+  if (length === undefined) return votes;
+  const moveHands = (hands: SavedVotes["first"]) =>
+    Array.from({ length }, (_, at) => hands[upgradeChoice(question, at)] ?? null);
+  const moveVote = (vote: number | null) => (vote === null ? null : upgradeChoice(question, vote));
+  const phones: SavedVotes["phones"] = {};
+  for (const [tag, [first, second]] of Object.entries(votes.phones ?? {}))
+    phones[tag] = [moveVote(first), moveVote(second)];
+  return { ...votes, first: moveHands(votes.first), second: votes.second && moveHands(votes.second), phones };
+}
+
+function upgradeChoiceOrder(saved: SavedLecture): SavedLecture {
+  if (saved.choiceOrder === CHOICE_ORDER) return saved;
+  const { votes, place } = saved;
+  return {
+    ...saved,
+    choiceOrder: CHOICE_ORDER,
+    votes: Object.fromEntries(
+      Object.entries(votes).map(([question, cast]) => [question, upgradeVotes(question, cast)]),
+    ),
+    place: place && { ...place, guesses: upgradeGuesses(place.name, place.guesses) },
+  };
 }
 
 /** Returns undefined if the text is invalid, or was saved too long before `realNow` (epoch milliseconds). */
@@ -111,7 +141,7 @@ export function parseSavedLecture(text: string | undefined, realNow: number): Sa
   if (text === undefined) return undefined;
   try {
     const { success, data } = savedLectureSchema.safeParse(JSON.parse(text));
-    return success && realNow - data.leftAt < MAX_RESUME_AGE_MS ? data : undefined;
+    return success && realNow - data.leftAt < MAX_RESUME_AGE_MS ? upgradeChoiceOrder(data) : undefined;
   } catch {
     // The text is damaged, so the lecture starts from the beginning.
     return undefined;

@@ -1,5 +1,6 @@
 // Checks that a reload resumes a lesson at the same scene, with the same question and guesses.
 import { expect, it, onTestFinished, vi } from "vitest";
+import { createPausedRunContent } from "../../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../src/data/link/runDocument.ts";
 import { tryCommand } from "../../../../src/view/controllers/tryCommand.ts";
 import { getStopTime, selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
@@ -99,4 +100,18 @@ it("returns to the lesson from its sandbox after a reload", async () => {
   await vi.waitFor(() => {
     expect(selectLessonProgress(next.store.getState())).toMatchObject({ step: "over", guesses: [undefined, 160] });
   });
+});
+
+it("translates the parent lesson's guesses only in a link that was saved with the reversed order of choices", () => {
+  const lesson = loadBuiltInLesson("again/leases-and-fencing");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  const text = serializeRunDocument({
+    ...createPausedRunContent(lesson.inputs, lesson.at),
+    within: { lesson: "leases-and-fencing", scene: { at: 4, step: "stop", guesses: [undefined, 0, undefined, 2] } },
+  });
+  const withGuesses = (first: number) => ({
+    content: { within: { scene: { guesses: [undefined, first, undefined, 2] } } },
+  });
+  expect(parseRunDocument(text)).toMatchObject(withGuesses(0));
+  expect(parseRunDocument(text.replace(',"choiceOrder":2', ""))).toMatchObject(withGuesses(1));
 });

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../src/base/units.ts";
+import { REVERSED_QUESTIONS } from "../../../../src/data/lessons/choiceOrder.ts";
 import { isLectureId, type Lecture } from "../../../../src/view/store/lectureState.ts";
 import {
   createLessonProgress,
@@ -11,7 +12,11 @@ import {
   resumeLessonProgress,
 } from "../../../../src/view/store/lessonProgress.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
-import { type LoadedLesson, loadBuiltInLessons } from "../../../../src/view/ui/lessons/builtInLessons.ts";
+import {
+  type LoadedLesson,
+  loadBuiltInLesson,
+  loadBuiltInLessons,
+} from "../../../../src/view/ui/lessons/builtInLessons.ts";
 import {
   parseSavedLecture,
   restoreLectureLesson,
@@ -94,4 +99,46 @@ it("rejects invalid text and expired lectures", () => {
     }),
     { numRuns: 100 },
   );
+});
+
+function loadLesson(name: string): LoadedLesson {
+  const lesson = loadBuiltInLesson(name);
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  return lesson;
+}
+
+it("keeps guesses and votes with their choices in a lecture that was saved with the reversed order", () => {
+  // Three hands and one phone said "no" to the first question, which was option 1.
+  const votes = {
+    "leases-and-fencing 1": { first: [3], second: [2, 9], phones: { a: [0, null] } },
+    "leases-and-fencing 3": { first: [1, 2, 3] },
+  };
+  const guesses = [null, 0, null, 2];
+  const place = { name: "leases-and-fencing", seed: 1, text: null, at: 3, step: "answered", guesses, began: 0 };
+  const saved = parseSavedLecture(JSON.stringify({ leftAt: 0, began: 0, course: null, votes, place }), 0);
+  expect(loadLesson(place.name).chapter.scenes[1]?.ask).toMatchObject({ choices: [{ say: "yes" }, { say: "no" }] });
+  expect(saved?.place?.guesses).toEqual([null, 1, null, 2]);
+  expect(saved && restoreVotes(saved)).toEqual({
+    "leases-and-fencing 1": { first: [undefined, 3], second: [9, 2], phones: { a: [1, null] } },
+    "leases-and-fencing 3": { first: [1, 2, 3] },
+  });
+  expect(parseSavedLecture(JSON.stringify(saved), 0)).toEqual(saved);
+});
+
+it.each([...REVERSED_QUESTIONS])("the reversed question %s has %i choices", (key, count) => {
+  const [name = "", scene] = key.split(" ");
+  expect(loadLesson(name).chapter.scenes[Number(scene)]?.ask).toHaveProperty("choices.length", count);
+});
+
+it("saves the whole lesson only if it differs from the built-in lesson of the same name", () => {
+  const presenting = { lecture: id, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
+  const save = (lesson: LoadedLesson) => {
+    const state = { ...createViewStore().getState(), lesson, course: begunOf(lesson), presenting };
+    return parseSavedLecture(serializeLecture(state, presenting, 0), 0)?.place;
+  };
+  const builtIn = loadLesson("unclean-election");
+  const scenes = builtIn.chapter.scenes.slice(1);
+  const other = save({ ...builtIn, chapter: { ...builtIn.chapter, scenes } });
+  expect(save(builtIn)?.text).toBeNull();
+  expect(other && restoreLectureLesson(other)).toMatchObject({ chapter: { scenes } });
 });
