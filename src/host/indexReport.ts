@@ -24,7 +24,8 @@ const cache = new WeakMap<AnyHostedRun, Map<ReplicaId, CachedEvaluation>>();
 function buildCacheKey({ config }: ClusterView, { incarnation, status }: Member): string {
   const { searchableIndex, digest } = status.refresh ?? { searchableIndex: status.lastApplied, digest: status.digest };
   const { searchIndex } = config.cluster;
-  return [incarnation, searchableIndex, digest.high, digest.low, JSON.stringify(searchIndex)].join(" ");
+  const isRebuilding = status.indexRebuild !== undefined;
+  return [incarnation, searchableIndex, digest.high, digest.low, isRebuilding, JSON.stringify(searchIndex)].join(" ");
 }
 
 /** Evaluates one replica's index, using the cached result if it is still valid. */

@@ -5,6 +5,7 @@ import { shardName, shardNamed } from "../../model/protocol/shards.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
 import { setMembersProblem } from "./addedReplicas.ts";
 import { ALIASES, isRandomFaults } from "./aliases.ts";
+import { insertTimeProblem } from "./clusterOptions.ts";
 import { suggestMemberName } from "./didYouMean.ts";
 import { parseDuration } from "./duration.ts";
 import { invertAction } from "./inverseAction.ts";
@@ -168,7 +169,10 @@ function verbProblem(topology: Topology, path: JsonPath, action: ActionFile): Pr
       return clientsProblem(topology, [...path, "clients"], action.clients);
     case "setSearchIndex":
       // In a sharded cluster, these names refer to each shard's replicas, not to machines.
-      return indexProblem({ ...topology, machines: undefined }, path, action.replicas);
+      return (
+        indexProblem({ ...topology, machines: undefined }, path, action.replicas) ??
+        insertTimeProblem(path, action.insertTime)
+      );
     case "write":
     case "delete":
     case "read":

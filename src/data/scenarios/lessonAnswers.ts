@@ -25,7 +25,7 @@ export function formatMeasureValue({ of }: Measure, value: number): string {
   if (of === "linearizable") return value === 1 ? "linearizable" : "not linearizable";
   // Round down, so that imperfect recall never shows as 100.
   if (of === "recall") return String(Math.floor(value));
-  if (of === "lag" || of === "lagAtEnd") return `${value.toFixed(1)} s`;
+  if (of === "lag" || of === "lagAtEnd" || of === "indexReadyAfter") return `${value.toFixed(1)} s`;
   return String(value);
 }
 

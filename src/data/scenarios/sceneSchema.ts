@@ -103,6 +103,7 @@ const measure = unionCodec("of", [
   measureCodec("writeTime", {}),
   measureCodec("lag", { replica }),
   measureCodec("lagAtEnd", { replica }),
+  measureCodec("indexReadyAfter", { replica }),
   measureCodec("queue", { replica }),
   measureCodec("lacks", { replica }),
   measureCodec("rejections", { replica }),

@@ -1,4 +1,5 @@
 /** The functions that run a replica. They are the same in every thread, so the history is the same too. */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import { interleave, type Machine } from "../../base/interleave.ts";
 import { type RngState, rngStream, Stream } from "../../base/rng.ts";
@@ -15,6 +16,7 @@ import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol
 import type { Disk } from "../protocol/log.ts";
 import type { ObservedState, ReplicaWork, StepRecord, WorkOutcome } from "../protocol/replicaWork.ts";
 import type { Effect, FaultConditions, ReplicaInput, ReplicaStatus } from "../protocol/step.ts";
+import { startIndexRebuild } from "../replica/indexRebuild.ts";
 import { processInput } from "../replica/simulatedMachine.ts";
 import { createReplica, type ReplicaState } from "../replica/state.ts";
 import { observeState, statusOf } from "../replica/status.ts";
@@ -83,7 +85,10 @@ export interface ReplicaStartParams {
 export function startReplica(order: ReplicaStartParams, config: ClusterConfig, disk: Disk): AnyReplica {
   const { id, seed, incarnation, at, conditions } = order;
   const rng = rngStream(seed, Stream.replica, id, incarnation);
-  return RUNTIMES[kindOfCluster(config)].create(id, config, disk, rng, at, conditions);
+  const replica = RUNTIMES[kindOfCluster(config)].create(id, config, disk, rng, at, conditions);
+  // The run begins with finished indexes.
+  if (incarnation > 1 || at > 0) startIndexRebuild(replica, replica.store.items.size, at);
+  return replica;
 }
 
 /** The functions that run this replica: those for leader-based clusters, or those for clusters without. */

@@ -2,7 +2,8 @@
  * Reports notable events ("facts"): numbers each one, updates the run's counters and notifies the observers. The run's
  * own facts have integer sequence numbers, which do not depend on the observers.
  */
-import type { ClientId, ReplicaId } from "../../base/ids.ts";
+import { present } from "../../base/assert.ts";
+import { type ClientId, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import {
   type ClientEvent,
@@ -15,6 +16,7 @@ import {
 import { recordAcknowledged } from "./acknowledgedItems.ts";
 import { trackMembershipEvent } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
+import { recordRebuildChange } from "./rebuildRecords.ts";
 import type { ClusterState } from "./state.ts";
 import type { UserWrite, World } from "./world.ts";
 
@@ -52,6 +54,10 @@ export function reportReplicaEvent(state: ClusterState, at: Micros, replicaId: R
   if (fact.kind === "becameLeader") counters.leaderChanges += 1;
   else if (fact.kind === "rolledBack") counters.entriesRolledBack += fact.to - fact.from + 1;
   else if (fact.kind === "snapshotInstalled") counters.entriesRolledBack += fact.undone;
+  else if (fact.kind === "indexRebuildStarted" || fact.kind === "indexRebuildEnded") {
+    const member = present(state.members[slotOf(replicaId)], "the replica that reports an event");
+    recordRebuildChange(state, member, fact.kind === "indexRebuildStarted", at);
+  }
   const ended =
     state.group === undefined ? undefined : trackMembershipEvent(state.group, replicaId, fact, state.config.cluster);
   emit(state, at, { source: "replica", replicaId, fact });

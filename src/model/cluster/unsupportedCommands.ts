@@ -105,11 +105,12 @@ function validateNprobe({ shards }: RunConfig, { nprobe }: CommandOfKind<"setNpr
 
 function validateIndex({ index }: CommandOfKind<"setSearchIndex">): Problem {
   if (index === undefined) return undefined;
-  const { m, efConstruction, ef, replicas } = index;
+  const { m, efConstruction, ef, insertTime = ZERO, replicas } = index;
   return (
     checkIntegerRange("m", m, INDEX_LIMITS.m) ??
     checkIntegerRange("efConstruction", efConstruction, INDEX_LIMITS.efConstruction) ??
     checkIntegerRange("ef", ef, INDEX_LIMITS.ef) ??
+    checkDurationRange("insertTime", "The rebuild time per vector", insertTime, LIMITS.insertTime) ??
     (replicas.length === 0 ? problem("replicas", "Choose at least one replica to use the index.") : undefined)
   );
 }

@@ -6,7 +6,7 @@ import type { ClusterConfig } from "../protocol/config.ts";
 import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
 import type { Embedding, Neighbour, WriteOperation } from "../protocol/item.ts";
 import type { Hint, StoredVersion } from "../protocol/leaderless.ts";
-import type { Disk, RequestId } from "../protocol/log.ts";
+import { BLANK_SNAPSHOT_INDEX, type Disk, type RequestId } from "../protocol/log.ts";
 import type { FaultConditions } from "../protocol/step.ts";
 import { createItemStore } from "../replica/itemStore.ts";
 import type { MachineState } from "../replica/machineState.ts";
@@ -92,6 +92,8 @@ export interface LeaderlessState extends MachineState, VersionStore {
   readonly lastApplied: LogIndex;
   /** When the replica last started. It identifies this incarnation in stamps and messages. */
   readonly life: Micros;
+  /** True if the replica was wiped or added later, and so gets its data from the other replicas item by item. */
+  readonly startedEmpty: boolean;
   hints: readonly Hint[];
   /**
    * The hint delivery in flight to each replica. It covers hints up to the id `operation`, and times out at `until`.
@@ -145,6 +147,7 @@ export function createLeaderlessReplica(
     commitIndex: logIndex(0),
     lastApplied: logIndex(0),
     life: at,
+    startedEmpty: snapshot.lastIncludedIndex === BLANK_SNAPSHOT_INDEX,
     store: createItemStore(snapshot),
     versions: new Map(),
     leaves: buildMerkleTree(snapshot),
@@ -168,6 +171,7 @@ export function createLeaderlessReplica(
     busyUntil: ZERO,
     lateBy: ZERO,
     deferred: [],
+    indexRebuild: undefined,
   };
   for (const [item, held] of peerDisk?.versions ?? []) setVersions(state, item, held);
   applyIndexSetting(state);

@@ -2,6 +2,7 @@
  * The program of a replica in a leaderless cluster, as in Dynamo (DeCandia and others 2007) and Cassandra. It uses no
  * clock and no I/O, and draws random numbers only from the stream in its state.
  */
+
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { earlier, type Micros, NEVER, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
@@ -10,6 +11,7 @@ import { type HeldVersions, LEADERLESS_KINDS, type LeaderlessMessage } from "../
 import type { Message } from "../protocol/messages.ts";
 import type { Effect, ReplicaInput, ReplicaStatus } from "../protocol/step.ts";
 import { EffectBuffer } from "../replica/effectBuffer.ts";
+import { cancelUnneededRebuild } from "../replica/indexRebuild.ts";
 import { lastSyncEnd, nextSyncEnd, type ReplicaProgram, type SyncEffects } from "../replica/machineState.ts";
 import { applyIndexSetting } from "../replica/searchIndex.ts";
 import { machineTimer, nextTimerBefore, TIMER_INPUTS } from "../replica/timerScheduling.ts";
@@ -168,6 +170,7 @@ function configure(context: StepContext, config: ClusterConfig): void {
     planFetches(state, at);
   }
   applyIndexSetting(state);
+  cancelUnneededRebuild(state, at);
   const onlyLast = leaderlessConfigOf(config).conflictRule === "lastWrite";
   // With another conflict rule, items with several versions are shown differently.
   for (const [id, held] of [...state.versions]) {
@@ -261,6 +264,7 @@ export function leaderlessStatus(state: LeaderlessState): ReplicaStatus {
     inboxDepth: inbox.length,
     quarantined: false,
     ...streamingStatus(state),
+    ...(state.indexRebuild && { indexRebuild: state.indexRebuild.progress }),
     nextTimerAt: nextLeaderlessTimerAt(state),
     freshUntil: NEVER,
   };

@@ -1,4 +1,5 @@
 /** One step of a replica in progress: the state that it changes, its time, and its effects so far. */
+
 import type { Address } from "../../base/ids.ts";
 import { earlier, type Micros, NEVER } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
@@ -6,6 +7,7 @@ import type { ReplicaEvent } from "../protocol/events.ts";
 import type { Hint, StoredVersion } from "../protocol/leaderless.ts";
 import type { ClientAnswer, Message } from "../protocol/messages.ts";
 import type { Effect } from "../protocol/step.ts";
+import { extendIndexRebuild } from "../replica/indexRebuild.ts";
 import { localClock } from "../replica/state.ts";
 import { MAX_VERSIONS, mergeVersion } from "./conflictResolution.ts";
 import type { LeaderlessState, OpenOperation } from "./state.ts";
@@ -40,9 +42,14 @@ export function isExpiredTombstone({ state, at }: StepContext, { item, version }
   return version.stamp.at + leaderlessConfigOf(state.config).tombstoneGrace <= localClock(state, at);
 }
 
+/** True for an item that was written before this replica started. A replica with a log would get it in a snapshot. */
+function isOlderItem({ life }: LeaderlessState, { item, version: { stamp } }: StoredVersion): boolean {
+  return item !== undefined && (stamp === undefined || stamp.at < life);
+}
+
 /** Stores the `versions` that are new, in memory and on disk, unless this replica refuses writes. */
 export function storeVersions(context: StepContext, versions: readonly StoredVersion[]): void {
-  const { state, effects } = context;
+  const { state, at, effects } = context;
   if (state.conditions.refusesWrites) return;
   const { conflictRule } = leaderlessConfigOf(state.config);
   for (const version of versions) {
@@ -53,6 +60,7 @@ export function storeVersions(context: StepContext, versions: readonly StoredVer
     if (held === before) continue;
     if (before.length === MAX_VERSIONS && held.length === MAX_VERSIONS) report(context, { kind: "versionDropped", id });
     setVersions(state, id, held);
+    if (state.startedEmpty && before.length === 0 && isOlderItem(state, version)) extendIndexRebuild(state, at);
     effects.push({ kind: "persist", change: { kind: "versions", id, held } });
   }
 }

@@ -146,6 +146,18 @@ function lostWritesGauge(state: ClusterState, span: GaugeSpan, wanted: "lost" | 
   return { observer, read };
 }
 
+/** Seconds until the replica's last rebuild of its index ends; null if none ends, or another has started since. */
+function indexReadyGauge({ from, to }: GaugeSpan, replica: ReplicaId): ObservingGauge {
+  let readyAfter: number | null = null;
+  const fact = (event: ClusterEvent) => {
+    if (event.source !== "replica" || event.replicaId !== replica || event.at < from || event.at >= to) return;
+    if (event.fact.kind === "indexRebuildStarted") readyAfter = null;
+    else if (event.fact.kind === "indexRebuildEnded" && event.fact.isComplete)
+      readyAfter = toSeconds(between(from, event.at));
+  };
+  return { observer: { fact }, read: () => readyAfter };
+}
+
 /** Gauge of the highest value that the function `now` returns at any reading, the last one included. */
 function maximumGauge(now: () => number): ObservingGauge {
   let most = 0;
@@ -200,6 +212,8 @@ export function createGauge(
       return maximumGauge(createLagReader(state, measure.replica, measure.of));
     case "lagAtEnd":
       return { observer: {}, read: createLagReader(state, measure.replica, "lag") };
+    case "indexReadyAfter":
+      return indexReadyGauge(span, measure.replica);
     case "lacks":
       return { observer: {}, read: createLagReader(state, measure.replica, "lacks") };
     case "rejections":

@@ -24,7 +24,10 @@ function computeCapacity(state: ClusterState, running: readonly Member[]): numbe
   const needsLeader = cluster.readPolicy === "leader" || cluster.readPolicy === "linearizable";
   const total = running
     .filter((member) => !needsLeader || member === liveLeader(state))
-    .map(({ id, conditions }) => (searchTime(cluster, id, workload.k) + cluster.processingCost) * conditions.slowFactor)
+    .map(({ id, conditions, status }) => {
+      const search = searchTime(cluster, id, workload.k, status.indexRebuild !== undefined);
+      return (search + cluster.processingCost) * conditions.slowFactor;
+    })
     .reduce((sum, time) => sum + seconds(1) / time, 0);
   const replicasPerSearch = cluster.readPolicy === "quorum" ? cluster.readQuorum : 1;
   return Number.isFinite(total) ? total / replicasPerSearch : undefined;

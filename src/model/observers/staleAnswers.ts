@@ -122,7 +122,8 @@ export function checkSearch(
   const excused =
     hits === best.length ? 0 : displacedByNewerWrites({ best, k, neighbours, isUnconfirmed, held }).length;
   const absent = best.filter((item) => !found.has(item.id) && hasPlaceFor(neighbours, k, item));
-  // An exact search finds every item that has a place in the answer.
+  // An exact search finds every item that has a place in the answer. That includes a search during a rebuild of the
+  // index, whose answer therefore has no skipped item either.
   const isApproximate = indexSettingsOf(cluster, by.answeredBy) !== undefined;
   // While two embedding models are in use, a search passes over the items of the other model, though they are there.
   const passesOver: VersionPresence = truth.peers !== undefined && truth.isMixed ? "lacking" : "held";

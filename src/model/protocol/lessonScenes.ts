@@ -52,6 +52,7 @@ export type Measure = {
   | { readonly of: "writeTime" } // Median time in milliseconds from a write's request to its acknowledgement.
   | { readonly of: "lag" | "queue"; readonly replica: ReplicaId } // The highest value: lag in seconds, queue in entries.
   | { readonly of: "lagAtEnd"; readonly replica: ReplicaId } // Seconds of lag at the end.
+  | { readonly of: "indexReadyAfter"; readonly replica: ReplicaId } // Seconds until its last index rebuild ends.
   | { readonly of: "lacks"; readonly replica: ReplicaId } // Log entries that the replica lacks at the end; in a leaderless cluster, items.
   | { readonly of: LogMeasureName; readonly replica: ReplicaId }
   | { readonly of: "leader" } // The number of the replica that leads at the end; 0 for nobody.

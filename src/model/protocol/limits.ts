@@ -48,6 +48,8 @@ export const LIMITS = {
   retryBudget: { min: 0, max: 1 },
   queueTimeout: { min: ZERO, max: MAX_DURATION },
   refreshInterval: { min: ZERO, max: MAX_DURATION },
+  /** Time per item in a rebuild of the search index. */
+  insertTime: { min: ZERO, max: seconds(1) },
   /** A controller's `failoverAfter`, `maxLag` and `lease`. Noticing a broken TCP connection can take 15 minutes. */
   controllerTimeout: { min: millis(1), max: seconds(3_600) },
   /** A controller's other delays, and the waits for a silent predecessor. */

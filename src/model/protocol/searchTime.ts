@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { earlier, type Micros, micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "./config.ts";
-import { indexSettingsOf } from "./effectiveConfig.ts";
+import { usableIndexOf } from "./effectiveConfig.ts";
 
 /** The settings that determine how long a search takes. */
 export type SearchCosts = Pick<ClusterConfig, "scanTime" | "visitTime" | "searchIndex">;
@@ -24,9 +24,9 @@ export function searchBreadth({ ef }: { readonly ef: number }, k: number): numbe
  * The virtual time that the replica `id` needs to find the `k` nearest items. An index search is capped at the cost of
  * an exact search, if that cost is not zero.
  */
-export function searchTime(costs: SearchCosts, id: ReplicaId, k: number): Micros {
+export function searchTime(costs: SearchCosts, id: ReplicaId, k: number, isRebuilding = false): Micros {
   const { scanTime = ZERO, visitTime = ZERO } = costs;
-  const index = indexSettingsOf(costs, id);
+  const index = usableIndexOf(costs, id, isRebuilding);
   if (index === undefined) return scanTime;
   const visiting = micros(visitTime * searchBreadth(index, k));
   return scanTime === 0 ? visiting : earlier(visiting, scanTime);

@@ -3,7 +3,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import type { SearchCosts } from "../protocol/searchTime.ts";
-import type { Effect, FaultConditions, ReplicaInput } from "../protocol/step.ts";
+import type { Effect, FaultConditions, IndexRebuild, ReplicaInput } from "../protocol/step.ts";
 
 /** Effects that happen later than their step: when the work is done, or when the disk has finished a sync. */
 export interface DeferredEffects {
@@ -28,6 +28,8 @@ export interface MachineState {
   deferred: DeferredEffects[];
   /** The syncs of the disk in progress, the oldest first. */
   readonly syncs: readonly unknown[];
+  /** The rebuild of the search index in progress. `isReported` is true once the run has been told of its start. */
+  indexRebuild: { progress: IndexRebuild; isReported: boolean } | undefined;
 }
 
 /** True if a sync of the disk takes time on this replica. */

@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import type { RngState } from "../../base/rng.ts";
 import type { ClusterConfig, SearchIndexConfig } from "../protocol/config.ts";
-import { indexSettingsOf } from "../protocol/effectiveConfig.ts";
+import { indexSettingsOf, usableIndexOf } from "../protocol/effectiveConfig.ts";
 import type { IndexProgress, IndexSize, SearchPath } from "../protocol/indexReports.ts";
 import type { Embedding } from "../protocol/item.ts";
 import { approximateNearest, type IndexedItems, indexCounts, stepsOfSearch } from "../vector/approximateSearch.ts";
@@ -19,6 +19,7 @@ interface Searcher {
   readonly rng: RngState;
   readonly store: ItemStore;
   readonly refresh?: { readonly store: ItemStore } | undefined;
+  readonly indexRebuild?: object | undefined;
 }
 
 /** The store that searches use: with a refresh interval, the items as of the last refresh. */
@@ -70,10 +71,11 @@ export function inheritJournal(store: ItemStore, { journal }: ItemStore): void {
   store.journal = journal;
 }
 
+/** The index that searches use now; undefined if they are exact. */
 function indexedOf(searcher: Searcher): IndexedItems | undefined {
-  const { config, id } = searcher;
+  const { config, id, indexRebuild } = searcher;
   const { journal, items } = searchedStoreOf(searcher);
-  const index = indexSettingsOf(config, id);
+  const index = usableIndexOf(config, id, indexRebuild !== undefined);
   return index === undefined || journal === undefined
     ? undefined
     : { journal, index, items, owner: graphOwner(id, config.shard) };
@@ -113,8 +115,9 @@ function progressOf(journal: Journal, index: SearchIndexConfig): IndexProgress {
 
 /** The number of insertions that this thread's copy of the index already has, and the number of all. */
 export function indexProgress(searcher: Searcher): IndexProgress {
-  const indexed = indexedOf(searcher);
-  return indexed === undefined ? NOTHING_TO_DO : progressOf(indexed.journal, indexed.index);
+  const { journal } = searchedStoreOf(searcher);
+  const index = indexSettingsOf(searcher.config, searcher.id);
+  return index === undefined || journal === undefined ? NOTHING_TO_DO : progressOf(journal, index);
 }
 
 /**

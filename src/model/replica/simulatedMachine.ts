@@ -10,6 +10,7 @@ import { entryCountOf, type Message } from "../protocol/messages.ts";
 import { type SearchCosts, searchesTakeTime, searchTime } from "../protocol/searchTime.ts";
 import type { Effect, FaultConditions, ReplicaInput } from "../protocol/step.ts";
 import { dropExpiredReads, enqueueInput } from "./inbox.ts";
+import { applyPause, handleIndexTimer } from "./indexRebuild.ts";
 import { type DeferredEffects, hasSlowSync, type MachineState, type ReplicaProgram } from "./machineState.ts";
 import { releaseAt } from "./timerScheduling.ts";
 
@@ -59,6 +60,8 @@ function isOccupied(state: MachineState, at: Micros): boolean {
 function changeConditions(state: MachineState, conditions: FaultConditions, at: Micros): readonly Effect[] {
   const resumed = state.conditions.paused && !conditions.paused;
   state.conditions = conditions;
+  const { indexRebuild } = state;
+  if (indexRebuild !== undefined) indexRebuild.progress = applyPause(indexRebuild.progress, conditions.paused, at);
   // Effects that were due during the pause leave now.
   if (resumed) {
     state.busyUntil = later(state.busyUntil, at);
@@ -74,6 +77,7 @@ function timer<State extends MachineState>(
   at: Micros,
 ): readonly Effect[] {
   if (input.timer === "release") return release(program, state, at);
+  if (input.timer === "index") return handleIndexTimer(state);
   if (input.timer !== "work") return work(program, state, input, at);
   const count = dropExpiredReads(state, at);
   const next = state.inbox.shift();
@@ -85,14 +89,20 @@ function timer<State extends MachineState>(
 type Costs = SearchCosts & Pick<ClusterConfig, "processingCost">;
 
 /** Virtual time that the replica `id` needs to process a message. */
-export function workTime(costs: Costs, id: ReplicaId, { slowFactor }: FaultConditions, message: Message): Micros {
+export function workTime(
+  costs: Costs,
+  id: ReplicaId,
+  { slowFactor }: FaultConditions,
+  message: Message,
+  isRebuilding: boolean,
+): Micros {
   const { processingCost } = costs;
   const searching = searchesTakeTime(costs);
   if (processingCost === 0 && !searching && slowFactor === 1) return ZERO;
   const each = processingCost === 0 && slowFactor !== 1 ? SLOW_COST : processingCost;
   const work = micros(each * slowFactor * (1 + entryCountOf(message)));
   const k = searching ? neighboursAsked(message) : undefined;
-  return k === undefined ? work : micros(work + searchTime(costs, id, k) * slowFactor);
+  return k === undefined ? work : micros(work + searchTime(costs, id, k, isRebuilding) * slowFactor);
 }
 
 /** Number of items that a message asks a replica to search for; undefined if it asks for no search. */
@@ -108,7 +118,10 @@ function work<State extends MachineState>(
   at: Micros,
 ): readonly Effect[] {
   // The replica's own timers take no time.
-  const cost = input.kind === "message" ? workTime(state.config, state.id, state.conditions, input.message) : ZERO;
+  const cost =
+    input.kind === "message"
+      ? workTime(state.config, state.id, state.conditions, input.message, state.indexRebuild !== undefined)
+      : ZERO;
   // A sync may end while the replica is busy. Messages that follow from it leave when the work is done.
   const done = after(later(state.busyUntil, at), cost);
   const effects = program.effectsOf(state, input, at);

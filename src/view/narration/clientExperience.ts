@@ -19,9 +19,10 @@ const SHOW_QUEUES_BUTTON: StoryButton = { label: "Show the queues", action: { ki
 
 function isOverloaded(
   { cluster, workload }: RunConfig,
-  { replicaId, inboxDepth, conditions: { slowFactor } }: ReplicaSummary,
+  { replicaId, inboxDepth, indexRebuild, conditions: { slowFactor } }: ReplicaSummary,
 ): boolean {
-  const wait = inboxDepth * slowFactor * (cluster.processingCost + searchTime(cluster, replicaId, workload.k));
+  const search = searchTime(cluster, replicaId, workload.k, indexRebuild !== undefined);
+  const wait = inboxDepth * slowFactor * (cluster.processingCost + search);
   return (
     wait >= CRITICAL_DELAY_SHARE * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)
   );

@@ -36,7 +36,7 @@ import type { Members, Membership } from "../../model/protocol/membership.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import type { MachineId, ShardNames } from "../../model/protocol/shards.ts";
-import type { FaultConditions, Role, Takeover } from "../../model/protocol/step.ts";
+import type { FaultConditions, IndexRebuild, Role, Takeover } from "../../model/protocol/step.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
 import { NO_OUTAGES, type OutageHistory } from "./outageHistory.ts";
@@ -70,6 +70,7 @@ export interface ReplicaSummary {
   /** The replica to which this leader is transferring its leadership. */
   readonly handsOverTo?: ReplicaId | undefined;
   readonly takeover?: Takeover | undefined;
+  readonly indexRebuild?: IndexRebuild | undefined;
   /** True while this leader refuses writes because too few followers answer it. */
   readonly lacksFollowers?: boolean | undefined;
   /** With a controller, the replicas that this leader's writes wait for now. */

@@ -83,6 +83,7 @@ export function getShardReplicas({ shards }: ShardedClusterFrame, shard: number)
       quarantined: status.quarantined,
       handsOverTo: status.handsOverTo,
       takeover: status.takeover,
+      ...(status.indexRebuild && { indexRebuild: status.indexRebuild }),
       lacksFollowers: status.lacksFollowers,
       disk: { lies: false, damaged: false },
     }),

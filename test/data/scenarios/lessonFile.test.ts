@@ -55,6 +55,7 @@ const measure: fc.Arbitrary<Measure> = fc.oneof(
   fc.record({ ...span, of: fc.constant("pauses" as const), longerThan: fc.nat().map(micros) }),
   fc.record({ ...span, of: fc.constantFrom("lag" as const, "queue" as const), replica }),
   fc.record({ ...span, of: fc.constant("lagAtEnd" as const), replica }),
+  fc.record({ ...span, of: fc.constant("indexReadyAfter" as const), replica }),
   fc.record({ ...span, of: fc.constant("saved" as const), clients: maybe(fc.array(client, { minLength: 1 })) }),
   fc.record({ ...span, of: fc.constantFrom("answers" as const, "wrongAnswers" as const), client }),
   fc.record({ ...span, of: fc.constantFrom("emptyAnswers" as const, "unanswered" as const), client }),

@@ -31,7 +31,13 @@ export class ReferenceBusy {
           if (isReplica(to) && arrivedAt === undefined) {
             const { conditions } = memberOf(cluster, to);
             if (!conditions.paused)
-              this.#hostOf(shard, slotOf(to)).backlog += workTime(cluster.config.cluster, to, conditions, message);
+              this.#hostOf(shard, slotOf(to)).backlog += workTime(
+                cluster.config.cluster,
+                to,
+                conditions,
+                message,
+                false,
+              );
           }
           return original.reached(flight);
         },

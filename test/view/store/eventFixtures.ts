@@ -99,6 +99,9 @@ const machineFacts: readonly ReplicaEvent[] = [
   { kind: "promoted", term: term(6) },
   { kind: "damageFound", index: logIndex(41) },
   { kind: "quarantineEnded" },
+  { kind: "indexRebuildStarted" },
+  { kind: "indexRebuildEnded", items: 240, isComplete: true },
+  { kind: "indexRebuildEnded", items: 240, isComplete: false },
 ];
 
 const clientFacts: readonly ClientEvent[] = [

@@ -32,7 +32,7 @@ const BUCKET_COUNTS = [4, 5, 3];
 const ROUND_WIDTH_DIGITS = new Set(["1", "2", "5", "25"]);
 
 /** Measures whose values can have fractions. All others are counts. */
-const FRACTIONAL_MEASURES: ReadonlySet<Measure["of"]> = new Set(["writeTime", "lag", "lagAtEnd"]);
+const FRACTIONAL_MEASURES: ReadonlySet<Measure["of"]> = new Set(["writeTime", "lag", "lagAtEnd", "indexReadyAfter"]);
 
 /** Width of the ranges on a scale. It depends only on the scale, so that it gives no hint at the answer. */
 function chooseBucketWidth(span: number, isWhole: boolean): number {

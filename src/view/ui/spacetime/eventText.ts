@@ -14,6 +14,7 @@ import { formatItem } from "../../narration/itemNames.ts";
 const TIMER_DESCRIPTIONS = {
   election: "timed out waiting for a leader",
   heartbeat: "sends heartbeats",
+  index: "starts or ends a rebuild of its search index",
   refresh: "refreshes its search index",
   upkeep: "checks its pending requests",
   work: "resumes queued work",

@@ -1,0 +1,61 @@
+/**
+ * The virtual time that a replica needs to rebuild its search index. The rebuild runs in the background: it delays no
+ * other work, and no other work delays it. The graph itself is still made on demand, as `searchIndex.ts` describes.
+ */
+import { after, between, type Micros, micros, ZERO } from "../../base/units.ts";
+import { indexSettingsOf } from "../protocol/effectiveConfig.ts";
+import type { Effect, IndexRebuild } from "../protocol/step.ts";
+import type { MachineState } from "./machineState.ts";
+
+function rebuildTime({ config, id }: MachineState, items: number): Micros {
+  return micros(items * (indexSettingsOf(config, id)?.insertTime ?? ZERO));
+}
+
+/** Starts to index `items` items from the beginning. This replaces a rebuild in progress. */
+export function startIndexRebuild(state: MachineState, items: number, at: Micros): void {
+  const time = rebuildTime(state, items);
+  if (time === 0 && state.indexRebuild === undefined) return;
+  const isReported = state.indexRebuild?.isReported ?? false;
+  state.indexRebuild = { progress: { startedAt: at, readyAt: after(at, time), items }, isReported };
+}
+
+/** Adds one item to the rebuild in progress, or starts a rebuild with that item. */
+export function extendIndexRebuild(state: MachineState, at: Micros): void {
+  if (state.indexRebuild === undefined) {
+    startIndexRebuild(state, 1, at);
+    return;
+  }
+  const { startedAt, readyAt, items } = state.indexRebuild.progress;
+  state.indexRebuild.progress = { startedAt, readyAt: after(readyAt, rebuildTime(state, 1)), items: items + 1 };
+}
+
+/** Called after a change of settings. The rebuild ends at once if the replica no longer has an index. */
+export function cancelUnneededRebuild({ indexRebuild, config, id }: MachineState, at: Micros): void {
+  if (indexRebuild === undefined || indexSettingsOf(config, id) !== undefined) return;
+  indexRebuild.progress = { ...indexRebuild.progress, readyAt: at };
+}
+
+/** The rebuild after the replica's faults have changed at time `at`. It stands still during a pause. */
+export function applyPause(progress: IndexRebuild, isPaused: boolean, at: Micros): IndexRebuild {
+  const { startedAt, readyAt, items, pausedAt = at } = progress;
+  if (isPaused) return { startedAt, readyAt, items, pausedAt };
+  const pause = between(pausedAt, at);
+  return { startedAt: after(startedAt, pause), readyAt: after(readyAt, pause), items };
+}
+
+/** The timer fires twice: to report the start of the rebuild, and to end it. */
+export function indexTimerAt({ progress, isReported }: NonNullable<MachineState["indexRebuild"]>): Micros {
+  return isReported ? progress.readyAt : progress.startedAt;
+}
+
+export function handleIndexTimer(state: MachineState): readonly Effect[] {
+  const { indexRebuild, config, id } = state;
+  if (indexRebuild === undefined) return [];
+  if (!indexRebuild.isReported) {
+    indexRebuild.isReported = true;
+    return [{ kind: "report", event: { kind: "indexRebuildStarted" } }];
+  }
+  state.indexRebuild = undefined;
+  const isComplete = indexSettingsOf(config, id) !== undefined;
+  return [{ kind: "report", event: { kind: "indexRebuildEnded", items: indexRebuild.progress.items, isComplete } }];
+}
