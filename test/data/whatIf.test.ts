@@ -38,6 +38,7 @@ it("appears in the expected lessons", () => {
     "seventh-machine",
     "retry-storm",
     "bad-delete",
+    "one-search-twice",
     "nearest-shard",
   ]);
 });

@@ -178,6 +178,28 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
   {
     title: "Vector search",
     entries: [
+      lesson("one-search-twice", "Two replicas, one HNSW search", [
+        "vector index",
+        "approximate nearest neighbours",
+        "ANN",
+        "graph",
+        "ef",
+        "recall",
+      ]),
+      lesson("vectors-or-indexes", "Vectors or indexes?", [
+        "HNSW",
+        "vector index",
+        "snapshot",
+        "segment replication",
+        "pgvector",
+      ]),
+      lesson("index-rebuild", "Rebuilding an index", [
+        "HNSW",
+        "vector index",
+        "reindexing",
+        "recovery time",
+        "exact search",
+      ]),
       lesson("half-reembedded", "Re-embedding", ["model migration"]),
       lesson("nearest-shard", "Recall across shards", ["routing", "nearest neighbours"]),
     ],

@@ -16,6 +16,7 @@ import fortyOrdersAgain from "./again/forty-orders.json" with { type: "json" };
 import goneForGoodAgain from "./again/gone-for-good.json" with { type: "json" };
 import halfReembeddedAgain from "./again/half-reembedded.json" with { type: "json" };
 import hashRingAgain from "./again/hash-ring.json" with { type: "json" };
+import indexRebuildAgain from "./again/index-rebuild.json" with { type: "json" };
 import justSavedAgain from "./again/just-saved.json" with { type: "json" };
 import keptLetterAgain from "./again/kept-letter.json" with { type: "json" };
 import leasesAndFencingAgain from "./again/leases-and-fencing.json" with { type: "json" };
@@ -30,6 +31,7 @@ import oneDeadMachineAgain from "./again/one-dead-machine.json" with { type: "js
 import oneLeaderOfSixAgain from "./again/one-leader-of-six.json" with { type: "json" };
 import oneMoreReplicaAgain from "./again/one-more-replica.json" with { type: "json" };
 import onePressAgain from "./again/one-press.json" with { type: "json" };
+import oneSearchTwiceAgain from "./again/one-search-twice.json" with { type: "json" };
 import oneShoeTwiceAgain from "./again/one-shoe-twice.json" with { type: "json" };
 import oneWriteAgain from "./again/one-write.json" with { type: "json" };
 import otherContinentAgain from "./again/other-continent.json" with { type: "json" };
@@ -43,6 +45,7 @@ import threeBecomeFiveAgain from "./again/three-become-five.json" with { type: "
 import twoDeadMachinesAgain from "./again/two-dead-machines.json" with { type: "json" };
 import twoReplicasAgain from "./again/two-replicas.json" with { type: "json" };
 import uncleanElectionAgain from "./again/unclean-election.json" with { type: "json" };
+import vectorsOrIndexesAgain from "./again/vectors-or-indexes.json" with { type: "json" };
 import weekAsleepAgain from "./again/week-asleep.json" with { type: "json" };
 import whatIsAnEmbeddingAgain from "./again/what-is-an-embedding.json" with { type: "json" };
 import whoCanSaveAgain from "./again/who-can-save.json" with { type: "json" };
@@ -62,6 +65,7 @@ import fortyOrders from "./forty-orders.json" with { type: "json" };
 import goneForGood from "./gone-for-good.json" with { type: "json" };
 import halfReembedded from "./half-reembedded.json" with { type: "json" };
 import hashRing from "./hash-ring.json" with { type: "json" };
+import indexRebuild from "./index-rebuild.json" with { type: "json" };
 import justSaved from "./just-saved.json" with { type: "json" };
 import keptLetter from "./kept-letter.json" with { type: "json" };
 import leasesAndFencing from "./leases-and-fencing.json" with { type: "json" };
@@ -76,6 +80,7 @@ import oneDeadMachine from "./one-dead-machine.json" with { type: "json" };
 import oneLeaderOfSix from "./one-leader-of-six.json" with { type: "json" };
 import oneMoreReplica from "./one-more-replica.json" with { type: "json" };
 import onePress from "./one-press.json" with { type: "json" };
+import oneSearchTwice from "./one-search-twice.json" with { type: "json" };
 import oneShoeTwice from "./one-shoe-twice.json" with { type: "json" };
 import oneWrite from "./one-write.json" with { type: "json" };
 import otherContinent from "./other-continent.json" with { type: "json" };
@@ -89,6 +94,7 @@ import threeBecomeFive from "./three-become-five.json" with { type: "json" };
 import twoDeadMachines from "./two-dead-machines.json" with { type: "json" };
 import twoReplicas from "./two-replicas.json" with { type: "json" };
 import uncleanElection from "./unclean-election.json" with { type: "json" };
+import vectorsOrIndexes from "./vectors-or-indexes.json" with { type: "json" };
 import weekAsleep from "./week-asleep.json" with { type: "json" };
 import whatIsAnEmbedding from "./what-is-an-embedding.json" with { type: "json" };
 import whoCanSave from "./who-can-save.json" with { type: "json" };
@@ -149,6 +155,9 @@ const files: LessonFiles = {
   "unclean-election": [uncleanElection, uncleanElectionAgain],
   "leases-and-fencing": [leasesAndFencing, leasesAndFencingAgain],
   "etcd-on-both": [etcdOnBoth, etcdOnBothAgain],
+  "one-search-twice": [oneSearchTwice, oneSearchTwiceAgain],
+  "vectors-or-indexes": [vectorsOrIndexes, vectorsOrIndexesAgain],
+  "index-rebuild": [indexRebuild, indexRebuildAgain],
 };
 
 const lessons = new Map(Object.entries(files));

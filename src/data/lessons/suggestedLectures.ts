@@ -87,7 +87,14 @@ export const suggestedLectures: readonly SuggestedLecture[] = [
     name: "vector-search",
     title: "Vector search",
     prerequisites: "shards",
-    lessons: ["what-is-an-embedding", "half-reembedded", "nearest-shard"],
+    lessons: [
+      "what-is-an-embedding",
+      "one-search-twice",
+      "vectors-or-indexes",
+      "index-rebuild",
+      "half-reembedded",
+      "nearest-shard",
+    ],
   },
   {
     name: "real-databases",

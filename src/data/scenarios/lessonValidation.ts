@@ -216,9 +216,9 @@ function comparisonProblem(
   return findFirstProblem(compare, (name, at) => member([...path, at], name));
 }
 
-/** What-if values cannot update an unsharded cluster's map. */
-function whatIfPictureProblem(path: JsonPath, { ask, picture }: SceneFile, hasShards: boolean): Problem {
-  if (hasShards || picture !== "map" || ask?.drag === undefined) return undefined;
+/** What-if values cannot update an unsharded cluster's map, unless the map compares two replicas. */
+function whatIfPictureProblem(path: JsonPath, { ask, picture, compare }: SceneFile, hasShards: boolean): Problem {
+  if (hasShards || picture !== "map" || compare !== undefined || ask?.drag === undefined) return undefined;
   return problemAt(path, "cannot be used with the map of an unsharded cluster. Choose another picture.");
 }
 
