@@ -44,11 +44,11 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
       lesson("other-continent", "Geo-replication", ["regions", "latency"]),
       lesson("six-seconds", "Replication lag", ["catch-up", "log replication", "state machine replication"]),
       lesson("what-is-an-embedding", "Embeddings", ["similarity"]),
-      lesson("just-saved", "Read-your-writes consistency", ["session guarantee"]),
+      lesson("just-saved", "Read-your-writes consistency", ["session guarantee", "insert not found"]),
       lesson("cut-off-shop", "Follower reads", ["Stale reads"]),
       cornerCase("slow-replica", "Synchronous replication", ["straggler"]),
       cornerCase("write-spike", "Lag under load", ["backlog"]),
-      cornerCase("write-ceiling", "Read scaling", ["throughput"]),
+      cornerCase("write-ceiling", "Read scaling", ["throughput", "more replicas for speed"]),
     ],
   },
   {
@@ -99,7 +99,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
         "Cassandra",
       ]),
       lesson("fast-clock", "Last write wins", ["LWW", "clock skew"]),
-      lesson("deleted-shoe", "Tombstones", ["deletes", "resurrection"]),
+      lesson("deleted-shoe", "Tombstones", ["deletes", "resurrection", "deleted item returns"]),
       lesson("one-shoe-twice", "Write conflicts", ["concurrent", "siblings"]),
     ],
   },
@@ -148,8 +148,8 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
   {
     title: "Sharding",
     entries: [
-      lesson("one-dead-machine", "Scatter-gather queries", ["hedging", "tail latency"]),
-      lesson("one-leader-of-six", "One leader per shard", ["Fault isolation", "blast radius"]),
+      lesson("one-dead-machine", "Scatter-gather queries", ["hedging", "tail latency", "shard down"]),
+      lesson("one-leader-of-six", "One leader per shard", ["Fault isolation", "blast radius", "shard down"]),
       lesson("six-times-the-saves", "Horizontal scaling", ["throughput"]),
       lesson("seventh-machine", "Rebalancing", ["resharding", "data movement"]),
       lesson("hash-ring", "Consistent hashing", ["hash ring", "virtual nodes", "modulo"]),
