@@ -71,6 +71,8 @@ export interface ReplicaFrame {
   readonly lag: Micros;
   /** Number of entries in the leader's log that this replica has not applied. */
   readonly lagEntries: number;
+  /** Number of applied writes that wait for the next refresh; only with a refresh interval. */
+  readonly unsearchableWrites?: number;
   /**
    * Number of entries that the leader appended and this replica has not acknowledged; after a crash of the leader, the
    * last known number. In a leaderless cluster: number of items of which the replica lacks the newest version.

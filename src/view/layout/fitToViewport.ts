@@ -70,7 +70,7 @@ export function findBestFit(size: StageSize, members: StageMembers, placers: Pla
     const first = best === undefined ? 0 : fitting - 1;
     for (let step = first; tooLarge < step && step < fitting; step = Math.floor((tooLarge + fitting) / 2)) {
       const scale = largest * SCALE_STEP ** step;
-      const found = tryPlan(size, members, plan, stageSizes(scope, plan.form, scale), placers);
+      const found = tryPlan(size, members, plan, stageSizes(scope, plan.form, scale, members.showsIndex), placers);
       if (found === undefined) tooLarge = step;
       else [fitting, best] = [step, { fit: found, worth: scale * plan.worth }];
     }

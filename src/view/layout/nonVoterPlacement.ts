@@ -40,7 +40,9 @@ function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[
   const scales = SCALE_RATIOS[isSpent ? "spent" : "usual"].map((share) =>
     Math.max(share * scale, Math.min(scale, MIN_SCALE)),
   );
-  return forms.flatMap((form) => [...new Set(scales)].map((smaller) => stageSizes(scope, form, smaller)));
+  return forms.flatMap((form) =>
+    [...new Set(scales)].map((smaller) => stageSizes(scope, form, smaller, ring.showsIndex && !isSpent)),
+  );
 }
 
 /** The centres at which a glyph of this radius is free and outside the ring, the best first. */

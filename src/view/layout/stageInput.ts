@@ -4,6 +4,7 @@ import { type Address, type ClientId, type ReplicaId, replicaIds } from "../../b
 import type { Micros } from "../../base/units.ts";
 import type { Region } from "../../model/protocol/config.ts";
 import type { Countdown } from "../../model/protocol/controller.ts";
+import { hasIndexOrRefresh } from "../../model/protocol/effectiveConfig.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { votersOf } from "../../model/protocol/membership.ts";
 import type { RegionRoundTrip } from "../../model/protocol/roundTrips.ts";
@@ -47,6 +48,8 @@ export interface StageMembers {
   readonly controller?: ControllerBox;
   /** Level of detail. Defaults to "all". */
   readonly scope?: StageScope;
+  /** True if the cards need space for the index indicator. */
+  readonly showsIndex?: boolean;
 }
 
 /** A learner or removed replica, drawn outside the ring. */
@@ -127,6 +130,7 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all", shop?: 
     groups: frame.groups,
     regions,
     scope,
+    showsIndex: hasIndexOrRefresh(cluster),
   };
 }
 
@@ -136,7 +140,7 @@ export function membersKey({ width, height }: StageSize, members: StageMembers):
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
   const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
   const far = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
-  return `${width}x${height} ${members.scope} ${members.ring} ${clients} ${regions} ${gaps} ${far} ${JSON.stringify(members.controller)}`;
+  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${far} ${JSON.stringify(members.controller)}`;
 }
 
 /** A key that changes exactly when the non-voters must be placed again. */

@@ -74,6 +74,8 @@ export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof c
   /** True when the first digit of a term fits into a cell of the log. */
   readonly cellDigits: boolean;
   readonly card: StageSize;
+  /** True if a card has space for the index indicator below its log. */
+  readonly showsIndex: boolean;
   /** Distance between a glyph and its card. */
   readonly cardGap: number;
   /** Gap between a glyph and its links. Small enough that a partition line passing the glyph still crosses them. */
@@ -108,10 +110,11 @@ const CELLS: Readonly<Record<CardDetail, readonly [usual: number, least: number,
   plain: [12, 4, 18, 1.05],
 };
 
-export function stageSizes(scope: StageScope, form: DisplayVariant, scale: number): StageSizes {
+export function stageSizes(scope: StageScope, form: DisplayVariant, scale: number, showsIndex = false): StageSizes {
   const [usual, least, most, tall] = CELLS[form.detail];
   const cellWidth = Math.round(clampBetween(least, usual * scale, most));
   const cellHeight = Math.round(cellWidth * tall);
+  const card = cardSize(form, cellWidth, cellHeight);
   const air = clampBetween(9, 15 * scale, 20);
   return {
     ...form,
@@ -121,7 +124,8 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
     cellWidth,
     cellHeight,
     cellDigits: form.detail === "full",
-    card: cardSize(form, cellWidth, cellHeight),
+    card: showsIndex ? withIndexSpace(card, form) : card,
+    showsIndex,
     cardGap: clampBetween(4, 9 * scale, 12),
     linkGap: air / 2 - 2,
     air,
@@ -146,6 +150,18 @@ function cardSize(
   return {
     width: Math.max(log + LOG_LABEL_WIDTH, 190),
     height: cellHeight + 38 + (hasNote ? 2 : 1) * CARD_LINE_HEIGHT,
+  };
+}
+
+/** The index indicator: its bar, a line of its text, and the width that its longest line needs. */
+const INDEX_INDICATOR = { barHeight: 14, lineHeight: 16, width: 150 };
+
+function withIndexSpace({ width, height }: StageSize, { shows, isTerse }: DisplayVariant): StageSize {
+  if (shows === "nothing") return { width, height };
+  const lines = shows === "log" ? 0 : isTerse ? 1 : 2;
+  return {
+    width: isTerse ? width : Math.max(width, INDEX_INDICATOR.width),
+    height: height + INDEX_INDICATOR.barHeight + lines * INDEX_INDICATOR.lineHeight,
   };
 }
 

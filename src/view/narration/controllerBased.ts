@@ -15,6 +15,7 @@ import { narrateControllerTour } from "./controllerTourStories.ts";
 import { narrateDistantReplicas, wasReplicaJustMoved } from "./distantReplicaStories.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { narrateFencedLeader, narrateLostContact, narrateUnfencedLeader } from "./fencingStories.ts";
+import { narrateIndexRebuild } from "./indexRebuildStory.ts";
 import {
   narrateAbsentFollowers,
   narrateRejoining,
@@ -43,6 +44,7 @@ function narrateWorkingLeader(context: ControllerContext, leader: ReplicaSummary
     narrateBulkDelete(context) ??
     narrateRejoining(context) ??
     narrateMissedOwnWrite(context) ??
+    narrateIndexRebuild(context) ??
     narrateSlowdown(context, leader) ??
     far ??
     narrateControllerTour(context, leader)

@@ -14,6 +14,7 @@ import {
 import { narrateDistantReplicas, wasReplicaJustMoved } from "./distantReplicaStories.ts";
 import { narrateMissingLeader } from "./electionStories.ts";
 import { narrateHealthyCluster } from "./healthyClusterStories.ts";
+import { narrateIndexRebuild } from "./indexRebuildStory.ts";
 import {
   narrateChallengedLeader,
   narrateIsolatedLeader,
@@ -60,6 +61,7 @@ function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Sto
     narrateRestore(context) ??
     narrateBulkDelete(context) ??
     narrateMissedOwnWrite(context) ??
+    narrateIndexRebuild(context) ??
     narrateSlowdown(context, leader) ??
     far ??
     narrateHealthyCluster(context, leader)

@@ -21,6 +21,7 @@ import {
 import { explainConflict, findRecentConflict, formatConflictHeadline, isConflictRuleChosen } from "./conflictText.ts";
 import { narrateDistantReplicas, wasReplicaJustMoved } from "./distantReplicaStories.ts";
 import { narrateAutomaticFaults, narrateMixedEmbeddings } from "./healthyClusterStories.ts";
+import { narrateIndexRebuild } from "./indexRebuildStory.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { assessClientAvailability, type ClientAvailability } from "./leaderlessAvailability.ts";
 import { offerShowLoss } from "./lostWriteStories.ts";
@@ -353,6 +354,7 @@ export function narrateLeaderlessCluster(context: StoryContext): Story {
     narrateDegradedCluster(context, outlooks) ??
     narrateConflict(context) ??
     narrateMissedOwnWrite(context) ??
+    narrateIndexRebuild(context) ??
     narrateSlowdown(context) ??
     far ??
     narrateMixedEmbeddings(context) ??

@@ -14,6 +14,7 @@ import {
   MEMBER_ROLE_LABELS,
   type MemberRole,
 } from "../../store/controllerStatusText.ts";
+import { REBUILDING_LABEL } from "../../store/indexState.ts";
 import { filterVoters, isVotingMember } from "../../store/membershipView.ts";
 import { type MachineSummary, summarizeMachines } from "../../store/shardedSelectors.ts";
 import { findUnsettledHue } from "../draw/leaderlessViewModel.ts";
@@ -95,6 +96,7 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
       ? [
           ...faults,
           ...(status.takeover ? [{ words: "taking over" }] : []),
+          ...(status.indexRebuild ? [{ words: REBUILDING_LABEL }] : []),
           ...(inSync === "not in sync" ? [{ words: inSync }] : []),
         ]
       : [],

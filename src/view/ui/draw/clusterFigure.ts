@@ -21,6 +21,7 @@ import type { StageScope, StageSize } from "../../layout/stageSizes.ts";
 import { TrafficEstimator } from "../../layout/trafficEstimator.ts";
 import { shownName } from "../../names/shownNames.ts";
 import type { StoryTrace } from "../../narration/selectStory.ts";
+import type { Withheld } from "../../store/indexState.ts";
 import { filterVoters, isVotingMember, withCurrentMembers } from "../../store/membershipView.ts";
 import type { Selection } from "../../store/viewStore.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
@@ -59,6 +60,8 @@ export interface StageUiState {
   readonly reserved?: ReservedPlaces | undefined;
   readonly controllerAlias?: ControllerAlias | undefined;
   readonly pull?: ReplicaDrag | undefined;
+  /** What the index indicators must not reveal. */
+  readonly withheld?: Withheld;
 }
 
 /** The roving tab stop of each group: a replica id, a link key and a client id. */
@@ -130,7 +133,7 @@ export class ClusterFigure {
       ({ clientId }) => createClientFigure(clients, clientId),
     );
     const replicas = group("Replicas");
-    this.#replicas = new ReplicaFigures(replicas, changing?.leaderless);
+    this.#replicas = new ReplicaFigures(replicas, changing);
     this.#changing = changing;
     this.#movement = changing && new changing.RingMovement(surface, replicas, [svg, labels, canvas]);
     this.#flights = new MessageCanvas(canvas);
@@ -279,12 +282,12 @@ export class ClusterFigure {
   #drawReplicas(
     frame: Frame,
     layout: StageLayout,
-    { selection, hovered, focusStops, trace }: StageUiState,
+    { selection, hovered, focusStops, trace, withheld }: StageUiState,
     { isStill, realNow }: StageView,
     isUnhurried: boolean,
   ): void {
     const selected = selection?.kind === "replica" ? selection.replicaId : 0;
-    this.#replicas.draw(frame, layout, (replicaId) => ({
+    const attentionOf = (replicaId: ReplicaId) => ({
       isSelected: replicaId === selected,
       isOpen: replicaId === selected || hovered === replicaId,
       isFocusStop: replicaId === focusStops.replica,
@@ -293,7 +296,8 @@ export class ClusterFigure {
       realNow,
       isUnhurried,
       isStill: !frame.playing,
-    }));
+    });
+    this.#replicas.draw(frame, layout, attentionOf, withheld);
   }
 }
 

@@ -56,5 +56,5 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
     body.draw(story, attention);
   };
 
-  return { place, draw, remove: body.remove };
+  return { place, draw, card: card.element, remove: body.remove };
 }

@@ -56,5 +56,5 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
     body.draw(story, attention);
   };
 
-  return { place, draw, remove: body.remove };
+  return { place, draw, card: card.element, remove: body.remove };
 }

@@ -16,6 +16,8 @@ export interface ReplicaUiState {
   readonly isFocusStop: boolean;
   /** Lost writes that only this replica had stored. Zero unless the narration is about them. */
   readonly gone: number;
+  /** What the index indicator says, for the accessible name. */
+  readonly indexText?: string | undefined;
   readonly glides: boolean;
   /** Real time of this frame in milliseconds. */
   readonly realNow: number;
@@ -68,7 +70,7 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
 
   const draw = (
     { accessibleName, faults, apart }: NodeFacts,
-    { isSelected, isOpen, isFocusStop, isStill, realNow }: ReplicaUiState,
+    { isSelected, isOpen, isFocusStop, isStill, realNow, indexText }: ReplicaUiState,
   ): void => {
     plate.draw(faults, isOpen);
     writeAttribute(element, "data-apart", apart && (apart.isRemoved ? "removed" : "joins"));
@@ -77,7 +79,7 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
     if (!isStill && realNow - namedAt < ARIA_LABEL_INTERVAL_MS && realNow >= namedAt) return;
     namedAt = realNow;
-    writeAttribute(element, "aria-label", accessibleName);
+    writeAttribute(element, "aria-label", indexText === undefined ? accessibleName : `${accessibleName}, ${indexText}`);
   };
 
   return { element, glyph, place, wordsWait, draw, remove: () => element.remove() };

@@ -4,6 +4,7 @@ import { present } from "../../../base/assert.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ReplicaLayout, StageLayout } from "../../layout/stageLayout.ts";
+import type { Withheld } from "../../store/indexState.ts";
 import { FigureSet } from "./figureSet.ts";
 import type { createLeaderlessFigure } from "./leaderlessFigure.ts";
 import { createRaftReplicaFigure } from "./raftReplicaFigure.ts";
@@ -13,7 +14,8 @@ import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
 
 type AttentionOf = (id: ReplicaId) => ReplicaUiState;
 
-type LeaderlessCode = (typeof LAZY_STAGE_FEATURES)["leaderless"];
+type LazyCode = typeof LAZY_STAGE_FEATURES;
+type LeaderlessCode = LazyCode["leaderless"];
 
 const idOf = ({ replicaId }: ReplicaLayout) => replicaId;
 
@@ -21,19 +23,23 @@ export class ReplicaFigures {
   readonly #followers: FigureSet<ReplicaLayout, ReturnType<typeof createRaftReplicaFigure>>;
   readonly #peers: FigureSet<ReplicaLayout, ReturnType<typeof createLeaderlessFigure>>;
   readonly #leaderless: LeaderlessCode | undefined;
+  readonly #indicator: LazyCode["indexIndicator"] | undefined;
   #layout: StageLayout | undefined;
   #hasPeers: boolean | undefined;
 
-  /** Without `leaderless`, only leader-based clusters can be drawn. */
-  constructor(parent: Element, leaderless: LeaderlessCode | undefined) {
-    this.#leaderless = leaderless;
+  /** Without `lazy`, only leader-based clusters can be drawn, and without their index indicators. */
+  constructor(parent: Element, lazy: LazyCode | undefined) {
+    this.#leaderless = lazy?.leaderless;
+    this.#indicator = lazy?.indexIndicator;
     this.#followers = new FigureSet(idOf, ({ replicaId }) => createRaftReplicaFigure(parent, replicaId));
     this.#peers = new FigureSet(idOf, ({ replicaId }) => this.#requireLeaderless().createFigure(parent, replicaId));
   }
 
   /** Draws every replica of a frame at its position in the layout. */
-  draw(frame: Frame, layout: StageLayout, attentionOf: AttentionOf): void {
+  draw(frame: Frame, layout: StageLayout, attentionOf: AttentionOf, withheld: Withheld): void {
     const hasPeers = frame.written !== undefined;
+    // The indicators of the previous layout may have to be hidden.
+    const drawsIndexes = layout.sizes.showsIndex || this.#layout?.sizes.showsIndex === true;
     if (layout !== this.#layout || hasPeers !== this.#hasPeers) {
       this.#layout = layout;
       this.#hasPeers = hasPeers;
@@ -41,8 +47,24 @@ export class ReplicaFigures {
       this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, at.own ?? sizes));
       this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, at.own ?? sizes));
     }
-    if (hasPeers) this.#drawPeers(frame, attentionOf);
-    else this.#drawFollowers(frame, attentionOf);
+    const withIndex = drawsIndexes ? this.#drawIndexes(frame, withheld, attentionOf) : attentionOf;
+    if (hasPeers) this.#drawPeers(frame, withIndex);
+    else this.#drawFollowers(frame, withIndex);
+  }
+
+  /** Draws the index indicators, and returns `attentionOf` with their texts added. */
+  #drawIndexes(frame: Frame, withheld: Withheld, attentionOf: AttentionOf): AttentionOf {
+    const indicator = this.#indicator;
+    if (indicator === undefined) return attentionOf;
+    const texts = new Map<ReplicaId, string>();
+    for (const replica of frame.replicas) {
+      const { replicaId } = replica;
+      const state = indicator.describe(replica, frame, withheld);
+      const figure = this.#followers.of(replicaId) ?? this.#peers.of(replicaId);
+      if (figure !== undefined) indicator.drawOnCard(figure.card, state);
+      if (state !== undefined) texts.set(replicaId, indicator.format(state));
+    }
+    return (id) => ({ ...attentionOf(id), indexText: texts.get(id) });
   }
 
   #requireLeaderless(): LeaderlessCode {

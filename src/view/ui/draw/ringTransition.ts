@@ -7,6 +7,7 @@ import { computeFullLayout } from "../../layout/fullLayout.ts";
 import { withDistances } from "../../layout/replicaDistances.ts";
 import { nonVotersKey, type StageInput } from "../../layout/stageInput.ts";
 import { createControllerFigure } from "./controllerFigure.ts";
+import { STAGE_INDEX_INDICATOR } from "./indexFigure.ts";
 import { createLeaderlessFigure } from "./leaderlessFigure.ts";
 import { buildLeaderlessContext, buildLeaderlessViewModel } from "./leaderlessViewModel.ts";
 import { createPartitionFigure } from "./partitionFigure.ts";
@@ -87,8 +88,8 @@ class RingTransition {
 }
 
 /**
- * Stage code for membership changes, distances, partitions, regions, the controller and leaderless clusters. Loaded
- * lazily, because the first frame does not need it.
+ * Stage code for membership changes, distances, partitions, regions, indexes, the controller and leaderless clusters.
+ * Loaded lazily, because the first frame does not need it.
  */
 export const LAZY_STAGE_FEATURES = {
   wholeLayout: computeFullLayout,
@@ -98,6 +99,7 @@ export const LAZY_STAGE_FEATURES = {
   createControllerFigure,
   createPartitionFigure,
   createRegionFigure,
+  indexIndicator: STAGE_INDEX_INDICATOR,
   leaderless: {
     createFigure: createLeaderlessFigure,
     buildContext: buildLeaderlessContext,

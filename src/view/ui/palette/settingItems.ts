@@ -76,7 +76,7 @@ const SETTINGS: readonly Setting[] = [
   ["Anti-entropy", "Compare and repair replicas in the background", ["eventual consistency"], "leaderlessSettings"],
   ["Confirm search results", "Check each result with other replicas", [], "leaderlessSettings"],
   ["Tombstone lifetime", "How long deletes are remembered", ["grace period"], "leaderlessSettings"],
-  ["Search index", "Exact or approximate search", ["HNSW", "recall", "efConstruction"]],
+  ["Search index", "Exact or approximate search", ["HNSW", "recall", "efConstruction", "rebuild"]],
   ["Embedding model", "Migrate to another model", ["re-embedding"], "reembedding"],
   [
     "Membership changes",

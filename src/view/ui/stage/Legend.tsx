@@ -17,6 +17,7 @@ import type { MessageShape } from "../../../model/protocol/messages.ts";
 import { MEMBER_ROLE_LABELS, type MemberRole } from "../../store/controllerStatusText.ts";
 import { lazyPopup, PopupButton, type PopupProps } from "../controls/PopupButton.tsx";
 import { ENVELOPE_SIZE, envelopePaths } from "../draw/hintIcon.ts";
+import { HOURGLASS_PATH } from "../draw/indexShapes.ts";
 import { itemCellPaths } from "../draw/itemShapes.ts";
 import { burstPath, MESSAGE_GLYPHS } from "../draw/messageShapes.ts";
 import { useServices } from "../hooks/appContext.ts";
@@ -81,6 +82,7 @@ function explainMember(role: MemberRole) {
 }
 
 const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
+const BAR = "M-10-4h20v8h-20Z";
 const BOX = "M-4.5-4.5h9v9h-9Z";
 
 /** Labels and icons for leader-based clusters. */
@@ -148,6 +150,20 @@ const MARKS: Readonly<
     sign: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
   },
   folded: { name: "hidden entries", sign: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
+  searchable: { name: "index up to date", sign: <path className="stage-index-mark" d={BAR} /> },
+  awaitingRefresh: {
+    name: "next refresh",
+    sign: <path className="stage-index-mark" data-behind="" transform="scale(1.3)" d={HOURGLASS_PATH} />,
+  },
+  rebuilding: {
+    name: "rebuilding the index",
+    sign: (
+      <>
+        <path className="stage-index-mark" data-behind="" d={BAR} />
+        <path className="stage-index-hatching" d="M-10 4l8-8m-2 8l8-8m-2 8l8-8" />
+      </>
+    ),
+  },
   traffic: { name: "messages per simulated second", sign: <path className="faint" strokeWidth={6} d="M-10 0H10" /> },
 };
 

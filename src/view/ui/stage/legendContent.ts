@@ -1,6 +1,7 @@
 /** Finds the shapes and marks in a frame, so that the legend explains only those. */
 
 import type { Micros } from "../../../base/units.ts";
+import { hasIndexOrRefresh } from "../../../model/protocol/effectiveConfig.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
 import { isInFlight } from "../../layout/messagePositions.ts";
@@ -36,6 +37,9 @@ export type LegendMark =
   | "voters"
   | "members"
   | "folded"
+  | "searchable"
+  | "awaitingRefresh"
+  | "rebuilding"
   | "traffic";
 
 /** When a shape was last visible, and its hue at the time. */
@@ -99,7 +103,11 @@ export function buildLegendContent(
   const shows = tooQuick && frame.playing ? [] : ORDER.filter(isRecent);
   const shapes = shows.map((shape) => ({ shape, hue: seen.get(shape)?.hue ?? 0 }));
   if (frame.written !== undefined) {
-    const marks = [...(tooQuick && frame.playing ? (["traffic"] as const) : []), ...listLeaderlessMarks(frame)];
+    const marks = [
+      ...(tooQuick && frame.playing ? (["traffic"] as const) : []),
+      ...listLeaderlessMarks(frame),
+      ...listIndexMarks(frame),
+    ];
     // An envelope is explained only once.
     const others = shapes.filter(({ shape }) => shape !== "letter" || !marks.includes("kept"));
     return { shapes: others, marks, hue: pendingWriteHue(frame), leftOut: "" };
@@ -119,7 +127,7 @@ export function buildLegendContent(
     leader: hueOfRole("leader"),
     candidate: hueOfRole("candidate"),
   };
-  const marks = [...rolesOf(frame), ...marksOf(frame, tooQuick && frame.playing, isDetailed)];
+  const marks = [...rolesOf(frame), ...listIndexMarks(frame), ...marksOf(frame, tooQuick && frame.playing, isDetailed)];
   return { shapes, marks, hue: cellHues.committed || 1, cellHues, leftOut: describeOmittedEntries(frame.stripIndices) };
 }
 
@@ -132,6 +140,15 @@ function rolesOf({ replicas, controller }: Frame): readonly LegendMark[] {
   return (["leader", "candidate", learner, "leading", "successor", "voting", "away"] as const).filter((role) =>
     shown.includes(role),
   );
+}
+
+/** The bars of the index indicator. Refreshes come and go with every write, so their mark is listed permanently. */
+function listIndexMarks({ config: { cluster }, replicas }: Frame): readonly LegendMark[] {
+  if (!hasIndexOrRefresh(cluster)) return [];
+  const marks: LegendMark[] = [];
+  if (replicas.some(({ alive, status }) => alive && status.indexRebuild !== undefined)) marks.push("rebuilding");
+  if (cluster.refreshInterval) marks.push("awaitingRefresh");
+  return [...marks, "searchable"];
 }
 
 /** The marks for problems, then the marks for the log itself. */

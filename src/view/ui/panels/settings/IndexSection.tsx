@@ -15,6 +15,7 @@ import { useServices, useView } from "../../hooks/appContext.ts";
 import { useReplicaIds } from "../../hooks/useReplicaIds.ts";
 import { buildSetIndexCommand, INDEX_SETTINGS, indexedReplicas, toggleIndexedReplica } from "./indexSettings.ts";
 import { NumberSettingField } from "./NumberSettingField.tsx";
+import { RebuildField } from "./RebuildField.tsx";
 import { useIndexReport } from "./useIndexReport.ts";
 
 const KINDS = [
@@ -177,6 +178,7 @@ function IndexSettings({ index, config }: IndexProps & { readonly config: RunCon
         graphs. Recall is nearly perfect on clustered data. On uniform random vectors in many dimensions, M 16 and ef 64
         give about 0.6.
       </p>
+      <RebuildField config={config} />
       <Report />
     </>
   );
