@@ -4,12 +4,15 @@ import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
 import { ACTIONS } from "../../../src/view/ui/actions/actions.ts";
+import { loadCatalogRows, searchCatalog } from "../../../src/view/ui/catalog/catalogRows.ts";
 import { rankMatches } from "../../../src/view/ui/glossary/rankMatches.ts";
 import { buildActionItems, buildViewItems } from "../../../src/view/ui/palette/actionItems.ts";
 import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
 import { buildSettingItems } from "../../../src/view/ui/palette/settingItems.ts";
 import { aConfig } from "../../support/frames.ts";
 import { renderApp, renderPanel } from "../../support/renderApp.tsx";
+
+const catalogRows = loadCatalogRows();
 
 const CTRL_K = "{Control>}k{/Control}";
 
@@ -105,6 +108,32 @@ describe("the palette's search", () => {
     const { store } = await renderApp({ only: <div /> });
     const results = searchPalette(buildPaletteGroups(store.getState(), undefined), query);
     expect(results.flatMap(({ items }) => items.map(({ item }) => item.title))).toEqual(expect.arrayContaining(titles));
+  });
+
+  it.each([
+    ["continent", "Geo-replication"],
+    ["What if a replica is on another continent?", "Geo-replication"],
+    ["four replicas", "Fault tolerance"],
+    ["shard down", "Scatter-gather queries"],
+    ["What happens when a shard goes down?", "One leader per shard"],
+    ["Why is my insert not found?", "Read-your-writes consistency"],
+    ["Can a deleted item come back?", "Tombstones"],
+    ["new model", "Re-embedding"],
+    ["more replicas for speed", "Read scaling"],
+    ["Replication is not a backup", "An accidental delete"],
+    ["Acknowledged but not searchable", "Index refreshes"],
+  ])("finds the lesson for “%s” among a few, as the lessons dialog does", async (query, title) => {
+    const { store } = await renderApp({ only: <div /> });
+    const groups = searchPalette(buildPaletteGroups(store.getState(), undefined), query);
+    const found = groups.find(({ name }) => name.startsWith("Lessons"))?.items.map(({ item }) => item.title);
+    expect(found?.slice(0, 5)).toContain(title);
+    expect(searchCatalog(catalogRows, query).map((row) => row.title)).toContain(title);
+  });
+
+  it("ignores filler words only beside other words", () => {
+    const items = [{ title: "Plum", description: "A fruit", synonyms: [] }];
+    const queries = ["what is a plum", "what is a pear", "what is"];
+    expect(queries.map((query) => rankMatches(items, query).length)).toEqual([1, 0, 0]);
   });
 
   it("covers every action except those that only make sense as keys", async () => {

@@ -7,10 +7,10 @@ import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { deleteStoredLesson, loadStoredLessons, type StoredLesson } from "../../storage/lessonStorage.ts";
 import { Button } from "../controls/Button.tsx";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
+import { matchesQuery } from "../glossary/rankMatches.ts";
 import { useCloseDialog, useServices } from "../hooks/appContext.ts";
 import { editSavedLesson } from "../lessonEditor/lessonDraft.ts";
 import { openScenario } from "../share/scenarioFiles.ts";
-import { matchesQuery } from "./catalogRows.ts";
 
 /** Title and description of a saved lesson, or the reason why it cannot be read. */
 function describeSavedLesson({ text }: StoredLesson): { readonly title: string; readonly about: string } {
@@ -38,7 +38,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
   };
   const matches = kept
     .map((lesson) => ({ lesson, ...describeSavedLesson(lesson) }))
-    .filter(({ title, about }) => matchesQuery(`${title} ${about}`, query));
+    .filter(({ title, about }) => matchesQuery({ title, description: about, synonyms: [] }, query));
   if (query !== "" && matches.length === 0) return null;
   return (
     <section className="rows" aria-labelledby="own-lessons">

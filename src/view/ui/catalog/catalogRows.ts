@@ -6,9 +6,11 @@ import { loadBuiltInScenario } from "../../../data/scenarios/loadBuiltIn.ts";
 import { loadCompletedLessons } from "../../storage/completedLessons.ts";
 import { loadSolvedPuzzles } from "../../storage/solvedPuzzles.ts";
 import { formatElapsed } from "../../store/format.ts";
+import { matchesQuery } from "../glossary/rankMatches.ts";
 import { loadBuiltInLesson } from "../lessons/builtInLessons.ts";
 import { formatMoveCount } from "../puzzle/puzzleText.ts";
 import { loadBuiltInPuzzle } from "../share/puzzleLoading.ts";
+import { toSearchableEntry } from "./searchableEntry.ts";
 
 interface EntryDescription {
   /** A lesson's question, a puzzle's situation or a corner case's summary. */
@@ -77,27 +79,10 @@ export function formatEntryNumber({ kind, number }: CatalogEntry): string {
   return number === undefined ? "" : `${kind === "puzzle" ? "P" : ""}${number}`;
 }
 
-function splitIntoWords(text: string): readonly string[] {
-  return text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-}
-
-/** Only this many letters of a search term must match, so that "linearizability" finds "linearizable". */
-const STEM_LENGTH = 10;
-
-/** True if every term of the query starts a word of `text`. Plurals find singulars, and numbers must match exactly. */
-export function matchesQuery(text: string, query: string): boolean {
-  const words = splitIntoWords(text);
-  return splitIntoWords(query).every((term) =>
-    /^\d+$/.test(term)
-      ? words.includes(term)
-      : words.some((word) => word.startsWith(term.slice(0, STEM_LENGTH)) || `${word}s` === term),
-  );
-}
-
+/** Returns the rows that match, in the order of the catalog. */
 export function searchCatalog(rows: readonly CatalogRow[], query: string): readonly CatalogRow[] {
   return rows.filter((row) => {
-    const { kind, number, title, summary, keywords, part } = row;
-    const label = kind === "cornerCase" ? `corner case ${row.name}` : `${kind} ${number ?? ""}`;
-    return matchesQuery([label, formatEntryNumber(row), title, summary, ...keywords, part.title].join(" "), query);
+    const codes = [formatEntryNumber(row), row.kind === "cornerCase" ? row.name : ""];
+    return matchesQuery(toSearchableEntry(row, row.part, [row.summary, ...codes].join(" ")), query);
   });
 }

@@ -1,4 +1,4 @@
-/** Text search for the command palette and the glossary. */
+/** Text search for the command palette, the lessons dialog and the glossary. */
 
 export interface Searchable {
   readonly title: string;
@@ -36,10 +36,19 @@ function isNumber(word: string): boolean {
   return /^\d+$/.test(word);
 }
 
+/** Only this many letters of a typed word must match, so that "linearizability" finds "linearizable". */
+const STEM_LENGTH = 10;
+
+/** Words that a typed question contains, but that say nothing about its topic. */
+const FILLER_WORDS: ReadonlySet<string> = new Set(
+  splitWords(`a an another the my i is are do does did can be it its of on in to for with
+    what why how when if happens goes get gets`),
+);
+
 /** A typed word matches the start of a word, or its base form. Numbers must match in full. */
 function containsWord(text: string, typed: string): boolean {
   return splitWords(text).some((word) =>
-    isNumber(typed) ? word === typed : word.startsWith(typed) || isInflectionOf(word, typed),
+    isNumber(typed) ? word === typed : word.startsWith(typed.slice(0, STEM_LENGTH)) || isInflectionOf(word, typed),
   );
 }
 
@@ -53,10 +62,20 @@ function matchItem<Item extends Searchable>(item: Item, typed: readonly string[]
   const hasMissing = (text: string) => missing.every((word) => containsWord(text, word));
   const synonym = item.synonyms.find(hasMissing);
   if (synonym !== undefined) return { item, rank: SYNONYM_RANK, synonym };
-  return hasMissing([...item.synonyms, item.description].join(" ")) ? { item, rank: 4 } : undefined;
+  const topic = words.filter((word) => !FILLER_WORDS.has(word));
+  const text = [item.title, ...item.synonyms, item.description].join(" ");
+  return (topic.length > 0 ? topic : words).every((word) => containsWord(text, word)) ? { item, rank: 4 } : undefined;
 }
 
-/** Returns the items that contain every word of the query, best first. An empty query matches everything. */
+/** True if {@link rankMatches} would return the item. */
+export function matchesQuery(item: Searchable, query: string): boolean {
+  return matchItem(item, splitWords(query)) !== undefined;
+}
+
+/**
+ * Returns the items that contain every word of the query apart from filler words, best first. An empty query matches
+ * everything.
+ */
 export function rankMatches<Item extends Searchable>(items: readonly Item[], query: string): readonly Match<Item>[] {
   const words = splitWords(query);
   return items.flatMap((item) => matchItem(item, words) ?? []).toSorted((a, b) => a.rank - b.rank);

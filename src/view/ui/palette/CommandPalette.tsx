@@ -47,7 +47,7 @@ function Result({ match, onChoose }: ResultProps) {
       <span className="palette-description small">
         {unavailable === undefined ? description : `Unavailable. ${unavailable}`}
       </span>{" "}
-      {synonym === undefined || synonym === badge ? null : (
+      {synonym === undefined || synonym === badge || synonym === description ? null : (
         <span className="small frame unbroken pad-x-2">{synonym}</span>
       )}{" "}
       {badge === undefined ? null : <span className="menu-item-key">{badge}</span>}

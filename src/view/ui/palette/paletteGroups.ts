@@ -1,7 +1,8 @@
 /** Collects everything that the command palette can find, and searches it. */
-import { type CatalogKind, catalogParts } from "../../../data/lessons/catalog.ts";
+import { catalogParts } from "../../../data/lessons/catalog.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { formatEntryLabel, readLessonQuestion, toSearchableEntry } from "../catalog/searchableEntry.ts";
 import { startCatalogEntry } from "../catalog/startCatalogEntry.ts";
 import { type Match, rankMatches, TITLE_RANK } from "../glossary/rankMatches.ts";
 import { GLOSSARY_ROWS } from "../glossary/searchGlossary.ts";
@@ -16,24 +17,15 @@ export type PaletteGroup<Item = PaletteItem> = {
   readonly items: readonly Item[];
 };
 
-const KIND_LABELS: Readonly<Record<CatalogKind, string>> = {
-  lesson: "Lesson",
-  puzzle: "Puzzle",
-  cornerCase: "Corner case",
-};
-
 const CATALOG_ITEMS = catalogParts.flatMap((part) =>
-  part.entries.map((entry): PaletteItem => {
-    const badge = `${KIND_LABELS[entry.kind]} ${entry.number ?? ""}`.trim();
-    return {
-      title: entry.title,
-      description: part.title,
-      synonyms: [...entry.keywords, badge],
-      badge,
+  part.entries.map(
+    (entry): PaletteItem => ({
+      ...toSearchableEntry(entry, part, entry.kind === "lesson" ? readLessonQuestion(entry.name) : part.title),
+      badge: formatEntryLabel(entry),
       takesFocus: true,
       perform: (services) => startCatalogEntry(services, entry),
-    };
-  }),
+    }),
+  ),
 );
 
 const GLOSSARY_ITEMS = GLOSSARY_ROWS.map(
