@@ -40,7 +40,7 @@ export interface DocImage {
 
 async function openFirstScreen(page: Page): Promise<void> {
   await openPaused(page, "./");
-  await expect(headline(page)).toContainText("Three replicas hold the same data");
+  await expect(headline(page)).toContainText("Three replicas hold the same vectors");
 }
 
 async function killLeader(page: Page): Promise<void> {

@@ -409,7 +409,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^(r\d) answered, but (?:did not have the write yet|no longer has the write)$/, () => true],
   [/^What if searches waited for it$/, (t) => t.config.readPolicy === "any"],
   // A healthy cluster.
-  [/^(\w+) replicas hold the same data$/, (t, [, all]) => matchesNumberWord(all, t.total) && isHealthy(t)],
+  [/^(\w+) replicas hold the same vectors$/, (t, [, all]) => matchesNumberWord(all, t.total) && isHealthy(t)],
   [/^They run in this page$|^You can break them$/, isHealthy],
   [/^What is lost if one dies$/, (t) => t.dead === 0],
   [

@@ -218,7 +218,7 @@ export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSumm
   const sentence =
     describeLastChange(context, leader) ??
     describeLaggingFollowers(context, leader) ??
-    capitalize(`${formatReplicaCount(total)} hold the same data.`);
+    capitalize(`${formatReplicaCount(total)} hold the same vectors.`);
   const special =
     narrateAutomaticFaults(context, sentence) ??
     narrateMixedEmbeddings(context) ??

@@ -1,6 +1,6 @@
 /** The story on a first visit. The page shows it before it has loaded the code for all other stories. */
 export const OPENING_STORY = {
-  sentence: "Three replicas hold the same data.",
+  sentence: "Three replicas hold the same vectors.",
   reason: "They run in this page. You can break them.",
   question: "What is lost if one dies?",
   label: "Kill the leader",

@@ -47,7 +47,7 @@ function maskReplicaNames(words: string): string {
 }
 
 const GUIDED_TOUR: readonly (readonly [sentence: string, button: string])[] = [
-  ["Three replicas hold the same data.", "Kill the leader"],
+  ["Three replicas hold the same vectors.", "Kill the leader"],
   ["r# is the new leader. Nothing was lost.", "Restart r#"],
   ["r# is back and has caught up.", "Switch to asynchronous"],
   ["r# now acknowledges writes immediately.", "Isolate r#"],

@@ -82,7 +82,7 @@ describe("the headline", () => {
     }
     await pressButton(page);
     expect(page.store.getState().picture).toBe("load");
-    expect(await headlineAt(page, 7)).toBe("Three replicas hold the same data.");
+    expect(await headlineAt(page, 7)).toBe("Three replicas hold the same vectors.");
   });
 
   it("names the new leader, and no stale reads, if no client is on the minority side", async () => {

@@ -101,13 +101,13 @@ it("a rolling restart that blocks writes says so, and can still be cancelled", (
   });
 });
 
-it("replicas do not hold the same data while one lags", () => {
+it("replicas do not hold the same vectors while one lags", () => {
   const run = startRun();
   run.give({ kind: "pause", replicaId: r3 });
   run.storyAfter(seconds(5));
   run.give({ kind: "resume", replicaId: r3 });
   expect(run.storyAfter(ZERO).sentence).toBe("r3 is behind the leader.");
-  expect(run.storyAfter(seconds(5)).sentence).toBe("Three replicas hold the same data.");
+  expect(run.storyAfter(seconds(5)).sentence).toBe("Three replicas hold the same vectors.");
 });
 
 it("a story about lost writes counts those acknowledged after their timeout", () => {

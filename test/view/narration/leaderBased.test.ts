@@ -150,7 +150,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^r# is corrupted\. Writes continue/,
   /^Writes have stopped: r# (?:is|are) down/,
   /^r# client cannot find its own write/,
-  /^# replicas hold the same data/,
+  /^# replicas hold the same vectors/,
   /^# replica holds all the data/,
   /^r# is back and catching up/,
   /^r# is back and has caught up/,
@@ -186,17 +186,17 @@ describe("under random faults", () => {
     const [leader = replicaId(1)] = truth.leaders;
     const state = createViewStore().getState();
     const story: Story = {
-      sentence: "Four replicas hold the same data.",
+      sentence: "Four replicas hold the same vectors.",
       reason: "The write was saved. Nothing was lost.",
       question: "What is lost if one dies?",
     };
     expect(findFalseSentences(LEADER_BASED_CLAIMS, truth, story)).toEqual([
-      "Four replicas hold the same data",
+      "Four replicas hold the same vectors",
       "The write was saved",
     ]);
     expect(findStyleProblems(story)).toEqual([
       "“saved” in: The write was saved. Nothing was lost.",
-      "neither a button nor why not: Four replicas hold the same data.",
+      "neither a button nor why not: Four replicas hold the same vectors.",
     ]);
     const kill = (label: string, replica: ReplicaId): StoryButton => ({
       label,

@@ -45,7 +45,7 @@ describe("the story of a cluster in regions", () => {
   });
 
   it("uses the ordinary story without regions or with W = 1", () => {
-    expect(told(defaultRun(1)).sentence).toBe("Three replicas hold the same data.");
+    expect(told(defaultRun(1)).sentence).toBe("Three replicas hold the same vectors.");
     expect(told(withW(three, 1)).sentence).toBe("r1 now acknowledges writes immediately.");
   });
 });

@@ -141,7 +141,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "everybody is well",
     { ...healthyTrio, playing: true },
     [
-      "Three replicas hold the same data.",
+      "Three replicas hold the same vectors.",
       "They run in this page. You can break them.",
       "What is lost if one dies?",
       "[Kill the leader]",
@@ -244,7 +244,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "a script goes on",
     aFrame({ travelled: { ...aFrame().travelled, scriptEnd: seconds(60) } }),
     [
-      "Three replicas hold the same data.",
+      "Three replicas hold the same vectors.",
       "A script is running, with more events to come.",
       "What if the script stopped?",
       "[Stop scripted events]",

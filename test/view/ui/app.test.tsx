@@ -14,7 +14,7 @@ import { acknowledged, done, lost, rolledBack } from "../store/eventFixtures.ts"
 describe("the page", () => {
   it("shows the current headline", async () => {
     await renderApp({ frame: healthyTrio });
-    expect(screen.getByRole("heading", { level: 2, name: "Three replicas hold the same data." })).toBeVisible();
+    expect(screen.getByRole("heading", { level: 2, name: "Three replicas hold the same vectors." })).toBeVisible();
   });
 
   it("shows cancellable progress while a run is opening", async () => {

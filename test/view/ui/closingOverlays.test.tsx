@@ -45,7 +45,7 @@ it("hides the next-step button on Escape once nothing else is open, and can rest
   expect(screen.getByRole("button", { name: /^Kill the leader K/ })).toBeVisible();
   await user.keyboard("{Escape}");
   expect(screen.queryByRole("button", { name: /^Kill the leader K/ })).toBeNull();
-  expect(screen.getByRole("heading", { name: "Three replicas hold the same data." })).toBeVisible();
+  expect(screen.getByRole("heading", { name: "Three replicas hold the same vectors." })).toBeVisible();
   await user.click(screen.getByRole("button", { name: "What next?" }));
   expect(screen.getByRole("button", { name: /^Kill the leader K/ })).toBeVisible();
 });
