@@ -13,8 +13,9 @@ export interface IndexState {
   readonly stored: string;
   /** What searches see of it, such as "120 indexed, 3 s left". */
   readonly searchable: string;
-  /** Replaces both texts where only about ten characters fit. */
+  /** Each replaces both texts on a small card: `brief` has about sixteen characters, and `word` about ten. */
   readonly brief: string;
+  readonly word: string;
   /** The filled part of the bar, from 0 to 1; undefined if the progress is withheld. */
   readonly share: number | undefined;
 }
@@ -51,25 +52,31 @@ export const REBUILDING_LABEL = "indexing";
 
 function describeRebuild(rebuild: IndexRebuild, vectors: number, now: Micros, withheld: Withheld): IndexState {
   const { startedAt, readyAt, items, pausedAt } = rebuild;
-  const common = { kind: "rebuilding", stored: `${formatCount(vectors)} stored`, brief: REBUILDING_LABEL } as const;
-  if (withheld !== undefined) return { ...common, searchable: "rebuilding the index", share: undefined };
+  const common = { kind: "rebuilding", stored: `${formatCount(vectors)} stored`, word: REBUILDING_LABEL } as const;
+  if (withheld !== undefined)
+    return { ...common, searchable: "rebuilding the index", brief: REBUILDING_LABEL, share: undefined };
   const left = timeUntil(readyAt, pausedAt ?? now);
   const shareLeft = left === 0 ? 0 : Math.min(1, left / between(startedAt, readyAt));
   // Writes that arrive during a rebuild are indexed at once.
-  const indexed = formatCount(Math.max(0, vectors - Math.ceil(items * shareLeft)));
-  const searchable = `${indexed} indexed, ${pausedAt === undefined ? `${formatTimeLeft(left)} left` : "paused"}`;
-  return { ...common, searchable, share: 1 - shareLeft };
+  const brief = `${formatCount(Math.max(0, vectors - Math.ceil(items * shareLeft)))} indexed`;
+  const searchable = `${brief}, ${pausedAt === undefined ? `${formatTimeLeft(left)} left` : "paused"}`;
+  return { ...common, searchable, brief, share: 1 - shareLeft };
+}
+
+/** Texts that are short enough for a narrow card as they are. */
+function shortTexts(searchable: string, word: string): Pick<IndexState, "searchable" | "brief" | "word"> {
+  return { searchable, brief: searchable, word };
 }
 
 /** Counts writes instead of items, because an update leaves the number of items as it is. */
 function describeWait(writes: number, left: Micros, interval: Micros, withheld: Withheld): IndexState {
   const common = { kind: "awaitingRefresh", stored: `${plural(writes, "write")} stored` } as const;
-  if (withheld === "time") return { ...common, searchable: "refresh pending", brief: "pending", share: undefined };
+  if (withheld === "time") return { ...common, ...shortTexts("refresh pending", "pending"), share: undefined };
   // A paused or busy replica refreshes late.
-  if (left === 0) return { ...common, searchable: "refresh is due", brief: "due", share: 1 };
+  if (left === 0) return { ...common, ...shortTexts("refresh is due", "due"), share: 1 };
   const time = formatTimeLeft(left);
   const searchable = `${withheld === undefined ? "searchable" : "next refresh"} in ${time}`;
-  return { ...common, searchable, brief: time, share: Math.max(0, 1 - left / interval) };
+  return { ...common, searchable, brief: `refresh in ${time}`, word: time, share: Math.max(0, 1 - left / interval) };
 }
 
 /** Undefined if the replica is down, or if the run has neither an index nor a refresh interval. */
@@ -78,22 +85,22 @@ export function describeIndexState(
   { config: { cluster }, virtualNow }: Pick<Frame, "config" | "virtualNow">,
   withheld?: Withheld,
 ): IndexState | undefined {
-  const { searchIndex, refreshInterval = ZERO } = cluster;
   if (!alive || !hasIndexOrRefresh(cluster)) return undefined;
+  const { searchIndex, refreshInterval = ZERO } = cluster;
   const { indexRebuild, refresh, vectorCount, quarantined, needsCatchUp } = status;
   if (indexRebuild !== undefined) return describeRebuild(indexRebuild, vectorCount, virtualNow, withheld);
   const count = formatCount(vectorCount);
   const stored = `${count} stored`;
   if (quarantined || needsCatchUp)
-    return { kind: "unavailable", stored, searchable: "serves no searches", brief: "not ready", share: 0 };
+    return { kind: "unavailable", stored, ...shortTexts("not searchable", "not ready"), share: 0 };
   if (refresh !== undefined && unsearchableWrites > 0)
     return describeWait(unsearchableWrites, timeUntil(refresh.dueAt, virtualNow), refreshInterval, withheld);
   const current = { kind: "current", stored, share: 1 } as const;
   if (refresh !== undefined && withheld !== undefined)
-    return { ...current, searchable: "no refresh pending", brief: "refreshed" };
+    return { ...current, ...shortTexts("no refresh due", "refreshed") };
   if (searchIndex !== undefined && indexSettingsOf(cluster, replicaId) === undefined)
-    return { ...current, searchable: "exact search", brief: "exact" };
-  return { ...current, searchable: `${count} searchable`, brief: "searchable" };
+    return { ...current, ...shortTexts("exact search", "exact") };
+  return { ...current, ...shortTexts(`${count} searchable`, "searchable") };
 }
 
 /** For example "240 stored, 120 indexed, 3.0 s left". */

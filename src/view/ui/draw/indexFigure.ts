@@ -21,6 +21,7 @@ export function createIndexFigure(parent: Element) {
   });
   const searchable = appendHtml(rest, "span", "index-searchable");
   const brief = appendHtml(rest, "span", "index-brief", { "aria-hidden": "true" });
+  const word = appendHtml(rest, "span", "index-word", { "aria-hidden": "true" });
 
   const draw = (state: IndexState | undefined): void => {
     setVisible(element, state !== undefined);
@@ -31,6 +32,7 @@ export function createIndexFigure(parent: Element) {
     writeText(stored, `${state.stored},`);
     writeText(searchable, state.searchable);
     writeText(brief, state.brief);
+    writeText(word, state.word);
   };
 
   return { draw, remove: () => element.remove() };

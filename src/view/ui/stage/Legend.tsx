@@ -150,7 +150,7 @@ const MARKS: Readonly<
     sign: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
   },
   folded: { name: "hidden entries", sign: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
-  searchable: { name: "index up to date", sign: <path className="stage-index-mark" d={BAR} /> },
+  searchable: { name: "nothing left to index", sign: <path className="stage-index-mark" d={BAR} /> },
   awaitingRefresh: {
     name: "next refresh",
     sign: <path className="stage-index-mark" data-behind="" transform="scale(1.3)" d={HOURGLASS_PATH} />,
