@@ -13,6 +13,7 @@ import { isMessageKind, MESSAGE_KINDS, toOptionName } from "./modelNames.ts";
 import { findFirstProblem, type JsonPath, problemAt, VALUE_PLACEHOLDER } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 import { buildShardsConfig } from "./shardsSchema.ts";
+import { isReversibleSetting } from "./temporarySettings.ts";
 import {
   betweenProblem,
   indexProblem,
@@ -79,7 +80,7 @@ export function timingProblem(path: JsonPath, action: ActionFile): Problem {
   const { at, every } = action;
   if (at === undefined && every === undefined)
     return problemAt([...path, "at"], 'is missing. Say when the action runs, as in "at": "5s".');
-  if (action.for !== undefined && invertAction(action) === undefined) {
+  if (action.for !== undefined && invertAction(action) === undefined && !isReversibleSetting(action)) {
     return problemAt([...path, "for"], `"${action.do}" cannot be undone automatically. Remove "for".`, action.for);
   }
   if (every === undefined || parseDuration(every) > 0) return undefined;
