@@ -191,6 +191,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
         "vector index",
         "snapshot",
         "segment replication",
+        "replicated index",
         "pgvector",
       ]),
       lesson("index-rebuild", "Rebuilding an index", [
