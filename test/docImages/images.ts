@@ -26,6 +26,7 @@ import {
   showRing,
   showShardGrid,
   showSpacetime,
+  showTwoSearches,
 } from "./viewScenes.ts";
 
 /** Adds the current screen to an animation, to be shown for `delayMs`. */
@@ -183,6 +184,7 @@ export const DOC_IMAGES: readonly DocImage[] = [
   { file: "view-history.png", show: showHistory },
   { file: "view-spacetime.png", show: showSpacetime },
   { file: "view-map.png", show: showMap },
+  { file: "two-searches.png", show: showTwoSearches },
   { file: "view-load.png", show: showLoad },
   { file: "view-backups.png", show: showBackups },
   { file: "view-ring.png", show: showRing },

@@ -244,6 +244,12 @@ export class FakeSession implements ClusterSession, SessionActivity {
     items: async () => this.itemsNow,
     indexReport: async () => this.indexReportNow,
     searchPath: async () => this.searchPathNow,
+    pairedSearch: async (_, [query = new Float32Array()], k) => ({
+      chosen: 0,
+      query,
+      comparison: await this.answers.search(query, k),
+      paths: this.searchPathNow === undefined ? [] : [this.searchPathNow],
+    }),
     holdings: async (known) => {
       this.holdingsAsked.push(known);
       return this.holdingsNow;

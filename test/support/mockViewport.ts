@@ -10,6 +10,10 @@ export function mockDesktopViewport(): void {
   matchOnly((query) => query.startsWith("(min-width"));
 }
 
+export function mockReducedMotion(): void {
+  matchOnly((query) => query.includes("prefers-reduced-motion"));
+}
+
 function matchOnly(holds: (query: string) => boolean): void {
   vi.spyOn(window, "matchMedia").mockImplementation((query) =>
     Object.assign(new EventTarget(), {

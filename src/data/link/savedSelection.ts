@@ -24,6 +24,7 @@ const column = strictRecord({
 export const savedSelectionSchema = strictRecord({
   shard: z.optional(count),
   replica: z.optional(ordinal),
+  pair: z.optional(z.tuple([ordinal, ordinal])),
   item: z.optional(z.string()),
   query: z.optional(z.string()),
   spacetime: z.optional(z.union([event, message])),

@@ -47,13 +47,24 @@ export interface IndexReport {
     | undefined;
 }
 
-/** One step of a search: a node whose neighbours were examined. */
-interface PathStep {
-  readonly layer: number;
+/** The most links that a {@link SearchPath} lists. A picture with more would be a grey blot. */
+export const MAX_PATH_LINKS = 400;
+
+/** A node of an index: the id of its item, and the similarity between its vector and the query. */
+export interface PathNode {
   readonly id: string;
   readonly score: number;
+}
+
+/** One step of a search: a node whose neighbours were examined. */
+export interface PathStep extends PathNode {
+  readonly layer: number;
   /** True for a node whose item was deleted or replaced; searches only pass through it. */
   readonly isDead: boolean;
+  /** The position of the step that led to this node; undefined at the entry point. */
+  readonly from: number | undefined;
+  /** The neighbours whose similarity was computed here. Steps list none once the path has {@link MAX_PATH_LINKS}. */
+  readonly checked: readonly PathNode[];
 }
 
 /** The path of one search through the layers of a replica's index. */

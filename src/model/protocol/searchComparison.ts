@@ -1,6 +1,8 @@
 /** Every replica's answer to one search, evaluated without affecting the run. */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import type { SearchPath } from "./indexReports.ts";
 import type { Item, ItemPayload, Neighbour, Version } from "./item.ts";
 
 /** One found item, as a search panel shows it. */
@@ -53,4 +55,22 @@ export interface SearchComparison {
     /** The item's content in this version; undefined for a deleted item. */
     readonly payload?: ItemPayload;
   }[];
+}
+
+export type ReplicaPair = readonly [ReplicaId, ReplicaId];
+
+/** One search on two replicas. Its answers and paths are from the same moment. */
+export interface PairedSearch {
+  /** The position of the query among those that were offered. */
+  readonly chosen: number;
+  /** The query as the replicas receive it: of unit length, and embedded by the model in use. */
+  readonly query: Float32Array;
+  readonly comparison: SearchComparison;
+  /** A replica that is down or searches exactly has no path. */
+  readonly paths: readonly SearchPath[];
+}
+
+/** The number of items that only one of two answers has. */
+export function countUnsharedItems(one: readonly string[], other: readonly string[]): number {
+  return 2 * new Set([...one, ...other]).size - one.length - other.length;
 }

@@ -1,6 +1,6 @@
 /** Search with the approximate index of a replica. Answers have the order of an exact search: by score, then by id. */
 import type { SearchIndexConfig } from "../protocol/config.ts";
-import type { IndexSize, SearchPath } from "../protocol/indexReports.ts";
+import { type IndexSize, MAX_PATH_LINKS, type PathStep, type SearchPath } from "../protocol/indexReports.ts";
 import type { Embedding, Item } from "../protocol/item.ts";
 import { searchBreadth } from "../protocol/searchTime.ts";
 import type { GraphAnswer, HnswGraph, Visit } from "./hnsw.ts";
@@ -30,6 +30,27 @@ export function indexCounts({ journal, index, items, owner }: IndexedItems): Ind
   return { living: items.size, dead: journal.insertions.length - items.size, layers };
 }
 
+function describeVisits(graph: HnswGraph, visits: readonly Visit[], isLiving: (item: Item) => boolean): PathStep[] {
+  const reachedFrom = new Map<number, number>();
+  let linksLeft = MAX_PATH_LINKS;
+  return visits.map(({ layer, node, score, checked }, position) => {
+    const { item } = graph.insertion(node);
+    // In a new layer, the search continues from the node at which the layer above ended.
+    const from = visits[position - 1]?.node === node ? position - 1 : reachedFrom.get(node);
+    for (const neighbour of checked) reachedFrom.set(neighbour.node, position);
+    const listed = checked.slice(0, linksLeft);
+    linksLeft -= listed.length;
+    return {
+      layer,
+      id: item.id,
+      score,
+      isDead: !(graph.isNewest(node) && isLiving(item)),
+      from,
+      checked: listed.map((neighbour) => ({ id: graph.insertion(neighbour.node).item.id, score: neighbour.score })),
+    };
+  });
+}
+
 /** The path of a search for the `k` nearest items through the graph; undefined if the search is exact. */
 export function stepsOfSearch(
   indexed: IndexedItems,
@@ -43,10 +64,7 @@ export function stepsOfSearch(
   const isLiving = ({ id }: Item) => items.has(id);
   const visits: Visit[] = [];
   const { nodes, looked } = graph.search(query, ef, isLiving, visits);
-  const steps = visits.map(({ layer, node, score }) => {
-    const { item } = graph.insertion(node);
-    return { layer, id: item.id, score, isDead: !(graph.isNewest(node) && isLiving(item)) };
-  });
+  const steps = describeVisits(graph, visits, isLiving);
   const found = inOrder(graph, nodes, k).map(({ item }) => item.id);
   return { ef, layers: graph.layerSizes(), steps, looked, found };
 }

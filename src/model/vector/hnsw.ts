@@ -35,16 +35,20 @@ const NONE = -1;
 /** Estimated memory of an insertion and its changes in a JavaScript engine, in bytes, without their typed arrays. */
 const BYTES_EACH = 160;
 
-/** A node whose links a search followed. */
-export interface Visit {
-  readonly layer: number;
+interface ScoredNode {
   readonly node: number;
   readonly score: number;
 }
 
+/** A node whose links a search followed, with the neighbours whose scores the search computed there. */
+export interface Visit extends ScoredNode {
+  readonly layer: number;
+  readonly checked: ScoredNode[];
+}
+
 /** The nodes that a search found, best first, and the number of nodes whose score it computed. */
 export interface GraphAnswer {
-  readonly nodes: readonly Omit<Visit, "layer">[];
+  readonly nodes: readonly ScoredNode[];
   readonly looked: number;
 }
 
@@ -306,7 +310,9 @@ export class HnswGraph {
 
   #score(query: number, node: number): number {
     this.#looked += 1;
-    return this.#rows.score(query, node);
+    const score = this.#rows.score(query, node);
+    this.#visits?.at(-1)?.checked.push({ node, score });
+    return score;
   }
 
   /** Searches `layer` from the added nodes on. The results are the nearest `ef` nodes that `counts` accepts. */
@@ -316,7 +322,7 @@ export class HnswGraph {
       const { top, topScore } = candidates;
       if (results.size >= ef && topScore < results.topScore) break;
       candidates.pop();
-      this.#visits?.push({ layer, node: top, score: topScore });
+      this.#visits?.push({ layer, node: top, score: topScore, checked: [] });
       const at = links.at(top, layer);
       const { numbers } = links;
       const end = at + (numbers[at] ?? 0);
@@ -342,7 +348,7 @@ export class HnswGraph {
     let [nearest, best] = [this.#entry, this.#score(query, this.#entry)];
     for (let layer = links.levelOf(nearest); layer > lowest; ) {
       const from = nearest;
-      this.#visits?.push({ layer, node: from, score: best });
+      this.#visits?.push({ layer, node: from, score: best, checked: [] });
       const at = links.at(from, layer);
       const end = at + (links.numbers[at] ?? 0);
       for (let place = at + 1; place <= end; place += 1) {
@@ -377,7 +383,7 @@ export class HnswGraph {
     this.#enter(...nearest, isLiving);
     this.#searchLayer(QUERY_NODE, 0, ef, isLiving);
     this.#visits = undefined;
-    const nodes: GraphAnswer["nodes"][number][] = [];
+    const nodes: ScoredNode[] = [];
     for (; this.#results.size > 0; this.#results.pop()) {
       nodes.push({ node: this.#results.top, score: this.#results.topScore });
     }

@@ -65,6 +65,12 @@ export function isSceneOnMap(
   return progress?.chapter.scenes[progress.at]?.picture === "map";
 }
 
+/** The two replicas whose searches the current scene of the open lesson compares, if any. */
+export function selectScenePair(state: LessonState): Scene["compare"] {
+  const progress = selectLessonProgress(state);
+  return progress && getCurrentScene(progress)?.compare;
+}
+
 /** The diagram that replaces the stage in the current scene of the open lesson, if any. */
 export function selectSceneDiagram(state: LessonState): DiagramName | undefined {
   const progress = selectLessonProgress(state);

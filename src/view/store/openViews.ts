@@ -3,6 +3,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/comparison.ts";
+import type { ReplicaPair } from "../../model/protocol/searchComparison.ts";
 import { openShardFor, type ShardOpening, type ShardSelection } from "./shardSelection.ts";
 import { getViewName, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 
@@ -36,6 +37,8 @@ export interface OpenViews {
   readonly spacetimeSelection: DiagramSelection | undefined;
   /** The replica whose vectors the embedding map shows. Undefined for all replicas. */
   readonly mapReplica: ReplicaId | undefined;
+  /** Set while the embedding map shows one search on two replicas, side by side. */
+  readonly mapPair: ReplicaPair | undefined;
   readonly compareChoices: CompareChoices | undefined;
 }
 
@@ -63,6 +66,7 @@ export function withViews(pictures: readonly MainViewName[], before?: ViewsAndSh
     isOpenedByWhy: false,
     spacetimeSelection: kept("spacetime")?.spacetimeSelection,
     mapReplica: kept("map")?.mapReplica,
+    mapPair: kept("map")?.mapPair,
     compareChoices: kept("compare")?.compareChoices,
   };
 }

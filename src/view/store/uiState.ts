@@ -3,7 +3,6 @@
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ImportedDataset, RequiredDataset } from "../../model/protocol/dataset.ts";
-import type { SearchPath } from "../../model/protocol/indexReports.ts";
 import type { Item, ItemPayload } from "../../model/protocol/item.ts";
 import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
@@ -262,8 +261,6 @@ export interface UiState extends OpenViews {
   readonly searchK: number | undefined;
   /** True when the table of answers shows only rows in which some replica is wrong. */
   readonly onlyDifferences: boolean;
-  /** The path of the search through a replica's approximate index, while it is displayed. */
-  readonly way: SearchPath | undefined;
   /** The item under the pointer or with the focus, in a list or on the map. */
   readonly pointedItem: string | undefined;
   /** The product that the shop panel shows, in the state in which it was chosen. Undefined: the first product. */
@@ -356,7 +353,6 @@ export const INITIAL_UI_STATE: UiState = {
   comparison: undefined,
   searchK: undefined,
   onlyDifferences: false,
-  way: undefined,
   pointedItem: undefined,
   shopItem: undefined,
   shopSource: undefined,

@@ -123,6 +123,7 @@ function withShard(state: ViewState, shard: number | undefined): ViewState {
     why: undefined,
     spacetimeSelection: undefined,
     mapReplica: undefined,
+    mapPair: undefined,
     ...NO_SELECTION,
   };
 }

@@ -4,7 +4,14 @@ import { replicaId } from "../../../src/base/ids.ts";
 import type { SearchPath } from "../../../src/model/protocol/indexReports.ts";
 import { layoutHnswDiagram } from "../../../src/view/layout/hnswDiagram.ts";
 
-const step = (layer: number, id: string, score: number, isDead = false) => ({ layer, id, score, isDead });
+const step = (layer: number, id: string, score: number, isDead = false) => ({
+  layer,
+  id,
+  score,
+  isDead,
+  from: undefined,
+  checked: [],
+});
 
 const path: SearchPath = {
   replicaId: replicaId(1),

@@ -42,11 +42,11 @@ const path: SearchPath = {
   ef: 64,
   layers: [240, 15, 1],
   steps: [
-    { layer: 2, id: "p-294", score: 0.1, isDead: false },
-    { layer: 1, id: "p-012", score: 0.4, isDead: false },
-    { layer: 0, id: "p-012", score: 0.4, isDead: false },
-    { layer: 0, id: "p-099", score: 0.6, isDead: true },
-    { layer: 0, id: "p-007", score: 0.9, isDead: false },
+    { layer: 2, id: "p-294", score: 0.1, isDead: false, from: undefined, checked: [] },
+    { layer: 1, id: "p-012", score: 0.4, isDead: false, from: undefined, checked: [] },
+    { layer: 0, id: "p-012", score: 0.4, isDead: false, from: undefined, checked: [] },
+    { layer: 0, id: "p-099", score: 0.6, isDead: true, from: undefined, checked: [] },
+    { layer: 0, id: "p-007", score: 0.9, isDead: false, from: undefined, checked: [] },
   ],
   looked: 57,
   found: ["p-007", "p-012"],
@@ -251,9 +251,7 @@ describe("the search path", () => {
     expect(await failed.findByText("Could not load r1’s search path: the line is broken")).toBeVisible();
     cleanup();
     const exact = await shown(() => Promise.resolve(undefined));
-    expect(
-      await exact.findByText("This search is broad enough to scan every item on r1, so it is exact."),
-    ).toBeVisible();
+    expect(await exact.findByText("r1 scans every item, without using an index.")).toBeVisible();
     cleanup();
     const down = await shown(() => Promise.resolve(undefined), false);
     expect(await down.findByText("r1 is down.")).toBeVisible();
@@ -261,7 +259,7 @@ describe("the search path", () => {
 
   it("draws one mark per step, even if an id appears twice in a layer", async () => {
     const error = vi.spyOn(console, "error");
-    const twice = { layer: 0, id: "p-007", score: 0.9, isDead: true };
+    const twice = { layer: 0, id: "p-007", score: 0.9, isDead: true, from: undefined, checked: [] };
     const way = await shown(() => Promise.resolve({ ...path, steps: [...path.steps, twice] }));
     const picture = await way.findByRole("img");
     expect(picture.querySelectorAll(".search-path-mark")).toHaveLength(6);

@@ -16,7 +16,7 @@ import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/
 import { openWithRequestedView } from "../../../src/view/ui/share/requestedView.ts";
 import { captureOpenRun, openRunContent } from "../../../src/view/ui/share/runContent.ts";
 import { restoreSelection } from "../../../src/view/ui/share/viewSelection.ts";
-import { r2 } from "../../support/frameBuilders.ts";
+import { r1, r2 } from "../../support/frameBuilders.ts";
 import { healthyTrio } from "../../support/frames.ts";
 import { createHeadlessPage, openShard } from "../../support/headlessPage.ts";
 
@@ -82,6 +82,7 @@ it.each<Partial<ViewState>>([
   { picture: "history", historyItem: "p-082" },
   { picture: "spacetime", spacetimeSelection: event, why: event },
   { picture: "map", mapReplica: r2 },
+  { picture: "map", mapPair: [r2, r1] },
   {
     picture: "compare",
     compareChoices: { basis: "beginning", seconds: 10, columns: inEveryMode(healthyTrio.config.cluster).slice(1) },
@@ -133,10 +134,11 @@ it("opens a run whose selection cannot be read", async () => {
 
 it("ignores a selection that the run does not have", async () => {
   const page = await openPage();
-  await restoreSelection(page, "map", { shard: 3, replica: 8, item: "none" });
+  await restoreSelection(page, "map", { shard: 3, replica: 8, pair: [1, 8], item: "none" });
   expect(page.store.getState()).toMatchObject({
     shard: undefined,
     mapReplica: undefined,
+    mapPair: undefined,
     question: { itemId: undefined },
   });
 });

@@ -1,18 +1,23 @@
 /** The embedding map's footer: the legend, layout progress, and how well the map preserves neighbours. */
 
+import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import { plural } from "../../../base/formatText.ts";
 import type { ReplicaItemState } from "../../../model/protocol/replicaContents.ts";
 import { formatCount, formatPercent } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { ItemStateIcon } from "./ItemStateIcon.tsx";
 import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
-import { type MapModel, REEMBEDDED_COLOUR } from "./mapModel.ts";
+import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import type { ArrangementStatus } from "./mapStore.ts";
+import { describeSpaces } from "./paintSpaces.ts";
 
-function describeAccuracy({ isOfColours, isArranged, plane }: MapModel, arrangement: ArrangementStatus): string {
+function describeAccuracy(
+  { isOfColours, isArranged, plane, spaces }: MapModel,
+  arrangement: ArrangementStatus,
+): string {
+  if (spaces !== undefined) return "Each model has its own space. A query is similar only to items in the same space.";
   if (isOfColours) return "Left to right: hue, with greys on the left. Top to bottom: light to dark.";
   if (isArranged && arrangement.kind === "there")
     return `On average, ${formatPercent(Math.round(arrangement.kept * 100) / 100)} of an item’s five nearest neighbours are among its ten nearest on the map.`;
@@ -47,22 +52,12 @@ function Legend({ scene }: { readonly scene: MapScene }) {
   );
 }
 
-/** The legend of products with old and new embeddings, with their numbers; empty while all have the old one. */
-export function ModelsLegend({ scene }: { readonly scene: MapScene }) {
+/** Says in words what the frames of the two embedding spaces show. */
+export function SpacesNote({ scene }: { readonly scene: MapScene }): ReactNode {
   useStore(scene.store, (state) => state.version);
-  const { reembedded, size, isOfColours } = scene.model;
-  if (reembedded.size === 0 || isOfColours) return null;
+  if (scene.model.spaces === undefined) return null;
   return (
-    <ul className="map-models gap-4 line wrap ink" aria-label="Product embeddings">
-      <li className="row">
-        <span style={{ background: REEMBEDDED_COLOUR }} />
-        {plural(reembedded.size, "new embedding")}
-      </li>
-      <li className="row">
-        <span data-old="" />
-        {formatCount(size - reembedded.size)} old
-      </li>
-    </ul>
+    <p className="only-read">The map draws two embedding spaces apart. {describeSpaces(scene.model).join(". ")}.</p>
   );
 }
 
@@ -90,7 +85,7 @@ export function MapFooter({ scene }: { readonly scene: MapScene }) {
     <div className="map-foot quiet" data-over="">
       <p>Each replica has its own map. Select one above to enlarge it.</p>
       <Legend scene={scene} />
-      <ModelsLegend scene={scene} />
+      <SpacesNote scene={scene} />
       <ArrangementProgress scene={scene} />
       <p>
         {showsAll && model.dimension > 2 && !model.isOfColours

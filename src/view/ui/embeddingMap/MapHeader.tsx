@@ -9,7 +9,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { SearchField } from "../panels/search/SearchField.tsx";
-import { ModelsLegend } from "./MapFooter.tsx";
+import { SpacesNote } from "./MapFooter.tsx";
 import type { MapScene } from "./mapScene.ts";
 import { activeDroppedMarker, MAP_HINT_ID } from "./queryOverlay.ts";
 
@@ -108,7 +108,7 @@ export function LessonMapHeader({ scene }: { readonly scene: MapScene }) {
       <p className="map-hint large strong" id={MAP_HINT_ID}>
         <span>{text === "" ? "" : `“${text}”`}</span>
       </p>
-      <ModelsLegend scene={scene} />
+      <SpacesNote scene={scene} />
     </div>
   );
 }

@@ -29,7 +29,7 @@ function handleKey(map: InteractiveMap, key: string): boolean {
   return true;
 }
 
-function describeStatus(stage: MapLoadStatus, isEmpty: boolean): string | undefined {
+export function describeMapStatus(stage: MapLoadStatus, isEmpty: boolean): string | undefined {
   switch (stage.kind) {
     case "asking":
       return "Loading items…";
@@ -74,7 +74,7 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
   const words =
     isDown && large !== "all"
       ? `${shownName(large)} is down, so it has nothing in memory.`
-      : describeStatus(stage, scene.model.size === 0);
+      : describeMapStatus(stage, scene.model.size === 0);
   const onKey = (event: React.KeyboardEvent) => {
     if (map === undefined || event.ctrlKey || event.metaKey || event.altKey || !handleKey(map, event.key)) return;
     event.preventDefault();

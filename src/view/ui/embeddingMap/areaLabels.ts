@@ -52,7 +52,8 @@ export function categoryLabelAt(model: MapModel, position: number): string {
 }
 
 export const CATEGORY_LABEL_STYLE: AreaLabelStyle = {
-  islandsOf: (model, points) => points.map(({ position }) => categoryLabelAt(model, position)),
+  // With two embedding spaces, every category is in two places, and the spaces have titles instead.
+  islandsOf: (model, points) => points.map(({ position }) => (model.spaces ? "" : categoryLabelAt(model, position))),
   sizeOf: (context, kind) => {
     const size = sizeOn(context);
     return { width: measureTextWidth(context, kind, { size }), height: size * 1.2 * context.unit };

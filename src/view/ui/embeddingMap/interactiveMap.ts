@@ -2,13 +2,14 @@
  * The main embedding map, with panning, zooming, hovering and a draggable query marker. Repaints on change, without
  * React.
  */
+
 import { type D3ZoomEvent, select, type ZoomBehavior, type ZoomTransform, zoom, zoomIdentity } from "d3";
 import { type Box, clampBetween, distance, type Point } from "../../layout/geometry.ts";
-import { applyZoom, fitExtent, itemPixel, type MapTransform } from "../../layout/mapLayout.ts";
-import { chooseMapOrientation, NO_ROTATION } from "../../layout/mapOrientation.ts";
+import { applyZoom, itemPixel, type MapTransform } from "../../layout/mapLayout.ts";
 import { selectLessonProgress, selectSceneItem } from "../../store/lessonProgress.ts";
 import { CanvasSurface } from "../draw/canvasSurface.ts";
 import { AreaLabels } from "./areaLabels.ts";
+import { fitMapToWindow } from "./homeFit.ts";
 import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
 import type { MapModel } from "./mapModel.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
@@ -22,18 +23,16 @@ import {
   paintQueryConnector,
   paintQueryNeighbours,
 } from "./paintQuery.ts";
+import { paintSpaces } from "./paintSpaces.ts";
 import { HIGHLIGHT_COUNT, MAP_HINT_ID, nearestShownItems } from "./queryOverlay.ts";
 import { searchFromMap } from "./searchFromMap.ts";
 import { throttled } from "./throttle.ts";
 
 const MAX_ZOOM = 60;
-const MARGIN = 34;
 /** Side in CSS pixels of a square with the area of the map on a typical desktop. On smaller maps, signs are smaller. */
 const REFERENCE_SIZE_PX = 1_000;
 const ICON_RADIUS_PX = 9;
 const HIT_RADIUS_PX = 16;
-/** Smallest height of the map above a lesson on a phone, as a share of its width. */
-const MIN_HEIGHT_RATIO = 0.9;
 /** Real time in milliseconds between two updates of the list of visible items. */
 const LIST_UPDATE_INTERVAL_MS = 250;
 /** Radius of the shading around a point, as a fraction of the mean point spacing, with bounds in CSS pixels. */
@@ -301,23 +300,13 @@ export class InteractiveMap {
 
   #newHome(model: MapModel): MapTransform {
     const { width, height } = this.#canvas;
-    if (model.isOfColours || width === 0) {
-      return fitExtent(model.extent, width, height, MARGIN, model.isOfColours);
-    }
-    const reach = this.#reachOf(model);
-    const { places, count } = model.frame;
-    const window = { width, height, margin: reach + 8, taken: this.#taken, reach };
-    const known = model.turn === NO_ROTATION ? undefined : model.turn;
-    // Keep the rotation fixed in a lesson, where on a phone the map's height varies with the text below it.
-    const isTold = selectLessonProgress(this.#parts.scene.services.store.getState()) !== undefined;
-    const low = { ...window, height: Math.min(height, MIN_HEIGHT_RATIO * width) };
-    const before = isTold ? (known ?? chooseMapOrientation(places, count, low).turn) : known;
-    const { turn, fit } = chooseMapOrientation(places, count, window, before, isTold);
-    if (turn !== model.turn) {
-      model.turnTo(turn);
-      // The small maps may already have been drawn with the former rotation.
-      this.#parts.scene.repaint();
-    }
+    const { scene } = this.#parts;
+    const { layouts } = model;
+    const isTold = selectLessonProgress(scene.services.store.getState()) !== undefined;
+    const [taken, reach, unit] = [this.#taken, this.#reachOf(model), this.#unit];
+    const fit = fitMapToWindow(model, { width, height, taken, reach, unit, isTold });
+    // The small maps may already have been drawn with the former positions.
+    if (model.layouts !== layouts) scene.repaint();
     return fit;
   }
 
@@ -365,7 +354,7 @@ export class InteractiveMap {
     const isBare = model.isOfColours && model.shards === undefined;
     const reach = isBare ? 0 : Math.min(this.#reachOf(model) * k, 90 * unit);
     const isUnfinished = this.#canvas.paint(look.points(model), fit, this.#moves, reach);
-    look.paintBetween?.(context, model, fit);
+    const titles = paintSpaces(context, model, fit);
     const asked = look.asked(model);
     const isHeld = dropped !== undefined && dropped.vector === undefined;
     const cross = this.#cross.towards(asked?.cross, isHeld || this.#surface.isStill, model.layouts);
@@ -373,7 +362,7 @@ export class InteractiveMap {
     const standings = model.standingsOf(large);
     const named = { home, reach: this.#reachOf(model), taken: this.#taken, standings };
     const names = this.#names.at(context, model, named, fit, isBare ? named.reach : reach);
-    const taken = look.names.isNeeded ? [...this.#taken, ...names] : this.#taken;
+    const taken = [...this.#taken, ...titles, ...(look.names.isNeeded ? names : [])];
     const laidOut = asked && crossAt && layOutQuery(context, model, fit, asked, crossAt, taken);
     const pointed = this.#pointedAt(context, model, fit);
     const covered = [...(laidOut?.lit ?? []), ...(pointed === undefined ? [] : [pointed])].map(({ box }) => box);

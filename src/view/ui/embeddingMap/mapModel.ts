@@ -1,10 +1,10 @@
 /** The map's items, with their coordinates and their state on every replica. Mutated in place. */
+
 import type { Quadtree } from "d3";
 import type { ReplicaId } from "../../../base/ids.ts";
 import { colourOfEmbedding } from "../../../data/colours.ts";
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import {
-  ACKNOWLEDGED_ITEM_STATES,
   type Holdings,
   type HoldingsCursor,
   INITIAL_HOLDINGS_CURSOR,
@@ -12,12 +12,14 @@ import {
   type ReplicaItemState,
   type ShardedItems,
 } from "../../../model/protocol/replicaContents.ts";
+import { type EmbeddingSpaces, extentOfSpaces, separateSpaces, toOtherSpace } from "../../layout/embeddingSpaces.ts";
 import type { Point } from "../../layout/geometry.ts";
 import { buildQuadtree, type Extent, extentOf, worstItemStates } from "../../layout/mapLayout.ts";
 import { geometricMedian, nearestRows } from "../../layout/mapNeighbours.ts";
 import { applyRotation, type MapRotation, NO_ROTATION } from "../../layout/mapOrientation.ts";
 import { type PcaPlane, projectOntoPlane } from "../../layout/pca.ts";
 import type { Palette } from "../draw/palette.ts";
+import { areSame, countByModel, markLostItems, shardedItemStates, tallyOf } from "./itemStates.ts";
 
 export interface MapPoints {
   readonly places: Float64Array;
@@ -64,38 +66,6 @@ function hueAndLightness(values: Float32Array): readonly [number, number] {
   return [a * a + b * b < GREY_CHROMA * GREY_CHROMA ? GREYS_AT : hue, 1 - lightness];
 }
 
-const OUTDATED = REPLICA_ITEM_STATES.indexOf("outdated");
-const LOST = REPLICA_ITEM_STATES.indexOf("lost");
-const GHOST = REPLICA_ITEM_STATES.indexOf("ghost");
-const HELD = REPLICA_ITEM_STATES.indexOf("held");
-const TRUE = ACKNOWLEDGED_ITEM_STATES.indexOf("true");
-const TRULY_LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
-const DELETE_LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("deleteLost");
-
-/** Marks stale or undeleted items as lost if their newest write was lost, since replication will never correct them. */
-function markLostItems(standings: Uint8Array, truth: Uint8Array): void {
-  for (const [position, standing] of standings.entries()) {
-    const isLost =
-      (standing === OUTDATED && truth[position] === TRULY_LOST) ||
-      (standing === GHOST && truth[position] === DELETE_LOST);
-    if (isLost) standings[position] = LOST;
-  }
-}
-
-function shardedItemStates(truth: Uint8Array): Uint8Array {
-  return truth.map((one) => (one === TRUE ? HELD : one === TRULY_LOST ? LOST : 0));
-}
-
-function areSame(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((value, at) => value === b[at]);
-}
-
-function tallyOf(standings: Uint8Array): Uint32Array {
-  const tally = new Uint32Array(REPLICA_ITEM_STATES.length);
-  for (const standing of standings) tally[standing] = (tally[standing] ?? 0) + 1;
-  return tally;
-}
-
 function ensureCapacity<T extends Float32Array | Float64Array>(
   array: T,
   length: number,
@@ -118,6 +88,11 @@ export class MapModel {
   readonly positions = new Map<string, number>();
   /** Indices of the items re-embedded with the second model. */
   readonly reembedded = new Set<number>();
+  /** The numbers of existing items with embeddings of the first model, and of the second. */
+  itemsByModel: readonly [number, number] = [0, 0];
+  /** Defined while items of both models exist, except for colours and shards. The map then draws them apart. */
+  spaces: EmbeddingSpaces | undefined;
+  #areSpacesStacked = false;
   /** The positions of all items in map units, with two numbers for each. */
   places = new Float64Array(0);
   extent: Extent = { left: 0, top: 0, right: 1, bottom: 1 };
@@ -154,6 +129,10 @@ export class MapModel {
 
   get isLaidOut(): boolean {
     return this.isOfColours || this.plane !== undefined || this.#spots !== undefined;
+  }
+
+  get #hasTwoSpaces(): boolean {
+    return !this.isOfColours && !this.itemsByModel.includes(0);
   }
 
   get rows(): Float32Array {
@@ -196,8 +175,10 @@ export class MapModel {
       );
       if (this.isLaidOut) this.#place(position);
     }
-    if (news.ids.length > 0 && this.isLaidOut) this.#updateBounds();
-    let isNew = news.ids.length > 0 || sizeBefore !== size;
+    this.itemsByModel = "shards" in holdings ? [0, 0] : countByModel(holdings.truth, this.reembedded);
+    const hasMoved = news.ids.length > 0 || this.#hasTwoSpaces !== (this.spaces !== undefined);
+    if (hasMoved && this.isLaidOut) this.#updateBounds();
+    let isNew = hasMoved || sizeBefore !== size;
     if ("shards" in holdings) {
       const standings = shardedItemStates(holdings.truth);
       isNew ||= this.#worst === undefined || !areSame(this.#worst, standings);
@@ -261,10 +242,10 @@ export class MapModel {
 
   /** The positions that decide how the map fits into its window, before its rotation. `key` changes with them. */
   get frame(): { readonly places: Float64Array; readonly count: number; readonly key: string } {
-    const { epoch } = this.known;
+    const prefix = `${this.known.epoch} ${this.spaces !== undefined}`;
     return this.#frame === undefined
-      ? { places: this.#laid, count: this.size, key: `${epoch} ${this.layouts}` }
-      : { places: this.#frame, count: this.#frame.length / 2, key: `${epoch} arranged ${this.#arrangements}` };
+      ? { places: this.#laid, count: this.size, key: `${prefix} ${this.layouts}` }
+      : { places: this.#frame, count: this.#frame.length / 2, key: `${prefix} arranged ${this.#arrangements}` };
   }
 
   knownIn(spots: PositionLookup): number {
@@ -277,6 +258,14 @@ export class MapModel {
     if (turn.cosine === cosine && turn.sine === sine && turn.mirror === mirror) return;
     this.turn = turn;
     for (let position = 0; position < this.size; position += 1) this.#show(position);
+    this.#updateBounds();
+    this.version += 1;
+  }
+
+  /** Puts the second model's space below the first one, or beside it. */
+  stackSpaces(isStacked: boolean): void {
+    if (isStacked === this.#areSpacesStacked) return;
+    this.#areSpacesStacked = isStacked;
     this.#updateBounds();
     this.version += 1;
   }
@@ -343,21 +332,24 @@ export class MapModel {
   }
 
   #show(position: number): void {
-    this.places.set(
-      applyRotation(this.turn, this.#laid[2 * position] ?? 0, this.#laid[2 * position + 1] ?? 0),
-      2 * position,
-    );
+    const [x, y] = applyRotation(this.turn, this.#laid[2 * position] ?? 0, this.#laid[2 * position + 1] ?? 0);
+    const place = this.spaces && this.reembedded.has(position) ? toOtherSpace(this.spaces, { x, y }) : { x, y };
+    this.places[2 * position] = place.x;
+    this.places[2 * position + 1] = place.y;
   }
 
   /** Updates everything that depends on the positions. */
   #updateBounds(): void {
     this.layouts += 1;
     const { places, count } = this.frame;
-    const all = this.#frame === undefined ? this.places : new Float64Array(places.length);
-    if (this.#frame !== undefined)
-      for (let at = 0; at < count; at += 1)
-        all.set(applyRotation(this.turn, places[2 * at] ?? 0, places[2 * at + 1] ?? 0), 2 * at);
-    this.extent = extentOf(all, count);
+    const turned = new Float64Array(2 * count);
+    for (let at = 0; at < count; at += 1)
+      turned.set(applyRotation(this.turn, places[2 * at] ?? 0, places[2 * at + 1] ?? 0), 2 * at);
+    const extent = extentOf(turned, count);
+    const spaces = this.#hasTwoSpaces ? separateSpaces(extent, this.#areSpacesStacked) : undefined;
+    this.spaces = spaces;
+    this.extent = spaces === undefined ? extent : extentOfSpaces(spaces);
+    for (const position of this.reembedded) this.#show(position);
     this.#tree = undefined;
   }
 
@@ -368,6 +360,7 @@ export class MapModel {
     this.payloads.length = 0;
     this.positions.clear();
     this.reembedded.clear();
+    this.spaces = undefined;
     this.size = 0;
     this.plane = undefined;
     this.#spots = undefined;

@@ -1,19 +1,15 @@
 /** The rendering hooks that differ between the map of one replica group and the map of a sharded cluster. */
-import type { MapTransform } from "../../layout/mapLayout.ts";
 import { type AreaLabelStyle, CATEGORY_LABEL_STYLE } from "./areaLabels.ts";
 import { describeItemState } from "./itemStateText.ts";
 import { type MapModel, type MapPoints, REEMBEDDED_COLOUR } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import { type MapPaintContext, paintNeighbour } from "./paintQuery.ts";
-import { paintSearchPath } from "./paintSearchPath.ts";
 import { buildQueryOverlay, type HighlightedItem, type QueryOverlay } from "./queryOverlay.ts";
 
 export interface MapRenderer {
   readonly names: AreaLabelStyle;
   readonly points: (model: MapModel) => MapPoints;
   readonly asked: (model: MapModel) => QueryOverlay | undefined;
-  /** Draws what belongs above the points and below the search, such as the path through an approximate index. */
-  readonly paintBetween?: (context: MapPaintContext, model: MapModel, fit: MapTransform) => void;
   /** Draws one of the nearest items at the point 0, 0. */
   readonly paintLit: (context: MapPaintContext, model: MapModel, item: HighlightedItem) => void;
   readonly noteOf: (model: MapModel, position: number) => string;
@@ -28,12 +24,6 @@ export function createReplicaMapRenderer({ store, services }: MapScene): MapRend
     asked: (model) => {
       const { question, comparison } = services.store.getState();
       return buildQueryOverlay(model, shown(), { question, comparison, dropped: store.getState().dropped });
-    },
-    paintBetween: (context, model, fit) => {
-      const { way } = services.store.getState();
-      if (way !== undefined && (shown() === "all" || shown() === way.replicaId)) {
-        paintSearchPath(context, model, fit, way);
-      }
     },
     paintLit: (context, model, { position, tone }) => {
       const colour = model.reembedded.has(position)

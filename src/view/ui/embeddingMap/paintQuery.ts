@@ -107,6 +107,8 @@ export function paintQueryConnector(context: MapPaintContext, from: Point, to: P
 /** The nearest items of the search, with a box for each name. */
 export interface QueryLayout {
   readonly lit: readonly (HighlightedItem & { readonly at: Point; readonly box: Box })[];
+  /** The items of `lit`, and those without a name. */
+  readonly marked: readonly (HighlightedItem & { readonly at: Point })[];
   /** The current position of the cross, which may be moving. */
   readonly crossAt: Point;
 }
@@ -120,7 +122,8 @@ export function layOutQuery(
   crossAt: Point,
   taken: readonly Box[],
 ): QueryLayout {
-  const sized = lit.map(({ position, name, note }) => ({
+  const labelled = lit.filter(({ isUnlabelled }) => isUnlabelled !== true);
+  const sized = labelled.map(({ position, name, note }) => ({
     ...itemPixel(places, position, fit),
     width: Math.max(
       measureTextWidth(context, name, { size: NAME_SIZE }),
@@ -129,11 +132,12 @@ export function layOutQuery(
     height: (note === "" ? 1.25 * NAME_SIZE : 1.25 * (NAME_SIZE + NOTE_SIZE)) * context.unit,
   }));
   const boxes = placeItemLabels(sized, crossAt, { ...context, taken }, context.mark);
-  const all = lit.flatMap((item, row) => {
+  const all = labelled.flatMap((item, row) => {
     const [at, box] = [sized[row], boxes[row]];
     return at === undefined || box === undefined ? [] : [{ ...item, at: { x: at.x, y: at.y }, box }];
   });
-  return { lit: all, crossAt };
+  const marked = lit.map((item) => ({ ...item, at: itemPixel(places, item.position, fit) }));
+  return { lit: all, marked, crossAt };
 }
 
 /** Paints an up-to-date item as a disc, and any other item as its state's icon. */
@@ -155,20 +159,20 @@ export function paintNeighbour(
 /** Draws lines from the cross to its nearest items, and their names. `paintLit` draws one item at the point 0, 0. */
 export function paintQueryNeighbours(
   context: MapPaintContext,
-  { lit, crossAt }: QueryLayout,
+  { lit, marked, crossAt }: QueryLayout,
   paintLit: (item: HighlightedItem) => void,
 ): void {
   const { canvas, colours, unit, mark } = context;
   canvas.setLineDash([]);
   canvas.strokeStyle = colours.ink;
   canvas.lineWidth = 2.5 * mark;
-  for (const { at } of lit) line(canvas, crossAt, at);
+  for (const { at } of marked) line(canvas, crossAt, at);
   for (const { at, box, tone } of lit) {
     canvas.strokeStyle = tone === "amberText" ? colours.amberText : colours.ink3;
     canvas.lineWidth = 1.3 * unit;
     line(canvas, at, calloutEnd(at, box, 1.25 * NAME_SIZE * unit));
   }
-  for (const item of lit) {
+  for (const item of marked) {
     canvas.translate(item.at.x, item.at.y);
     paintLit(item);
     canvas.translate(-item.at.x, -item.at.y);

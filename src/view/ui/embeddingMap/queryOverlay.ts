@@ -2,7 +2,9 @@
  * Derives how the map shows the current search: a cross for the query, and its nearest neighbours in the full vector
  * space. If the user has dragged the cross, the neighbours are instead the nearest items on the 2D map.
  */
+
 import type { SearchComparison } from "../../../model/protocol/searchComparison.ts";
+import { toOtherSpace } from "../../layout/embeddingSpaces.ts";
 import type { Point } from "../../layout/geometry.ts";
 import { findNearestOnMap } from "../../layout/mapLayout.ts";
 import { placeNearestToFirst } from "../../layout/mapNeighbours.ts";
@@ -23,6 +25,8 @@ export interface HighlightedItem {
   /** Describes the item's problem on the displayed replicas. Empty if there is none. */
   readonly note: string;
   readonly tone: "ink" | "amberText";
+  /** True if the map marks the item without printing its name. */
+  readonly isUnlabelled?: boolean;
 }
 
 /** The cross of a search and its nearest items. Positions are in map units. */
@@ -77,13 +81,24 @@ export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, aske
   if (!model.isLaidOut || model.size === 0) return undefined;
   const { question, comparison } = asked;
   const dropped = activeDroppedMarker(asked);
+  // The correct results are embedded by the same model as the query.
+  const isNewQuery = comparison?.truth[0]?.item.embedding.model === 2;
+  const isInOtherSpace = (position: number): boolean =>
+    dropped === undefined && model.reembedded.has(position) !== isNewQuery;
+  const placeInQuerySpace = (position: number): Point => {
+    const place = itemCoordinates(model, position);
+    return model.spaces && isInOtherSpace(position) ? toOtherSpace(model.spaces, place) : place;
+  };
   const litAt = (position: number): HighlightedItem => {
     const note = describeItemState(model, shown, position);
     const id = model.ids[position] ?? "";
-    const passedOver =
-      note === "" && dropped === undefined && comparison !== undefined && isMissedByIndex(comparison, shown, id);
-    const isOld = note === "" && model.reembedded.size > 0 && !model.reembedded.has(position);
-    const told = isOld ? "still has its old embedding" : passedOver ? "was missed by its search" : note;
+    const passedOver = dropped === undefined && comparison !== undefined && isMissedByIndex(comparison, shown, id);
+    const otherModel = isInOtherSpace(position)
+      ? isNewQuery
+        ? "still has its old embedding"
+        : "already has its new embedding"
+      : "";
+    const told = note || otherModel || (passedOver ? "was missed by its search" : "");
     return { position, name: model.nameAt(position), note: told, tone: told === "" ? "ink" : "amberText" };
   };
   if (dropped !== undefined) {
@@ -100,9 +115,12 @@ export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, aske
   if (exact === undefined && own === undefined && near.length === 0) return undefined;
   const cross =
     own !== undefined
-      ? itemCoordinates(model, own)
+      ? placeInQuerySpace(own)
       : exact !== undefined
         ? { x: exact[0], y: exact[1] }
-        : placeNearestToFirst(near.map((position) => itemCoordinates(model, position)));
-  return { cross, lit: near.map(litAt), isOfWords: question.text !== "" };
+        : placeNearestToFirst(near.map(placeInQuerySpace));
+  // Names would reach across the frames, as if their items were in the other space too.
+  const isSplit = model.spaces !== undefined && near.some(isInOtherSpace);
+  const lit = near.map((position) => ({ ...litAt(position), isUnlabelled: isSplit && !isInOtherSpace(position) }));
+  return { cross, lit, isOfWords: question.text !== "" };
 }

@@ -18,20 +18,23 @@ export interface RunQueryResult<Answer> {
  * `query` must keep its identity between renders. The answer keeps its identity until its content changes. While it
  * belongs to another position of the run, the open diagram is marked as outdated.
  */
-export function useRunQuery<Answer>(query: (session: ClusterSession) => Promise<Answer>): RunQueryResult<Answer> {
+export function useRunQuery<Answer>(
+  query: (session: ClusterSession) => Promise<Answer>,
+  intervalMs: number = POLL_INTERVAL_MS,
+): RunQueryResult<Answer> {
   const services = useServices();
   const runId = useView((state) => state.runId);
   const [latest, setLatest] = useState<RunQueryResult<Answer> & { readonly runId: number }>();
   useEffect(
     () =>
       pollOnRunChange(services, {
-        interval: POLL_INTERVAL_MS,
+        interval: intervalMs,
         ask: () => query(services.session),
         onAnswer: (answer) => setLatest((known) => (deepEqual(known, { runId, answer }) ? known : { runId, answer })),
         onProblem: (error) => setLatest({ runId, problem: errorMessage(error) }),
         onOutdated: reportOutdated,
       }),
-    [services, query, runId],
+    [services, query, intervalMs, runId],
   );
   return latest?.runId === runId ? latest : {};
 }

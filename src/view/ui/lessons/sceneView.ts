@@ -4,21 +4,19 @@
  */
 
 import { useEffect, useLayoutEffect, useRef } from "react";
-import type { Command } from "../../../model/protocol/commands.ts";
 import { type DiagramName, isDiagramName } from "../../../model/protocol/diagrams.ts";
 import { listUserViews } from "../../controllers/viewNavigation.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import {
-  getCurrentScene,
-  getStopTime,
   isExploringLesson,
   isLessonOpen,
-  isPlayingToStop,
   isSceneOnMap,
   selectLessonProgress,
   selectMessageDiagramSpan,
   selectSceneDiagram,
+  selectScenePair,
 } from "../../store/lessonProgress.ts";
+import { countVisibleSearches, listScriptedSearches, searchCommandToQuery } from "../../store/lessonSearches.ts";
 import { withViews } from "../../store/openViews.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../store/uiState.ts";
@@ -28,34 +26,9 @@ import { isEmbedded } from "../browser/embedUrl.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useWaitForView } from "../hooks/useViewReady.ts";
 
-/** Number of searches in the run up to now; 0 while the newest search would give away an answer. */
-function countVisibleSearches(state: ViewState): number {
-  const progress = selectLessonProgress(state);
-  if (
-    progress === undefined ||
-    getCurrentScene(progress)?.picture !== "map" ||
-    progress.step === "asking" ||
-    isPlayingToStop(progress)
-  )
-    return 0;
-  const planned = progress.plan[progress.at];
-  const until = getStopTime(progress) ?? planned?.answer?.reveal ?? planned?.at ?? 0;
-  const commands = state.lesson?.inputs.commands ?? [];
-  return commands.filter(({ at, command }) => command.kind === "search" && at <= until).length;
-}
-
-/** Converts a scripted search to the query that a user would have typed. */
-export function searchCommandToQuery({ values, text = "" }: Extract<Command, { kind: "search" }>): SearchQuery {
-  const label = text === "" ? "a customer’s search" : text;
-  return { text, label, itemId: undefined, vector: values, problem: undefined };
-}
-
 /** Returns the lesson's nth search, counting from 1. */
 function getNthQuery(state: ViewState, count: number): SearchQuery {
-  const searches = (state.lesson?.inputs.commands ?? []).flatMap(({ command }) =>
-    command.kind === "search" ? [command] : [],
-  );
-  const last = searches[count - 1];
+  const last = listScriptedSearches(state)[count - 1];
   return last === undefined ? EMPTY_QUERY : searchCommandToQuery(last);
 }
 
@@ -89,6 +62,7 @@ function useSceneView(): void {
   const diagram = useView(selectSceneDiagram);
   const isPlayed = useView((state) => selectLessonProgress(state) !== undefined);
   const keptDiagram = useView(selectKeptDiagram);
+  const pair = useView(selectScenePair);
   const count = useView(countVisibleSearches);
   const hasTaught = useRef(false);
   useEffect(() => {
@@ -102,8 +76,12 @@ function useSceneView(): void {
     else if (isDiagramName(store.getState().picture)) show("stage");
   }, [store, isMap, isPlayed, diagram, keptDiagram]);
   useEffect(() => {
-    if (isMap && isPlayed) store.getState().ask(getNthQuery(store.getState(), count));
-  }, [store, isMap, isPlayed, count]);
+    if (isMap && isPlayed) store.setState({ mapPair: pair });
+  }, [store, isMap, isPlayed, pair]);
+  useEffect(() => {
+    // The picture of two replicas chooses its own query.
+    if (isMap && isPlayed && pair === undefined) store.getState().ask(getNthQuery(store.getState(), count));
+  }, [store, isMap, isPlayed, pair, count]);
   useWaitForView(useView(getStepViewKey));
 }
 

@@ -2,11 +2,13 @@
  * Reveals the answer to a question about a search. The shop window opens with the client's results, and a second later
  * the wrong results are marked.
  */
+
 import { useEffect } from "react";
 import type { ClientId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Measure } from "../../../model/protocol/lessonScenes.ts";
 import { isSceneOnMap, type LessonProgress, selectLessonProgress } from "../../store/lessonProgress.ts";
+import { searchCommandToQuery } from "../../store/lessonSearches.ts";
 import { hasLecturerMarkedResults } from "../../store/staleMarks.ts";
 import { EMPTY_QUERY, type SearchQuery, type StorefrontState } from "../../store/uiState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -16,7 +18,6 @@ import { isEmbedded } from "../browser/embedUrl.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { useWaitForView } from "../hooks/useViewReady.ts";
-import { searchCommandToQuery } from "./sceneView.ts";
 
 const MARK_DELAY_MS = 1_000;
 

@@ -3,6 +3,7 @@
 import { micros } from "../../../base/units.ts";
 import type { SavedSelection } from "../../../data/link/savedSelection.ts";
 import { hasController } from "../../../model/protocol/clusterTraits.ts";
+import type { ReplicaPair } from "../../../model/protocol/searchComparison.ts";
 import { createSimilarItemsQuery, setTextQuery } from "../../controllers/searchQueries.ts";
 import type { CompareChoices } from "../../store/openViews.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -64,7 +65,11 @@ export function captureSelection(state: ViewState): SavedSelection | undefined {
     why: captureWhy(state),
     compare: captureChoices(state),
     ...(picture === "history" && { item: state.historyItem }),
-    ...(picture === "map" && { replica: state.mapReplica, ...captureQuery(state) }),
+    ...(picture === "map" && {
+      replica: state.mapReplica,
+      pair: state.mapPair && [...state.mapPair],
+      ...captureQuery(state),
+    }),
   };
   return Object.values(saved).some((value) => value !== undefined) ? saved : undefined;
 }
@@ -81,12 +86,17 @@ export async function restoreSelection(
   store.getState().showShard(hasShard ? saved.shard : undefined);
   if (picture === "map") await restoreQuery(services, saved);
   const { spacetime, why } = saved;
-  const replicaId = replicas.find((replica) => replica.replicaId === saved.replica)?.replicaId;
+  const [replicaId, one, other] = [saved.replica, ...(saved.pair ?? [])].map(
+    (id) => replicas.find((replica) => replica.replicaId === id)?.replicaId,
+  );
+  const mapPair: ReplicaPair | undefined = one && other && one !== other ? [one, other] : undefined;
   store.setState((state) => ({
     spacetimeSelection: spacetime && { ...spacetime, at: micros(spacetime.at) },
     why: why && { ...why, at: micros(why.at) },
     compareChoices: restoreChoices(saved, state),
     ...(picture === "history" && { historyItem: saved.item }),
-    ...(picture === "map" ? { mapReplica: replicaId } : { selection: replicaId && { kind: "replica", replicaId } }),
+    ...(picture === "map"
+      ? { mapReplica: replicaId, mapPair }
+      : { selection: replicaId && { kind: "replica", replicaId } }),
   }));
 }

@@ -59,6 +59,34 @@ const three = {
 } as const;
 
 describe("MapModel", () => {
+  it.each([false, true])("draws two models' items in separate spaces while both exist (stacked: %s)", (isStacked) => {
+    const model = new MapModel(false);
+    const first = makeUpdate({ ...three, truth: ["true", "true", "true"] });
+    const reembed = (...areReembedded: boolean[]) => model.take({ ...first, news: { ...first.news, areReembedded } });
+    model.take(first);
+    const spots = [0, 0, 1, 1, 2, 0];
+    model.arrange(
+      (id) => [spots[2 * Number(id.at(-1))] ?? 0, spots[2 * Number(id.at(-1)) + 1] ?? 0],
+      Float64Array.from(spots),
+    );
+    model.stackSpaces(isStacked);
+    reembed(false, true, false);
+    const isIn = (name: "first" | "second") =>
+      [0, 1, 2].map((position) => {
+        const { left = 0, right = 0, top = 0, bottom = 0 } = model.spaces?.[name] ?? {};
+        const [x = 0, y = 0] = model.places.slice(2 * position);
+        return left < x && x < right && top < y && y < bottom;
+      });
+    expect([isIn("first"), isIn("second")]).toEqual([
+      [true, false, true],
+      [false, true, false],
+    ]);
+    expect(model.itemsByModel).toEqual([2, 1]);
+    reembed(true, true, true);
+    expect(model.spaces).toBeUndefined();
+    expect([...model.places.slice(0, 6)]).toEqual(spots);
+  });
+
   it("colours the items of the second embedding model, as long as they have such an embedding", () => {
     const model = new MapModel(false);
     const first = makeUpdate(three);

@@ -1,8 +1,10 @@
 /** The results section of the Search tab: the table, its controls and a screen reader announcement. */
+
 import { useRef } from "react";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { useScrollIntoView } from "../../controls/useScrollIntoView.ts";
 import { useView } from "../../hooks/appContext.ts";
+import { PairOffer } from "./PairOffer.tsx";
 import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
 import { SearchControls } from "./SearchControls.tsx";
 import { SearchResults } from "./SearchResults.tsx";
@@ -23,6 +25,7 @@ export default function Answers({ comparison, similarity }: AnswersProps) {
       <ResultsAnnouncer comparison={comparison} />
       <SearchControls />
       <SearchResults comparison={comparison} similarity={similarity} tableRef={table} />
+      <PairOffer comparison={comparison} />
     </>
   );
 }

@@ -1,4 +1,5 @@
 /** Shows the path of the current query through the layers of a replica's HNSW index, as a diagram and as text. */
+import { explainMissingPath, PathSteps, summarizePath } from "./PathSteps.tsx";
 import "./searchPath.css";
 import { useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
@@ -14,7 +15,6 @@ import { useReplicaIds } from "../../hooks/useReplicaIds.ts";
 
 /** Width of the picture, in units of the SVG. */
 const WIDTH = 284;
-const MAX_LISTED_STEPS = 24;
 
 type PathState =
   | { readonly kind: "loading" }
@@ -26,7 +26,7 @@ const LOADING: PathState = { kind: "loading" };
 
 /** Fetches the query's path through a replica's index. The previous path stays visible while loading. */
 function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison): PathState {
-  const { session, store } = useServices();
+  const { session } = useServices();
   const vector = useView((state) => state.question.vector);
   const [asked, setAsked] = useState<{ readonly of: ReplicaId; readonly answer: PathState }>();
   useEffect(() => {
@@ -41,13 +41,7 @@ function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison)
       isOver = true;
     };
   }, [session, replicaId, vector, comparison]);
-  const answer = asked?.of === replicaId ? asked?.answer : undefined;
-  const way = answer?.kind === "path" ? answer.path : undefined;
-  useEffect(() => {
-    store.setState({ way });
-    return () => store.setState({ way: undefined });
-  }, [store, way]);
-  return answer ?? LOADING;
+  return (asked?.of === replicaId ? asked?.answer : undefined) ?? LOADING;
 }
 
 function Mark({ mark }: { readonly mark: LayerMark }) {
@@ -68,7 +62,7 @@ function LayerDiagram({ path }: { readonly path: SearchPath }) {
       className="search-path-picture wide block"
       viewBox={`0 0 ${picture.width} ${picture.height}`}
       role="img"
-      aria-label={summary(path)}
+      aria-label={summarizePath(path)}
     >
       {picture.bands.map(({ layer, top, height }) => (
         <rect
@@ -94,36 +88,10 @@ function LayerDiagram({ path }: { readonly path: SearchPath }) {
   );
 }
 
-function summary({ layers, steps, looked, ef, found }: SearchPath): string {
-  const [entry] = steps;
-  const nodes = (layers[0] ?? 0).toLocaleString("en-US");
-  const from = entry === undefined ? "" : `, starting from ${entry.id} in layer ${entry.layer}`;
-  return `Visited ${looked.toLocaleString("en-US")} of ${nodes} nodes${from}, kept the best ${ef} and returned ${found.length}.`;
-}
-
-function Steps({ steps }: { readonly steps: SearchPath["steps"] }) {
-  const hidden = steps.length - MAX_LISTED_STEPS;
-  return (
-    <details className="small">
-      <summary>Step by step</summary>
-      <ol className="points">
-        {steps.slice(0, MAX_LISTED_STEPS).map(({ layer, id, score, isDead }, at) => (
-          <li key={at}>
-            Layer {layer}: <code>{id}</code> {score.toFixed(3)}
-            {isDead ? ", deleted or replaced (used only for routing)" : ""}
-          </li>
-        ))}
-      </ol>
-      {hidden > 0 ? <p className="note">And {hidden} more.</p> : null}
-    </details>
-  );
-}
-
-function explainMissingPath(name: string, asked: Exclude<PathState, { kind: "path" }>, isAlive: boolean): string {
-  if (!isAlive) return `${name} is down.`;
-  if (asked.kind === "loading") return `Loading ${name}’s search path…`;
-  if (asked.kind === "failed") return `Could not load ${name}’s search path: ${asked.problem}`;
-  return `This search is broad enough to scan every item on ${name}, so it is exact.`;
+function describeState(name: string, asked: Exclude<PathState, { kind: "path" }>, isAlive: boolean): string {
+  if (isAlive && asked.kind === "loading") return `Loading ${name}’s search path…`;
+  if (isAlive && asked.kind === "failed") return `Could not load ${name}’s search path: ${asked.problem}`;
+  return explainMissingPath(name, isAlive);
 }
 
 export default function HnswSearchPath({ comparison }: { readonly comparison: SearchComparison }) {
@@ -145,15 +113,18 @@ export default function HnswSearchPath({ comparison }: { readonly comparison: Se
         onChoose={setWanted}
       />
       {asked.kind !== "path" ? (
-        <p className="note">{explainMissingPath(shownName(chosen), asked, isAlive)}</p>
+        <p className="note">{describeState(shownName(chosen), asked, isAlive)}</p>
       ) : (
         <>
           <LayerDiagram path={asked.path} />
           <p className="note">
-            {summary(asked.path)} Nodes further right are closer to the query. The square is the entry point, filled
-            nodes were returned, and crossed nodes are deleted or replaced. The embedding map shows the same path.
+            {summarizePath(asked.path)} Nodes further right are closer to the query. The square is the entry point,
+            filled nodes were returned, and crossed nodes are deleted or replaced.
           </p>
-          <Steps steps={asked.path.steps} />
+          <details className="small">
+            <summary>Step by step</summary>
+            <PathSteps steps={asked.path.steps} />
+          </details>
         </>
       )}
     </section>

@@ -1,0 +1,49 @@
+/** Traces a search through the indexes of replicas, without affecting the run. */
+import { type ReplicaId, slotOf } from "../base/ids.ts";
+import type { SearchPath } from "../model/protocol/indexReports.ts";
+import { countUnsharedItems, type PairedSearch, type ReplicaPair } from "../model/protocol/searchComparison.ts";
+import type { AnyHostedRun } from "./hostedShardedRun.ts";
+import { QueryError } from "./queryError.ts";
+import { compareSearch, normaliseQuery } from "./searchComparison.ts";
+
+function isRunning({ state }: AnyHostedRun, id: ReplicaId): boolean {
+  return state.members[slotOf(id)]?.alive === true;
+}
+
+/** `query` must be normalised. Resolves to undefined if the replica is down or searches exactly. */
+export async function traceSearch(
+  run: AnyHostedRun,
+  id: ReplicaId,
+  query: Float32Array,
+  k: number,
+): Promise<SearchPath | undefined> {
+  return !run.isExact && isRunning(run, id) ? await run.look(id, "path", { queries: [query], k }) : undefined;
+}
+
+/** The position of the query whose answers differ most. */
+async function chooseQuery(
+  run: AnyHostedRun,
+  replicas: ReplicaPair,
+  queries: readonly Float32Array[],
+  k: number,
+): Promise<number> {
+  if (queries.length < 2 || !replicas.every((id) => isRunning(run, id))) return 0;
+  const [one, other] = await Promise.all(replicas.map((id) => run.look(id, "examine", { queries, k }, run.isExact)));
+  const differences = queries.map((_, at) => countUnsharedItems(one?.answers[at] ?? [], other?.answers[at] ?? []));
+  return differences.indexOf(Math.max(...differences));
+}
+
+export async function searchPair(
+  run: AnyHostedRun,
+  replicas: ReplicaPair,
+  offered: readonly Float32Array[],
+  k: number,
+): Promise<PairedSearch> {
+  const queries = offered.map((values) => normaliseQuery(run.state, values, k));
+  const chosen = await chooseQuery(run, replicas, queries, k);
+  const [values, query] = [offered[chosen], queries[chosen]];
+  if (values === undefined || query === undefined) throw new QueryError("Give at least one query to compare.");
+  const comparison = await compareSearch(run.state, run, values, k);
+  const paths = await Promise.all(replicas.map((id) => traceSearch(run, id, query, k)));
+  return { chosen, query, comparison, paths: paths.filter((path) => path !== undefined) };
+}

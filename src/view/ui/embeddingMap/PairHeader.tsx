@@ -1,0 +1,72 @@
+/** The query above the two replicas' searches, with the settings of their index. */
+import type { ReactNode } from "react";
+import type { SearchIndexConfig } from "../../../model/protocol/config.ts";
+import { isImportedDataset } from "../../../model/protocol/dataset.ts";
+import type { ReplicaPair } from "../../../model/protocol/searchComparison.ts";
+import { notifyOnError } from "../../controllers/notifyOnError.ts";
+import { selectDataset } from "../../controllers/searchQueries.ts";
+import type { SearchQuery } from "../../store/uiState.ts";
+import { Button } from "../controls/Button.tsx";
+import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
+import { SearchField } from "../panels/search/SearchField.tsx";
+import type { MapModel } from "./mapModel.ts";
+import { askForPairedSearch, listExampleQueries } from "./usePairedSearch.ts";
+
+/** Settings below these are so far below the defaults that nobody would use them for real data. */
+const WEAK_BELOW = { m: 8, ef: 10 } as const;
+
+function describeIndex({ m, ef }: SearchIndexConfig): string {
+  return `${m < WEAK_BELOW.m || ef < WEAK_BELOW.ef ? "Weakened" : "HNSW"} index: m ${m}, ef ${ef}`;
+}
+
+/** Searches for the neighbours of some items, and makes the search whose answers differ most the user's query. */
+export async function askForExample(services: AppServices, model: MapModel, pair: ReplicaPair): Promise<void> {
+  const { session, store } = services;
+  const { searchK, config, question } = store.getState();
+  const k = searchK ?? config?.workload.k ?? 1;
+  const found = await notifyOnError(services, () => askForPairedSearch(session, pair, listExampleQueries(model), k));
+  if (found !== undefined && store.getState().question === question) store.getState().ask(found.question);
+}
+
+function IndexNote(): ReactNode {
+  const index = useView(({ config }) => config?.cluster.searchIndex);
+  return index === undefined ? null : <p className="quiet">{describeIndex(index)}</p>;
+}
+
+export function LessonPairHeader({ question }: { readonly question: SearchQuery | undefined }): ReactNode {
+  return (
+    <div className="target-header row wrap apart">
+      <p className="bold">{question === undefined ? "" : `Search for “${question.label}”`}</p>
+      <IndexNote />
+    </div>
+  );
+}
+
+interface PairHeaderProps {
+  readonly onExample: () => void;
+  /** Undefined if there is no path to play. */
+  readonly onReplay: (() => void) | undefined;
+}
+
+const FIELD_NAMES = { form: "Search both replicas", field: "Query for both replicas", placeholder: "Type a query" };
+
+export function PairHeader({ onExample, onReplay }: PairHeaderProps): ReactNode {
+  const { store } = useServices();
+  const isImported = useView((state) => isImportedDataset(selectDataset(state)));
+  const label = useView(({ question }) => question.label);
+  return (
+    <div className="target-header row wrap">
+      {isImported ? (
+        <p className="row spreads wrap">
+          <b>{label}</b>
+          <Button onClick={() => store.getState().focusSearch()}>Choose an item</Button>
+        </p>
+      ) : (
+        <SearchField className="spreads" showsLabel names={FIELD_NAMES} />
+      )}
+      <Button onClick={onExample}>Look for a difference</Button>
+      {onReplay === undefined ? null : <Button onClick={onReplay}>Replay</Button>}
+      <IndexNote />
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+// The recorded path of a search is the path that the search took through the graph.
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { rngStream } from "../../../src/base/rng.ts";
+import { MAX_PATH_LINKS } from "../../../src/model/protocol/indexReports.ts";
+import { approximateNearest, stepsOfSearch } from "../../../src/model/vector/approximateSearch.ts";
+import { advanceGraph } from "../../../src/model/vector/hnswCache.ts";
+import { createJournal } from "../../../src/model/vector/hnswInsertionLog.ts";
+import { caseCount } from "../../support/cases.ts";
+import { clusteredEmbeddings, clusteredItems } from "../../support/clusteredVectors.ts";
+import { cosine } from "../../support/cosine.ts";
+
+const DIMENSION = 12;
+
+function searchOf({ seed = 1, count = 200, m = 4, ef = 5, k = 5, deleted = 0 }) {
+  const all = clusteredItems(seed, DIMENSION, count);
+  const journal = createJournal(all, rngStream(seed, 1));
+  const index = { kind: "hnsw", m, efConstruction: 16, ef, replicas: "all" } as const;
+  const indexed = { journal, index, items: new Map(all.slice(deleted).map((item) => [item.id, item])), owner: 1 };
+  const query = present(clusteredEmbeddings(seed, DIMENSION, 1, count)[0], "a query");
+  const path = present(stepsOfSearch(indexed, query, k), "a path");
+  const graph = present(advanceGraph(journal, index, Number.POSITIVE_INFINITY, 1), "a graph");
+  const ids = journal.insertions.map(({ item }) => item.id);
+  const linksOf = (id: string, layer: number) => graph.neighbours(ids.indexOf(id), layer).map((node) => ids[node]);
+  const scoreOf = (id: string) =>
+    cosine(
+      query.values,
+      present(
+        all.find((item) => item.id === id),
+        id,
+      ).embedding.values,
+    );
+  return { path, linksOf, scoreOf, indexed, results: present(approximateNearest(indexed, query, k), "results") };
+}
+
+it("lists exactly the links that the search checked, and ends with the search's results", () => {
+  const searches = fc.record({
+    seed: fc.integer({ min: 1, max: 1_000 }),
+    count: fc.integer({ min: 60, max: 200 }),
+    m: fc.integer({ min: 2, max: 8 }),
+    ef: fc.integer({ min: 1, max: 16 }),
+    k: fc.integer({ min: 1, max: 8 }),
+    deleted: fc.nat(30),
+  });
+  fc.assert(
+    fc.property(searches, (search) => {
+      const { path, linksOf, scoreOf, indexed, results } = searchOf(search);
+      expect(path.found).toEqual(results.map(({ item }) => item.id));
+      const seen = new Set<string | undefined>();
+      for (const [position, { id, layer, score, isDead, from, checked }] of path.steps.entries()) {
+        // Only the lowest layer remembers the nodes that it has seen.
+        if (layer === 0) seen.add(id);
+        expect(checked.map((node) => node.id)).toEqual(linksOf(id, layer).filter((other) => !seen.has(other)));
+        if (layer === 0) for (const node of checked) seen.add(node.id);
+        for (const node of [{ id, score }, ...checked]) expect(node.score).toBeCloseTo(scoreOf(node.id), 5);
+        expect(isDead).toBe(!indexed.items.has(id));
+        const before = path.steps[from ?? -1];
+        if (position === 0) expect(from).toBeUndefined();
+        else if (before?.layer === layer) expect(before.checked.map((node) => node.id)).toContain(id);
+        else expect(before).toMatchObject({ id, layer: layer + 1 });
+      }
+      expect(1 + path.steps.flatMap(({ checked }) => checked).length).toBe(path.looked);
+    }),
+    { numRuns: caseCount(500, 40) },
+  );
+});
+
+it("stops listing links at the limit, but still knows how each step was reached", () => {
+  const { path } = searchOf({ count: 1_500, m: 16, ef: 300 });
+  expect(path.looked).toBeGreaterThan(MAX_PATH_LINKS);
+  expect(path.steps.flatMap(({ checked }) => checked)).toHaveLength(MAX_PATH_LINKS);
+  expect(path.steps.slice(1).filter(({ from }) => from === undefined)).toEqual([]);
+});
