@@ -7,6 +7,7 @@ import { preloadLazyModules } from "./base/lazyModules.ts";
 import { ZERO } from "./base/units.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "./host/firstRun.ts";
 import { openSession, type PageSession } from "./host/openSession.ts";
+import { isRpcTimeout } from "./host/rpcConnection.ts";
 import { startSpareWorker } from "./host/workerLauncher.ts";
 import { notifyOnError } from "./view/controllers/notifyOnError.ts";
 import { SLOW_RATE } from "./view/layout/playbackSpeeds.ts";
@@ -196,8 +197,9 @@ async function start(): Promise<void> {
     await show(root, await openFirstSession());
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
+    const failure = { reason, isTimeout: isRpcTimeout(error) };
     // If the page's script does not load either, the text in `index.html` stays.
-    importPage().then(({ mountStartupError }) => mountStartupError(root, reason), reportError);
+    importPage().then(({ mountStartupError }) => mountStartupError(root, failure), reportError);
   }
 }
 

@@ -21,6 +21,13 @@ export class RpcError extends Error {
   }
 }
 
+const NO_ANSWER = "no answer came";
+
+/** True if a call timed out. It reads the name and message, because only those survive a crossing between threads. */
+export function isRpcTimeout(error: unknown): boolean {
+  return error instanceof Error && error.name === RPC_ERROR_NAME && error.message.endsWith(NO_ANSWER);
+}
+
 /**
  * The connection closes only after two timeouts in a row, because a laptop waking from sleep fires overdue timers
  * before it delivers queued replies. A reply to any call restarts the timeout.
@@ -136,13 +143,13 @@ export class RpcConnection<Api> {
   }
 
   #startSecondTimeout(call: Call): void {
-    const giveUp = () => this.end("silent", "no answer came");
+    const giveUp = () => this.end("silent", NO_ANSWER);
     this.#pageRuns().then(
       () => {
         if (this.#calls.has(call)) this.#watch(call, giveUp);
       },
       // Only the main thread can start the worker that this call is waiting for.
-      () => this.end("silent", "no answer came, and the page is gone"),
+      () => this.end("silent", `${NO_ANSWER}, and the page is gone`),
     );
   }
 }

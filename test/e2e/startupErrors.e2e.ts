@@ -3,6 +3,7 @@
 import { join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
+import { RPC_TIMEOUT_MS } from "../../src/host/rpcConnection.ts";
 import { clock, openApp } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -83,6 +84,24 @@ test("shows a hint when the script takes too long to load", { tag: "@long" }, as
   await page.unrouteAll();
   await openApp(page);
   await expect(late).toHaveCount(0);
+});
+
+test("says that starting took too long if the workers stay silent, and keeps the address", async ({ page }) => {
+  await page.clock.install();
+  // These workers start, but never answer.
+  await page.addInitScript(() => {
+    if (sessionStorage.getItem("wasSilent") !== null) return;
+    sessionStorage.setItem("wasSilent", "yes");
+    Worker.prototype.postMessage = () => undefined;
+  });
+  await page.goto("./?lesson=one-write");
+  await expect(async () => {
+    await page.clock.fastForward(RPC_TIMEOUT_MS);
+    expect(await page.getByRole("heading", { name: "Starting took too long" }).isVisible()).toBe(true);
+  }).toPass();
+  await expect(page.getByRole("main")).not.toContainText(/browser|Chrome|event loop/);
+  await page.getByRole("button", { name: "Try again" }).click();
+  await expect(page.getByRole("region", { name: "Lesson" })).toBeVisible();
 });
 
 test.describe("without JavaScript", () => {

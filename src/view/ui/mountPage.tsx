@@ -15,18 +15,30 @@ function tryAgain(): void {
   else location.assign(plain);
 }
 
+interface StartupFailure {
+  readonly reason: string;
+  /** True if the workers were only too slow. Neither the browser nor the address is then to blame. */
+  readonly isTimeout: boolean;
+}
+
 /** The reason why the page could not start, and a button to try again. */
-function StartupError({ reason }: { readonly reason: string }) {
+function StartupError({ reason, isTimeout }: StartupFailure) {
   return (
     <main className="start rows gap-3 pad-x-4">
-      <h1 className="large">The cluster could not be started</h1>
-      <p>{reason}</p>
-      <p className="note">
-        Replicas run in module workers, which need a current Chrome, Edge, Firefox or Safari. The web server must send
-        scripts as text/javascript. Only the single-file build can be opened directly from disk.
-      </p>
+      <h1 className="large">{isTimeout ? "Starting took too long" : "The cluster could not be started"}</h1>
+      {isTimeout ? (
+        <p>The simulation did not respond in time. Your computer may be busy, or your connection may be slow.</p>
+      ) : (
+        <>
+          <p>{reason}</p>
+          <p className="note">
+            Replicas run in module workers, which need a current Chrome, Edge, Firefox or Safari. The web server must
+            send scripts as text/javascript. Only the single-file build can be opened directly from disk.
+          </p>
+        </>
+      )}
       <div className="buttons">
-        <Button kind="main" onClick={tryAgain}>
+        <Button kind="main" onClick={isTimeout ? () => location.reload() : tryAgain}>
           Try again
         </Button>
       </div>
@@ -40,6 +52,6 @@ export function mountPage(root: HTMLElement, services: AppServices): void {
 }
 
 /** Shows the reason why the page could not start. */
-export function mountStartupError(root: HTMLElement, reason: string): void {
-  createRoot(root).render(<StartupError reason={reason} />);
+export function mountStartupError(root: HTMLElement, failure: StartupFailure): void {
+  createRoot(root).render(<StartupError {...failure} />);
 }
