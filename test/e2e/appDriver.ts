@@ -264,7 +264,12 @@ export async function openPanel(page: Page, name: "Search" | "Write" | "Events" 
 /** One of the counters over the stage. */
 export async function counter(page: Page, name: "acknowledged" | "lost" | "stale" | "empty"): Promise<number> {
   const counters = page.getByRole("region", { name: "Acknowledged and lost writes" });
-  const labels = { acknowledged: /^[\d,]+ writes?$/, lost: /lost/i, stale: /stale$/, empty: /failed search(es)?$/ };
+  const labels = {
+    acknowledged: /^[\d,]+ writes?$/,
+    lost: /lost/i,
+    stale: /stale results?$/,
+    empty: /failed search(es)?$/,
+  };
   const told = counters.getByRole("button", { name: labels[name] });
   const label = (await told.getAttribute("aria-label")) ?? "";
   return label.startsWith("Nothing") ? 0 : Number.parseInt(label.replaceAll(",", ""), 10);

@@ -43,7 +43,7 @@ test("the storefront shows a customer's results, and flags them as wrong once th
   await expect(page.getByText("wrong result", { exact: true })).toBeVisible();
   await expectAccessible(page, "a window with a wrong answer");
   // With this counter, all counters are visible.
-  await expect(page.getByRole("button", { name: /^\d+ stale$/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^\d+ stale results?$/ })).toBeVisible();
   expect(await page.evaluate(findTextUnderCounters)).toEqual([]);
   await words.getByRole("button", { name: "Ask r1 instead" }).click();
   await expect(words.getByRole("heading", { name: "r1’s results for this search are up to date." })).toBeVisible();

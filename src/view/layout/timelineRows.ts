@@ -9,12 +9,15 @@ export type LanesByClusterKind = Readonly<Record<ClusterKind, readonly LaneName[
 
 /** The lanes of the timeline that are shown at first, for each cluster type. */
 export const DEFAULT_LANES: LanesByClusterKind = {
-  led: ["lag", "queue", "writes"],
-  leaderless: ["queue", "kept", "writes"],
+  led: ["lag", "queue"],
+  leaderless: ["queue", "kept"],
 };
 
 /** `kept` counts hinted writes, which exist only in leaderless clusters. */
 export const AVAILABLE_LANES: LanesByClusterKind = { led: LANES.filter((lane) => lane !== "kept"), leaderless: LANES };
+
+/** The lanes that are tall, and have a labelled axis. */
+const CHART_LANES: ReadonlySet<LaneName> = new Set(["lag", "queue", "kept"]);
 
 /** Height in pixels of a lane without its values: two pixels at the top, and one for the line at the bottom. */
 export const LANE_PADDING_PX = 3;
@@ -42,11 +45,13 @@ const MARKERS_HEIGHT = 16;
 const BAND_HEIGHT = 15;
 const OUTAGES_HEIGHT = 15;
 const LANE_HEIGHT = 13;
+/** A chart is this much taller than two thin lanes. */
+const CHART_EXTRA_HEIGHT = 21;
 /** Heights of the leader band and of the lane for lag in the small time panel. */
 const BRIEF_BAND = 20;
 const BRIEF_LANE = 15;
 const RULER_HEIGHT = 17;
-const SCALE_WIDTH = 64;
+const SCALE_WIDTH = 80;
 const SCALE_TEXT = 7.5;
 
 /**
@@ -63,11 +68,20 @@ export function fullRows(chosen: readonly LaneName[], growth = 1): AxisRows {
   const lanes: Partial<Record<LaneName, AxisRow>> = {};
   const outages = { top: marks + band, height: grown(OUTAGES_HEIGHT) };
   const top = outages.top + outages.height;
-  // The recall lane appears by itself during a fault. Until then the others share its space, so the stage keeps its size.
-  const total = usual * shownLanes([...chosen, "recall"]).length;
   const shown = shownLanes(chosen);
-  const height = Math.floor(total / shown.length);
-  for (const [at, lane] of shown.entries()) lanes[lane] = { top: top + at * height, height };
+  const charts = shown.filter((lane) => CHART_LANES.has(lane)).length;
+  const thin = shown.length - charts;
+  // The recall lane appears by itself during a fault. It takes its space from the charts, or else from a spare row, so
+  // the stage keeps its size.
+  const reserved = thin - Number(shown.includes("recall")) + Number(charts === 0);
+  // A single chart keeps the space of two.
+  const total = (charts === 1 ? 2 : charts) * (2 * usual + grown(CHART_EXTRA_HEIGHT)) + reserved * usual;
+  let next = top;
+  for (const lane of shown) {
+    const height = CHART_LANES.has(lane) ? Math.floor((total - thin * usual) / charts) : usual;
+    lanes[lane] = { top: next, height };
+    next += height;
+  }
   const ruler = { top: top + total, height: grown(RULER_HEIGHT) };
   return {
     ...lanes,
@@ -82,7 +96,7 @@ export function fullRows(chosen: readonly LaneName[], growth = 1): AxisRows {
 }
 
 /** The chosen lanes of the timeline, from top to bottom. */
-export function shownLanes(chosen: readonly LaneName[]): readonly LaneName[] {
+function shownLanes(chosen: readonly LaneName[]): readonly LaneName[] {
   return LANES.filter((lane) => chosen.includes(lane));
 }
 

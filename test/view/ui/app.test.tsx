@@ -81,25 +81,26 @@ describe("the toolbar", () => {
     expect(session.commands).toHaveLength(1);
   });
 
-  it.each(["Increase R", "Decrease R"])(
-    "enables quorum reads on the first press of %s, and changes R on later presses",
-    async (press) => {
-      const off = { readPolicy: "any", readQuorum: press === "Increase R" ? 3 : 1 } as const;
-      const { user, session, store, emit } = await renderApp({ frame: aFrame({ config: aConfig(3, off) }) });
-      expect(screen.getByRole("status", { name: "R, read quorum of 3, off" })).toBeVisible();
-      expect(screen.getByText(/^R is unused: any one replica answers/)).toBeVisible();
-      await user.click(screen.getByRole("button", { name: press }));
-      const { stalenessBound } = DEFAULT_CLUSTER;
-      expect(session.commands).toEqual([{ kind: "setPolicy", readPolicy: "quorum", stalenessBound }]);
-      expect(store.getState().undoRuns).toHaveLength(1);
-      const words = off.readQuorum === 1 ? "one replica" : "3 replicas";
-      expect(store.getState().notice?.text).toBe(`Quorum reads are on: each read waits for ${words}.`);
-      await emit({ config: aConfig(3, { ...off, readPolicy: "quorum" }) });
-      await emit();
-      await user.click(screen.getByRole("button", { name: press === "Increase R" ? "Decrease R" : "Increase R" }));
-      expect(session.commands.at(-1)).toEqual({ kind: "setQuorum", writeQuorum: 2, readQuorum: 2 });
-    },
-  );
+  it.each([
+    [3, "3 replicas", "Decrease R"],
+    [1, "one replica", "Increase R"],
+  ])("shows R as 1 until the first press enables quorum reads with R = %i", async (readQuorum, words, press) => {
+    const off = { readPolicy: "any", readQuorum } as const;
+    const { user, session, store, emit } = await renderApp({ frame: aFrame({ config: aConfig(3, off) }) });
+    expect(screen.getByRole("status", { name: "R, read quorum of 3, off" })).toHaveTextContent("1");
+    expect(screen.getByText(/^R is unused: any one replica answers/)).toBeVisible();
+    expect(screen.getByRole("button", { name: "Decrease R" })).toHaveAttribute("aria-disabled", "true");
+    await user.click(screen.getByRole("button", { name: "Increase R" }));
+    const { stalenessBound } = DEFAULT_CLUSTER;
+    expect(session.commands).toEqual([{ kind: "setPolicy", readPolicy: "quorum", stalenessBound }]);
+    expect(store.getState().undoRuns).toHaveLength(1);
+    expect(store.getState().notice?.text).toBe(`Quorum reads are on: each read waits for ${words}.`);
+    await emit({ config: aConfig(3, { ...off, readPolicy: "quorum" }) });
+    await emit();
+    expect(screen.getByRole("status", { name: "R, read quorum of 3" })).toHaveTextContent(String(readQuorum));
+    await user.click(screen.getByRole("button", { name: press }));
+    expect(session.commands.at(-1)).toEqual({ kind: "setQuorum", writeQuorum: 2, readQuorum: 2 });
+  });
 
   it("shows a scenario's N even if it exceeds the page's limit", async () => {
     await renderApp({ frame: aFrame({ config: aConfig(12) }) });
@@ -289,7 +290,7 @@ describe("the counters", () => {
     const searches = { right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0 };
     const { emit } = await renderApp();
     await emit({ customers: { ...searches, lastRightAt: seconds(1), stale: 37 } });
-    const name = screen.getByRole("button", { name: "37 stale" });
+    const name = screen.getByRole("button", { name: "37 stale results" });
     expect(name.closest("dl")).toHaveTextContent(/37$/);
   });
 });

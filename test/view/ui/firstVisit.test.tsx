@@ -111,12 +111,12 @@ describe("the first screen", () => {
 
   it("reveals the stale counter after the first stale answer, and keeps it when rewinding", async () => {
     const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    expect(screen.queryByRole("button", { name: /stale$/ })).toBeNull();
+    expect(screen.queryByRole("button", { name: /stale results$/ })).toBeNull();
     const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };
     await emit({ customers: { ...none, wrong: 1, outdated: 1, lastRightAt: undefined, stale: 1 } });
-    expect(screen.getByRole("button", { name: "1 stale" })).toBeVisible();
+    expect(screen.getByRole("button", { name: "1 stale result" })).toBeVisible();
     await emit({ customers: { ...none, lastRightAt: undefined, stale: 0 } });
-    expect(screen.getByRole("button", { name: /stale$/ })).toBeVisible();
+    expect(screen.getByRole("button", { name: /stale results$/ })).toBeVisible();
   });
 
   it("toggles all controls with I, and remembers the choice", async () => {

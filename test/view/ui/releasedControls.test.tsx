@@ -45,7 +45,7 @@ const CONTROLS = {
   i: [
     ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "What W means", "Decrease W"],
     ...["Increase W", "What R means", "Decrease R", "Increase R", "What N means", /Show all guarantees$/],
-    ...["View: Cluster", /stale$/, /failed searches$/, "Restart run"],
+    ...["View: Cluster", /stale results$/, /failed searches$/, "Restart run"],
     ...["Previous key event", "Step back one event", "Step forward one event"],
     ...["Next key event", "Run to…", /^Branches/, "slow", "real", "Show a longer period"],
     ...["Show a shorter period", "Lanes and values", "Follow now", /^Copy run hash/],

@@ -19,6 +19,9 @@ export const SHORT_VIEWPORT = "(max-height: 35em)";
 /** Neither a phone nor short. */
 export const LARGE_VIEWPORT = `${WIDE} and ${TALL}, ${LANDSCAPE} and ${TALL}`;
 
+/** Wide enough for the timeline's controls to be beside its charts. */
+export const SPACIOUS_VIEWPORT = `(min-width: 75em) and ${TALL}`;
+
 /** The stage cannot spare the width for a second column, such as the side panel. */
 export const CRAMPED_VIEWPORT = `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}, (max-aspect-ratio: 3/2)`;
 
@@ -28,6 +31,7 @@ export const CUSTOM_MEDIA_QUERIES = {
   "--narrow": NARROW_VIEWPORT,
   "--low": SHORT_VIEWPORT,
   "--large": LARGE_VIEWPORT,
+  "--spacious": SPACIOUS_VIEWPORT,
   "--not-phone": `${WIDE}, ${LANDSCAPE}`,
   "--low-and-phone": `${NARROW_VIEWPORT} and ${SHORT_VIEWPORT}, ${PORTRAIT} and ${SHORT_VIEWPORT}`,
   "--low-not-phone": `${WIDE} and ${SHORT_VIEWPORT}, ${LANDSCAPE} and ${SHORT_VIEWPORT}`,

@@ -1,5 +1,5 @@
 /** Keeps a row of controls on one line by measuring its overflow rather than using fixed breakpoints. */
-import { type RefObject, useLayoutEffect, useState } from "react";
+import { type RefObject, useLayoutEffect, useState, useSyncExternalStore } from "react";
 import { PHONE_VIEWPORT, SHORT_VIEWPORT } from "../browser/breakpoints.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 
@@ -28,10 +28,18 @@ export function observeRow(row: HTMLElement, onResize: () => void, onChildrenCha
   };
 }
 
+function onFontStatusChange(changed: () => void): () => void {
+  const events = ["loading", "loadingdone"];
+  for (const event of events) document.fonts?.addEventListener(event, changed);
+  return () => {
+    for (const event of events) document.fonts?.removeEventListener(event, changed);
+  };
+}
+
 /**
  * Returns how far a row must collapse to fit, from 0 to `maxLevel`. The caller decides what each level hides. The row
- * expands again when it gains the width it lacked, or when `content` or the breakpoint changes. It does not expand when
- * a label gets shorter, so controls do not flicker while a run plays.
+ * expands again when it gains the width it lacked, or when `content`, the font or the breakpoint changes. It does not
+ * expand when a label gets shorter, so controls do not flicker while a run plays.
  */
 export function useCollapseLevel(
   row: RefObject<HTMLElement | null>,
@@ -41,7 +49,9 @@ export function useCollapseLevel(
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   // For each active level, the width needed to undo it, or 0 if that has not been measured.
   const [needs, setNeeds] = useState<readonly number[]>(() => Array.from({ length: isPhone ? maxLevel : 0 }, () => 0));
-  const conditions = [content, isPhone, useMediaQuery(SHORT_VIEWPORT)].join();
+  // The fallback font is wider than the page's own, which may arrive later.
+  const fontStatus = useSyncExternalStore(onFontStatusChange, () => document.fonts?.status);
+  const conditions = [content, fontStatus, isPhone, useMediaQuery(SHORT_VIEWPORT)].join();
   const [measured, setMeasured] = useState(conditions);
   if (conditions !== measured) {
     setMeasured(conditions);

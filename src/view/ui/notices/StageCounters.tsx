@@ -24,7 +24,6 @@ interface Counter {
   readonly singular?: string;
   /** A few words below the name that explain it. */
   readonly note?: string;
-  readonly singularNote?: string;
   /** One sentence that says what is counted. */
   readonly meaning: string;
   /** Replaces `meaning` with a breakdown of the count, if there is one. */
@@ -41,9 +40,8 @@ interface Counter {
 
 const COUNTERS: readonly Counter[] = [
   {
-    name: "stale",
-    note: "search results",
-    singularNote: "search result",
+    name: "stale results",
+    singular: "stale result",
     meaning: "Results that missed an acknowledged write: a product was absent, out of date or already deleted.",
     value: (state) =>
       selectVisibleMetrics(state).outdated && state.sharded === undefined ? (state.customers?.stale ?? 0) : undefined,
@@ -106,7 +104,7 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
   if (value === undefined) return null;
   const { list } = counter;
   const name = value === 1 ? (counter.singular ?? counter.name) : counter.name;
-  const note = parts ?? (value === 1 ? (counter.singularNote ?? counter.note) : counter.note);
+  const note = parts ?? counter.note;
   const isAmber = list !== undefined && value > 0;
   return (
     <dl className={`counters-item ${isAmber ? "warning" : ""}`} data-list={list}>

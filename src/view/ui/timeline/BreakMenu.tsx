@@ -1,4 +1,4 @@
-/** The "Break" menu, which replaces the keyboard shortcuts for faults and time navigation on a phone. */
+/** The "Faults" menu, for timelines that have no space for the buttons of faults and time navigation. */
 import { Menu } from "@base-ui/react/menu";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { ActionItems, PopupMenu } from "../controls/PopupMenu.tsx";

@@ -2,20 +2,16 @@
 
 import { ChevronDown, ChevronUp, Search, StepBack, StepForward } from "lucide-react";
 import { useRef } from "react";
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
-import { isShardOverview } from "../../store/shardSelection.ts";
-import type { ActionId } from "../actions/actionTypes.ts";
 import { PHONE_VIEWPORT, SHORT_VIEWPORT } from "../browser/breakpoints.ts";
-import { ActionButton, useAction } from "../controls/ActionButton.tsx";
-import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
-import { Button } from "../controls/Button.tsx";
+import { ActionButton } from "../controls/ActionButton.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { useCollapseLevel } from "../controls/useCollapseLevel.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { Clock } from "./Clock.tsx";
+import { FaultButtons } from "./FaultButtons.tsx";
 import { NowButton, PlayButton } from "./PlayButton.tsx";
 import { SpeedPresets, speedPresetName } from "./SpeedControls.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
@@ -40,33 +36,6 @@ function SpeedOrStepButtons() {
         <SpeedPresets />
       )}
     </div>
-  );
-}
-
-/** A button that causes or ends a fault. */
-function FaultButton({ id, children }: { readonly id: ActionId; readonly children: string }) {
-  const { isAllowed, perform } = useAction(id);
-  return <Button {...ariaButtonProps(isAllowed, perform)}>{children}</Button>;
-}
-
-/** Hidden in lessons. During a partition, the partition button becomes a heal button. */
-function FaultButtons({ isShort }: { readonly isShort: boolean }) {
-  const isBesideLesson = useView(isLessonOpen);
-  const isCut = useView((state) => state.cuts.length > 0);
-  const kill = useAction("killLeader");
-  const isOfMachines = useView(isShardOverview);
-  const isOfLeader = useView(({ config }) => config === undefined || hasLeader(config.cluster));
-  if (isBesideLesson) return null;
-  const ofServer = isOfLeader ? (isShort ? "Kill leader" : "Kill the leader") : "Kill a replica";
-  return (
-    <>
-      <FaultButton id="killLeader">{isOfMachines ? kill.name : ofServer}</FaultButton>
-      {isCut ? (
-        <FaultButton id="heal">{isShort ? "Heal" : "Heal the network"}</FaultButton>
-      ) : (
-        <FaultButton id="partition">{isShort ? "Partition" : "Partition the network"}</FaultButton>
-      )}
-    </>
   );
 }
 

@@ -1,4 +1,4 @@
-/** The expanded timeline's playback controls, in desktop and phone versions. */
+/** The expanded timeline's playback controls, as a block, as a row and for phones. */
 import { ChevronFirst, ChevronLast, FastForward, GitBranch, RotateCcw, StepBack, StepForward } from "lucide-react";
 import { isSameRate, REAL_RATE, SLOW_RATE } from "../../layout/playbackSpeeds.ts";
 import { formatRate } from "../../layout/timeFormat.ts";
@@ -8,6 +8,7 @@ import { useView } from "../hooks/appContext.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { Clock } from "./Clock.tsx";
 import { TimelineToggle } from "./CompactTimeline.tsx";
+import { FaultButtons } from "./FaultButtons.tsx";
 import { PlayButton } from "./PlayButton.tsx";
 import { PhoneRunHashLabel, RunHashLabel } from "./RunHashLabel.tsx";
 import { SpeedDescription, SpeedPresets, SpeedSlider } from "./SpeedControls.tsx";
@@ -50,9 +51,8 @@ function Branches() {
 /** The stages in which the row shrinks when it overflows. Only phones reach the last. */
 export const CONTROLS_COLLAPSE_STEP = { noZoom: 1, noSlider: 2, noTurns: 3, noStamp: 4, noBranches: 5, phone: 6 };
 
-/** The playback controls. Those that a narrow row omits are in a menu, or have keys and gestures. */
-export function PlaybackControls({ axis, crowding }: { readonly axis: AxisStore; readonly crowding: number }) {
-  const hasTurns = crowding < CONTROLS_COLLAPSE_STEP.noTurns;
+/** The buttons that move through the run, and the clock. `hasTurns` adds restart and the jumps between key events. */
+function Transport({ hasTurns }: { readonly hasTurns: boolean }) {
   return (
     <>
       <div className="row gap-0" role="group" aria-label="Playback">
@@ -80,6 +80,49 @@ export function PlaybackControls({ axis, crowding }: { readonly axis: AxisStore;
         <Clock />
         <SpeedDescription />
       </div>
+    </>
+  );
+}
+
+function FaultMenuButton() {
+  return (
+    <PopupButton opens="menu" popup={BreakMenu}>
+      Faults
+    </PopupButton>
+  );
+}
+
+/** The controls as a block beside the axis, which leaves the whole height of the panel to the charts. */
+export function PlaybackBlock({ axis }: { readonly axis: AxisStore }) {
+  return (
+    <div className="time-block column apart fixed">
+      <div className="time-transport row apart">
+        <Transport hasTurns />
+      </div>
+      <div className="time-transport row apart">
+        <SpeedSlider />
+        <div className="time-pace">
+          <SpeedPresets />
+        </div>
+      </div>
+      <div className="time-transport row apart">
+        <Branches />
+        <TimeRangeControls axis={axis} hasZoom />
+        <RunHashLabel />
+      </div>
+      <div className="time-transport row">
+        <FaultButtons isShort={false} />
+      </div>
+    </div>
+  );
+}
+
+/** The controls as a row above the axis. Those that a narrow row omits are in a menu, or have keys and gestures. */
+export function PlaybackControls({ axis, crowding }: { readonly axis: AxisStore; readonly crowding: number }) {
+  return (
+    <>
+      <Transport hasTurns={crowding < CONTROLS_COLLAPSE_STEP.noTurns} />
+      {crowding < CONTROLS_COLLAPSE_STEP.noBranches ? <FaultMenuButton /> : null}
       {crowding < CONTROLS_COLLAPSE_STEP.noBranches ? <Branches /> : null}
       {crowding < CONTROLS_COLLAPSE_STEP.noSlider ? <SpeedSlider /> : null}
       <div className="time-pace">
@@ -106,9 +149,7 @@ export function PhonePlaybackControls() {
         </div>
         <PhoneRunHashLabel />
       </div>
-      <PopupButton opens="menu" popup={BreakMenu}>
-        Faults
-      </PopupButton>
+      <FaultMenuButton />
     </>
   );
 }

@@ -2,15 +2,7 @@
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
-import {
-  type CompactAxisDetail,
-  compactRows,
-  fullRows,
-  LANES,
-  scaleRows,
-  shardRows,
-  shownLanes,
-} from "../../layout/timelineRows.ts";
+import { type CompactAxisDetail, compactRows, fullRows, scaleRows, shardRows } from "../../layout/timelineRows.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
 import { readUiScale } from "../draw/palette.ts";
@@ -63,10 +55,7 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
     const sizes = {
       height: rows.height,
       marks: rows.marks.height,
-      band: rows.band.height,
-      outages: rows.outages.height,
       scale: rows.scaleWidth,
-      lane: Math.min(...LANES.flatMap((lane) => rows[lane]?.height ?? [])),
       ruler: rows.ruler?.height ?? 0,
     };
     for (const [name, size] of Object.entries(sizes)) panel?.style.setProperty(`--axis-${name}`, `${size}px`);
@@ -76,7 +65,7 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
 
   return (
     <div className="time-axis grow narrow line gap-0 relative" ref={root}>
-      {hasLabels ? <AxisLabels kind={AXIS_KINDS[kind]} lanes={shownLanes(lanes)} /> : null}
+      {hasLabels ? <AxisLabels kind={AXIS_KINDS[kind]} rows={rows} /> : null}
       <div className="time-plot grow narrow relative">
         <canvas className="cover wide tall" />
         <div

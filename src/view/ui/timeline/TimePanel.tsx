@@ -1,18 +1,18 @@
 /**
- * The timeline panel: playback controls and the time axis. A new control must be added to each of its three layouts:
- * `CompactTimeline`, `PlaybackControls` and `PhonePlaybackControls`.
+ * The timeline panel: playback controls and the time axis. A new control must be added to each of its four layouts:
+ * `CompactTimeline`, `PlaybackBlock`, `PlaybackControls` and `PhonePlaybackControls`.
  */
 import "./time.css";
 import { useEffect, useRef, useState } from "react";
 import type { RecallSample } from "../../../model/protocol/frame.ts";
 import { INITIAL_TIME_VIEW, timeViewForSpeed } from "../../layout/timeWindow.ts";
-import { PHONE_VIEWPORT, SHORT_VIEWPORT } from "../browser/breakpoints.ts";
+import { PHONE_VIEWPORT, SHORT_VIEWPORT, SPACIOUS_VIEWPORT } from "../browser/breakpoints.ts";
 import { useCollapseLevel } from "../controls/useCollapseLevel.ts";
 import { useView } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { type AxisStore, createAxisStore } from "./axisStore.ts";
 import { CompactTimeline, TimelineToggle } from "./CompactTimeline.tsx";
-import { CONTROLS_COLLAPSE_STEP, PhonePlaybackControls, PlaybackControls } from "./PlaybackControls.tsx";
+import { CONTROLS_COLLAPSE_STEP, PhonePlaybackControls, PlaybackBlock, PlaybackControls } from "./PlaybackControls.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
 
 /** Consecutive samples below 100% that count as a drop in recall. Isolated ones occur in any run. */
@@ -59,6 +59,19 @@ function ExpandedTimeline({ axis }: { readonly axis: AxisStore }) {
   );
 }
 
+/** In a spacious viewport, the controls are to the left of the axis, as in the compact timeline. */
+function WideTimeline({ axis }: { readonly axis: AxisStore }) {
+  return (
+    <div className="time-wide row tall pad-x-4 relative">
+      <PlaybackBlock axis={axis} />
+      <TimeAxis axis={axis} isBrief={false} />
+      <div className="time-wide-toggle">
+        <TimelineToggle />
+      </div>
+    </div>
+  );
+}
+
 export function TimePanel() {
   const [axis] = useState(createAxisStore);
   const lesson = useView((state) => state.lesson);
@@ -68,5 +81,7 @@ export function TimePanel() {
   );
   useRecallLane(axis);
   const isOpen = useView((state) => state.footOpen);
-  return isOpen ? <ExpandedTimeline axis={axis} /> : <CompactTimeline axis={axis} />;
+  const isSpacious = useMediaQuery(SPACIOUS_VIEWPORT);
+  if (!isOpen) return <CompactTimeline axis={axis} />;
+  return isSpacious ? <WideTimeline axis={axis} /> : <ExpandedTimeline axis={axis} />;
 }

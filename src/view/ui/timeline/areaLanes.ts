@@ -1,16 +1,21 @@
 /**
- * The lanes of lag, queues and hints on the timeline: a filled area below the highest value, and a line for every
+ * The charts of lag, queues and hints on the timeline: a filled area below the highest value, and a line for every
  * replica.
  */
+import { plural } from "../../../base/formatText.ts";
 import type { LagSample } from "../../../model/protocol/frame.ts";
 import { columnBefore, downsampleToColumns, extremeValue } from "../../layout/laneColumns.ts";
 import { lagAxisMax, lastIndexAt, queueAxisMax } from "../../layout/laneScales.ts";
 import { formatDuration } from "../../layout/timeFormat.ts";
 import { type AxisRow, LANE_PADDING_PX } from "../../layout/timelineRows.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
-import { type CachedLane, paintScale, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { type CachedLane, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { paintChartAxis, paintPeakLabels } from "./chartFrame.ts";
 import { paintEndLabels, paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
 import { type LineShape, traceLine } from "./traceLine.ts";
+
+/** A healthy cluster stays below this share of the smallest axis, so lower peaks get no label. */
+const ORDINARY_SHARE = 0.7;
 
 /** The differences between lanes: colours, scale and values. */
 interface LaneStyle {
@@ -22,7 +27,8 @@ interface LaneStyle {
   readonly hasSteps: boolean;
   /** Computes the upper end of the scale from the highest visible value. */
   readonly topOf: (highest: number) => number;
-  readonly topText: (top: number) => string;
+  /** Formats a value with its unit. */
+  readonly format: (value: number) => string;
   readonly rowOf: (sample: LagSample) => readonly number[];
 }
 
@@ -31,36 +37,39 @@ export function lagLane(picture: AxisPaintData, row: AxisRow): CachedLane {
   const { amber, amberText } = picture.ink;
   return createAreaLane(picture, row, {
     area: amber,
-    areaAlpha: 1,
+    areaAlpha: 0.6,
     line: amberText,
     hasSteps: false,
     topOf: lagAxisMax,
-    topText: formatDuration,
+    format: (lag) => (lag === 0 ? "0" : formatDuration(lag)),
     rowOf: ({ lag }) => lag,
   });
 }
 
+type Unit = readonly [singular: string, plural: string];
+
 /** A step chart of a backlog's size. */
-function countLane(picture: AxisPaintData, row: AxisRow, rowOf: LaneStyle["rowOf"]): CachedLane {
+function countLane(picture: AxisPaintData, row: AxisRow, unit: Unit, rowOf: LaneStyle["rowOf"]): CachedLane {
   return createAreaLane(picture, row, {
     area: picture.ink.lineStrong,
-    areaAlpha: 0.75,
-    line: undefined,
+    areaAlpha: 0.4,
+    line: picture.ink.ink2,
     hasSteps: true,
     topOf: queueAxisMax,
-    topText: String,
+    format: (count) => (count === 0 ? "0" : plural(count, ...unit)),
     rowOf,
   });
 }
 
 /** The lane of queues: for every replica, the number of the leader's entries that it has not confirmed yet. */
 export function queueLane(picture: AxisPaintData, row: AxisRow): CachedLane {
-  return countLane(picture, row, ({ queueDepth }) => queueDepth);
+  const unit: Unit = picture.leaderless === undefined ? ["entry", "entries"] : ["item", "items"];
+  return countLane(picture, row, unit, ({ queueDepth }) => queueDepth);
 }
 
 /** For each replica, the number of hinted writes that others hold for it. */
 export function hintsLane(picture: AxisPaintData, row: AxisRow): CachedLane {
-  return countLane(picture, row, ({ kept }) => kept ?? []);
+  return countLane(picture, row, ["write", "writes"], ({ kept }) => kept ?? []);
 }
 
 /** A lane with a line for each replica, and a filled area below the highest of them. */
@@ -71,7 +80,9 @@ export function createAreaLane(picture: AxisPaintData, row: AxisRow, style: Lane
   const source = visibleSamples(samples, picture, until);
   const columns = downsampleToColumns(source, { rowOf: style.rowOf, keeps: "highest" }, window, width);
   const top = style.topOf(extremeValue(columns, "highest") ?? 0);
-  const heightOf = (value: number) => row.top + row.height - 1 - (value * (row.height - LANE_PADDING_PX)) / top;
+  // The label at the top of the axis is centred on its grid line.
+  const padding = Math.max(LANE_PADDING_PX, picture.rows.scaleText + 1);
+  const heightOf = (value: number) => row.top + row.height - 1 - (value * (row.height - padding)) / top;
   const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: picture.xOf(now) };
   return {
     row,
@@ -86,7 +97,8 @@ export function createAreaLane(picture: AxisPaintData, row: AxisRow, style: Lane
         value > 0 ? heightOf(value) : undefined,
       );
       withRowClip(context, picture, row, () => paintEndLabels(context, picture, ends, row));
-      paintScale(context, picture, row, style.topText(top));
+      paintPeakLabels(context, picture, row, { shape, least: ORDINARY_SHARE * style.topOf(0), format: style.format });
+      paintChartAxis(context, picture, row, { top, heightOf, format: style.format });
     },
   };
 }
@@ -110,7 +122,7 @@ function paintPast(
   paintReplicaLines(context, picture, shape, first);
   if (line !== undefined) {
     setLinePath(context, shape, columns.extreme, first);
-    strokeLine(context, line, 1);
+    strokeLine(context, line, 1.5);
   }
   paintHighlightedLine(context, picture, shape, first);
 }

@@ -22,7 +22,7 @@ export function compactLagLane(picture: AxisPaintData, row: AxisRow): CachedLane
     areaAlpha: 1,
     line: undefined,
     hasSteps: false,
-    topText: formatDuration,
+    format: formatDuration,
     topOf: (highest) => Math.max(MIN_LABELLED_LAG_MICROS, lagAxisMax(highest)),
     rowOf: ({ lag }) => lag,
   });

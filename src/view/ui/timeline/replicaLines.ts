@@ -73,10 +73,12 @@ export function layoutEndLabels(
   for (const group of [...groups.filter(isOwn), ...groups.filter((one) => !isOwn(one))]) {
     if (chosen.every(({ y }) => Math.abs(y - group.y) >= LABEL_HEIGHT)) chosen.push(group);
   }
-  return chosen.map(({ slots, y }) => ({ text: namesOf(slots, own), y }));
+  return chosen.map(({ slots, y }) => ({ text: formatReplicaNames(slots, emphasised), y }));
 }
 
-function namesOf(slots: readonly number[], own: number): string {
+/** For example, "r4 r1 r2 +2". The highlighted replica comes first. */
+export function formatReplicaNames(slots: readonly number[], emphasised: ReplicaId | undefined): string {
+  const own = emphasised === undefined ? -1 : slotOf(emphasised);
   const ordered = slots.toSorted((a, b) => Number(b === own) - Number(a === own) || a - b);
   const names = ordered.slice(0, MAX_NAMES_PER_LABEL).map((slot) => shownName(replicaId(slot + 1)));
   const more = slots.length - names.length;

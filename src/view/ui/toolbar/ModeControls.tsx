@@ -36,18 +36,18 @@ interface StepperProps {
   readonly word: string;
   readonly value: number;
   readonly max: number;
-  /** True when the number has no effect at present. */
+  /** True when the mode or the read policy determines `value`, rather than this number's own setting. */
   readonly isOff: boolean;
   /** True when the number cannot be changed at present. */
   readonly isFixed: boolean;
-  /** Called with 1 or -1. If the number has no effect at present, the first press only makes it take effect. */
+  /** Called with 1 or -1. If the setting is off, the first press only turns it on. */
   readonly onStep: (by: number) => void;
 }
 
 /** A number with buttons to change it. At a limit, the button keeps the focus, and is announced as disabled. */
 function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }: StepperProps) {
   const step = (by: number) => {
-    const next = isOff ? value : value + by;
+    const next = isOff && by > 0 ? value : value + by;
     return ariaButtonProps(!isFixed && next >= 1 && next <= max, () => onStep(by));
   };
   return (
@@ -63,7 +63,7 @@ function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }
           <Minus size={14} aria-hidden="true" />
         </button>
         <output className="strong at-middle pad-x-1" aria-label={`${name} of ${max}${isOff ? ", off" : ""}`}>
-          {isOff ? <s className="faint">{value}</s> : value}
+          {isOff ? <span className="faint">{value}</span> : value}
         </output>
         <button type="button" className="bar-step centre rows" aria-label={`Increase ${letter}`} {...step(1)}>
           <Plus size={14} aria-hidden="true" />
@@ -94,7 +94,7 @@ function readTip(cluster: ClusterConfig): string {
   const { readPolicy } = cluster;
   if (waitsForR(cluster)) return what;
   const now = `The current read policy is “${READ_POLICY_LABELS[readPolicy]}”.`;
-  return `${what} It applies only to quorum reads. Press + or − to switch to them. ${now}`;
+  return `${what} It applies only to quorum reads. Press + to switch to them. ${now}`;
 }
 
 function formatAnswerCount(readQuorum: number): string {
@@ -173,8 +173,8 @@ export function QuorumSteppers({ cluster, onLeave }: QuorumSteppersProps) {
         letter="R"
         name="R, read quorum"
         tip={readTip(cluster)}
-        word={waitsForR(cluster) ? "per read" : "not in use"}
-        value={readQuorum}
+        word="per read"
+        value={waitsForR(cluster) ? readQuorum : 1}
         max={replicaCount}
         isOff={!waitsForR(cluster)}
         isFixed={false}

@@ -35,7 +35,7 @@ function Wordmark({ isNarrow, isBare }: { readonly isNarrow: boolean; readonly i
 const MenuPopup = lazyPopup("The menu", () => import("./MenuPopup.tsx"));
 
 /** Toggles the shop window or, with Details on, the side panel with the search field. */
-function SearchButton({ hasWord }: { readonly hasWord: boolean }) {
+function SearchButton({ word }: { readonly word: string | undefined }) {
   const services = useServices();
   const isWatched = useView(isStorefrontOpen);
   const isOpen = useView((state) => state.sheetOpen || isStorefrontOpen(state));
@@ -48,13 +48,13 @@ function SearchButton({ hasWord }: { readonly hasWord: boolean }) {
     <TooltipButton
       name="Search products"
       tip="Search products (/)"
-      kind={hasWord ? "quiet" : "icon"}
+      kind={word === undefined ? "icon" : "quiet"}
       aria-expanded={isOpen}
       aria-controls={isWatched ? "customer" : "side"}
       onClick={press}
     >
       <Search size={18} aria-hidden="true" />
-      {hasWord ? "Search products" : null}
+      {word}
     </TooltipButton>
   );
 }
@@ -70,10 +70,10 @@ function ModeChoice({ cluster }: { readonly cluster: ClusterConfig }) {
 }
 
 /** Controls for the replication mode, W, R and N. Their warnings appear below the toolbar. */
-function ClusterControls({ cluster }: { readonly cluster: ClusterConfig }) {
+function ClusterControls({ cluster, hasSelector }: { readonly cluster: ClusterConfig; readonly hasSelector: boolean }) {
   return (
     <>
-      <ModeChoice cluster={cluster} />
+      {hasSelector ? <ModeChoice cluster={cluster} /> : <ModeButton cluster={cluster} isNarrow={false} hasWords />}
       <div className="bar-quorums row">
         <QuorumSteppers cluster={cluster} />
       </div>
@@ -118,11 +118,13 @@ const COLLAPSE_LEVEL = {
   shortVerdict: 1,
   noWords: 2,
   tight: 3,
-  kindButton: 4,
-  iconsOnly: 5,
-  fewButtons: 6,
-  bare: 7,
-  noSwitch: 8,
+  noModeSelector: 4,
+  noCaptions: 5,
+  kindButton: 6,
+  iconsOnly: 7,
+  fewButtons: 8,
+  bare: 9,
+  noSwitch: 10,
 };
 
 /** A narrow toolbar hides some buttons. Their actions remain available in the menu. */
@@ -140,13 +142,17 @@ export function Toolbar() {
   // Only a large viewport has space below the toolbar for the quorum warnings.
   const isFull = showsAll && isLarge && crowding < COLLAPSE_LEVEL.kindButton;
   const hasWords = crowding < (isFull ? COLLAPSE_LEVEL.noWords : COLLAPSE_LEVEL.iconsOnly);
-  const namesCommands = hasWords && crowding < COLLAPSE_LEVEL.kindButton;
-  const isTight = isNarrow || (isFull && crowding === COLLAPSE_LEVEL.tight);
+  const isTight = isNarrow || (isFull && crowding >= COLLAPSE_LEVEL.tight);
+  // Beside the full controls, the buttons' names move below their icons before they disappear.
+  const hasCaptions = isFull && !hasWords && crowding < COLLAPSE_LEVEL.noCaptions;
+  const isNamed = hasWords || hasCaptions;
+  const namesCommands = isNamed && crowding < COLLAPSE_LEVEL.kindButton;
   return (
     <header
       data-tight={isTight ? "" : undefined}
       ref={bar}
       className="app-bar row pad-x-3"
+      data-captions={hasCaptions ? "" : undefined}
       data-bare={isBare ? "" : undefined}
     >
       <Wordmark isNarrow={isNarrow} isBare={isBare} />
@@ -155,7 +161,7 @@ export function Toolbar() {
       <ViewSwitcher isShort={crowding >= COLLAPSE_LEVEL.tight && crowding !== COLLAPSE_LEVEL.iconsOnly} />
       {isPage ? <BackToClusterButton /> : <ShardSwitcher isShort={isBare} />}
       {cluster === undefined || isPage ? null : isFull ? (
-        <ClusterControls cluster={cluster} />
+        <ClusterControls cluster={cluster} hasSelector={crowding < COLLAPSE_LEVEL.noModeSelector} />
       ) : (
         <ModeButton cluster={cluster} isNarrow={isNarrow} hasWords={crowding < COLLAPSE_LEVEL.noWords} />
       )}
@@ -166,19 +172,21 @@ export function Toolbar() {
         {isNarrow ? null : (
           <ActionButton
             id="view-drill"
-            kind={hasWords ? "quiet" : "icon"}
+            kind={isNamed ? "quiet" : "icon"}
             aria-current={picture === "drill" ? "page" : undefined}
           >
             <ClipboardCheck size={18} aria-hidden="true" />
-            {hasWords ? "Test my cluster" : null}
+            {isNamed ? "Test my cluster" : null}
           </ActionButton>
         )}
-        {isBare || isPage ? null : <SearchButton hasWord={hasWords} />}
+        {isBare || isPage ? null : (
+          <SearchButton word={hasWords ? "Search products" : hasCaptions ? "Search" : undefined} />
+        )}
         {isNarrow ? null : (
           <>
-            <ActionButton id="lessons" kind={hasWords ? "quiet" : "icon"} name="Lessons" aria-haspopup="dialog">
+            <ActionButton id="lessons" kind={isNamed ? "quiet" : "icon"} name="Lessons" aria-haspopup="dialog">
               <BookOpen size={18} aria-hidden="true" />
-              {hasWords ? "Lessons" : null}
+              {isNamed ? "Lessons" : null}
             </ActionButton>
             <ActionButton id="palette" kind={namesCommands ? "quiet" : "icon"} name="Commands" aria-haspopup="dialog">
               <SquareTerminal size={18} aria-hidden="true" />

@@ -7,11 +7,11 @@ import type { ClusterEvent } from "../../../../src/model/protocol/events.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import { TimePanel } from "../../../../src/view/ui/timeline/TimePanel.tsx";
 import { aFrame, aLeadership, aReplica, leading, r1, r2, r3 } from "../../../support/frames.ts";
-import { mockPhoneViewport } from "../../../support/mockViewport.ts";
+import { mockDesktopViewport, mockPhoneViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 
-/** 1000 px for the axis and 64 for its scales; the whole run, 12.742 s, takes 930 of them. */
-const PLOT_WIDTH = 1_064;
+/** 1000 px for the axis and 80 for its scales; the whole run, 12.742 s, takes 930 of them. */
+const PLOT_WIDTH = 1_080;
 
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(PLOT_WIDTH);
@@ -166,9 +166,18 @@ describe("the speed", () => {
   });
 });
 
+/** Also shows the lane of individual writes, which is hidden at first. */
+async function showHistoryWithWrites() {
+  const app = await showHistory();
+  await app.user.click(screen.getByRole("button", { name: "Lanes and values" }));
+  await app.user.click(await screen.findByRole("menuitemcheckbox", { name: "Individual writes" }));
+  await app.user.keyboard("{Escape}");
+  return app;
+}
+
 describe("the axis", () => {
   it("shows each lane's current value and its replica", async () => {
-    await showHistory();
+    await showHistoryWithWrites();
     expect(row(/^Term/)).toBe("4");
     expect(row(/^Lag/)).toBe("348 ms");
     expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r3");
@@ -177,7 +186,7 @@ describe("the axis", () => {
   });
 
   it("shows the values under the pointer, and highlights the lagging replica", async () => {
-    const { store } = await showHistory();
+    const { store } = await showHistoryWithWrites();
     fireEvent.pointerMove(axis(), { clientX: 100, clientY: 25, pointerType: "mouse" });
     expect(row(/^Term/)).toBe("3");
     expect(row(/^Lag/)).toBe("12 ms");
@@ -198,7 +207,7 @@ describe("the axis", () => {
     expect(row(/^Recall/)).toBe("81.3%");
     expect(screen.getByText("Recall", { selector: "dt" })).toHaveTextContent("Recall r3");
     // The third lane: below marks, terms, lag and queue.
-    fireEvent.pointerMove(axis(), { clientX: 100, clientY: 80, pointerType: "mouse" });
+    fireEvent.pointerMove(axis(), { clientX: 100, clientY: 132, pointerType: "mouse" });
     expect(row(/^Recall/)).toBe("95%");
     expect(store.getState().hovered).toBe(r2);
     fireEvent.pointerLeave(axis(), { pointerType: "mouse" });
@@ -267,7 +276,7 @@ describe("the axis", () => {
   });
 
   it("shows the values at the playhead, and dims later markers", async () => {
-    const { emit } = await showHistory();
+    const { emit } = await showHistoryWithWrites();
     await emit({ virtualNow: millis(3_100), travelled: { end: millis(12_742), fact: 1, branch: 0 } });
     expect(row(/^Write$/)).toBe("26 ms");
     const marks = within(screen.getByRole("group", { name: "Timeline markers" })).getAllByRole("button");
@@ -406,6 +415,14 @@ describe("the axis", () => {
     const marks = within(screen.getByRole("table", { name: "Timeline markers" }));
     expect(marks.getByRole("row", { name: /^9\.000 s The acknowledged write of p-306 is lost/ })).toBeInTheDocument();
   });
+});
+
+it("has the fault buttons in a spacious viewport", async () => {
+  mockDesktopViewport();
+  const { user, session } = await showHistory();
+  await user.click(screen.getByRole("button", { name: "Kill the leader" }));
+  expect(session.commands).toMatchObject([{ kind: "crash", replicaId: r1 }]);
+  expect(screen.getByRole("button", { name: "Partition the network" })).toBeVisible();
 });
 
 describe("on a phone", () => {
