@@ -79,6 +79,10 @@ const RAFT = {
   cluster: { leader: "r1" },
   actions: [WRITE, { at: "2s", do: "backup" }, { at: "3s", do: "crash", replica: "r2" }],
 };
+const REBUILDING = {
+  cluster: { leader: "r1", scanTime: "100ms", refreshInterval: "5s", searchIndex: { insertTime: "25ms" } },
+  actions: [{ at: "500ms", do: "crash", replica: "r2", for: "1s" }, WRITE],
+};
 const SHARDED = {
   shards: { count: 3, machines: 4, placement: "ring" },
   actions: [{ at: "2s", do: "isolate", machine: "m1" }],
@@ -111,6 +115,7 @@ const CASES: readonly (readonly [name: string, scenario: object, views: Readonly
     SHARDED,
     { Cluster: "leads its shard", "Hash ring": "Shards", "Embedding map": "Each letter is a product" },
   ],
+  ["the index indicators", REBUILDING, { Cluster: "indexed" }],
   ["the conflict rules", CONFLICT, { "Conflict resolution": "Last write wins" }],
 ];
 

@@ -23,7 +23,8 @@ interface SettingText {
 
 function indexValue(index: SearchIndexConfig | undefined): string {
   if (index === undefined) return "exact";
-  return `approximate, with M ${index.m}, efConstruction ${index.efConstruction} and ef ${index.ef}`;
+  const rebuild = index.insertTime ? `, rebuilt in ${describeDuration(index.insertTime)} per vector` : "";
+  return `approximate, with M ${index.m}, efConstruction ${index.efConstruction} and ef ${index.ef}${rebuild}`;
 }
 
 /** The texts for a setting with a single value; undefined for a setting with several parts. */

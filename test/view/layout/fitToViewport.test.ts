@@ -51,6 +51,21 @@ it.each(COUNTS)("fits %i replicas, their cards and their clients on the stage wi
   expect(faults).toEqual([]);
 });
 
+it.each(COUNTS)("fits %i replicas without overlap when their cards have an index indicator", (count) => {
+  const all = TEST_STAGE_SIZES.flatMap((stage) =>
+    (["plain", "all", "window"] as const).map((scope) => ({ stage, scope })),
+  );
+  const every = caseCount(1, 11);
+  const faults = all
+    .filter((_, at) => at % every === count % every)
+    .flatMap(({ stage, scope }) => {
+      const layout = computeFullLayout(stage, { ...buildLayoutInput(count, 3, scope), showsIndex: true });
+      expect(layout.sizes.showsIndex).toBe(true);
+      return findLayoutOverlaps(layout).map((fault) => `${stage.width}x${stage.height}, ${scope}: ${fault}`);
+    });
+  expect(faults).toEqual([]);
+});
+
 /** `steps` maps a replica id to its distance step. */
 function withDistantReplicas(cast: StageInput, steps: Readonly<Record<number, number>>): StageInput {
   const far = cast.ring.flatMap((id) => {

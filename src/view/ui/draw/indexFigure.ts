@@ -21,9 +21,8 @@ export function createIndexFigure(parent: Element) {
   });
   const searchable = appendHtml(rest, "span", "index-searchable");
   const brief = appendHtml(rest, "span", "index-brief", { "aria-hidden": "true" });
-  const word = appendHtml(rest, "span", "index-word", { "aria-hidden": "true" });
 
-  const draw = (state: IndexState | undefined): void => {
+  const draw = (state: IndexState | undefined, isNarrow = false): void => {
     setVisible(element, state !== undefined);
     if (state === undefined) return;
     writeAttribute(element, "data-state", state.kind);
@@ -31,21 +30,23 @@ export function createIndexFigure(parent: Element) {
     writeStyle(fill, "width", `${Math.round(200 * (state.share ?? 1)) / 2}%`);
     writeText(stored, `${state.stored},`);
     writeText(searchable, state.searchable);
-    writeText(brief, state.brief);
-    writeText(word, state.word);
+    writeText(brief, isNarrow ? state.word : state.brief);
   };
 
   return { draw, remove: () => element.remove() };
 }
 
+/** The width of a card, in stage units, below which only one word fits. */
+const MIN_BRIEF_WIDTH = 108;
+
 const figures = new WeakMap<Element, ReturnType<typeof createIndexFigure>>();
 
 /** Adds the figure to a replica's card when the card first needs it. */
-function drawOnCard(card: Element, state: IndexState | undefined): void {
+function drawOnCard(card: Element, width: number, state: IndexState | undefined): void {
   const figure = figures.get(card) ?? (state && createIndexFigure(card));
   if (figure === undefined) return;
   figures.set(card, figure);
-  figure.draw(state);
+  figure.draw(state, width < MIN_BRIEF_WIDTH);
 }
 
 /** The part of the indicator that the stage loads lazily. */

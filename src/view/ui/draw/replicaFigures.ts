@@ -47,13 +47,13 @@ export class ReplicaFigures {
       this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, at.own ?? sizes));
       this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, at.own ?? sizes));
     }
-    const withIndex = drawsIndexes ? this.#drawIndexes(frame, withheld, attentionOf) : attentionOf;
+    const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, attentionOf) : attentionOf;
     if (hasPeers) this.#drawPeers(frame, withIndex);
     else this.#drawFollowers(frame, withIndex);
   }
 
   /** Draws the index indicators, and returns `attentionOf` with their texts added. */
-  #drawIndexes(frame: Frame, withheld: Withheld, attentionOf: AttentionOf): AttentionOf {
+  #drawIndexes(frame: Frame, layout: StageLayout, withheld: Withheld, attentionOf: AttentionOf): AttentionOf {
     const indicator = this.#indicator;
     if (indicator === undefined) return attentionOf;
     const texts = new Map<ReplicaId, string>();
@@ -61,7 +61,8 @@ export class ReplicaFigures {
       const { replicaId } = replica;
       const state = indicator.describe(replica, frame, withheld);
       const figure = this.#followers.of(replicaId) ?? this.#peers.of(replicaId);
-      if (figure !== undefined) indicator.drawOnCard(figure.card, state);
+      const place = layout.replicas.find((one) => one.replicaId === replicaId);
+      if (figure !== undefined && place !== undefined) indicator.drawOnCard(figure.card, place.card.width, state);
       if (state !== undefined) texts.set(replicaId, indicator.format(state));
     }
     return (id) => ({ ...attentionOf(id), indexText: texts.get(id) });
