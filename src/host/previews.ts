@@ -15,6 +15,7 @@ import { buildShardedFrame } from "../model/shards/shardedFrame.ts";
 import { ShardedRun } from "../model/shards/shardedRun.ts";
 import type { ShownPosition } from "./diagramQueries.ts";
 import { HostedRun } from "./hostedRun.ts";
+import { searchPair } from "./pairedSearch.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
 import { planReplay, RunNavigator } from "./runNavigator.ts";
@@ -82,8 +83,11 @@ async function createHistoryQueries(
 }
 
 /** Searches the replicas in this thread, without handing them to the host. */
-function createSearchQuery(run: HostedRun): Pick<RunQueryHandlers, "search"> {
-  return { search: (query, k) => compareSearch(run.state, run, query, k) };
+function createSearchQueries(run: HostedRun): Pick<RunQueryHandlers, "search" | "pairedSearch"> {
+  return {
+    search: (query, k) => compareSearch(run.state, run, query, k),
+    pairedSearch: (replicas, queries, k) => searchPair(run, replicas, queries, k),
+  };
 }
 
 export async function computePreview(
@@ -106,5 +110,5 @@ export async function computePreview(
   const held = request.span === undefined ? run : undefined;
   const past = await createHistoryQueries(request, { ...place, held }, clock);
   if (held === undefined) return { frame, answers: past };
-  return { frame, answers: { ...past, ...createSearchQuery(new HostedRun(host, { lookahead: true }, inputs, run)) } };
+  return { frame, answers: { ...past, ...createSearchQueries(new HostedRun(host, { lookahead: true }, inputs, run)) } };
 }

@@ -155,6 +155,17 @@ test.describe("on a phone", () => {
   });
 });
 
+test("the maps of two replicas follow a what-if value", async ({ page }) => {
+  await openAtWhatIf(page, "one-search-twice");
+  const maps = page.locator(".app-stage");
+  await expect(maps).toContainText("r2 finds 0 of the 5 best matches");
+  await page.getByRole("slider", { name: "Candidates per search (ef)" }).press("End");
+  await expect(answer(page)).toContainText("Differing answers: 0 (was 8).");
+  await expect(maps).toContainText("r2 finds 5 of the 5 best matches");
+  await page.getByRole("button", { name: "Back to the original run" }).click();
+  await expect(maps).toContainText("r2 finds 0 of the 5 best matches");
+});
+
 const OTHERS = [
   "one-write",
   "cut-off-shop",

@@ -11,6 +11,7 @@ import { isDiagramName } from "../../model/protocol/diagrams.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../model/protocol/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MAX_SEQUENCE_EVENTS } from "../layout/messageSequence.ts";
+import { selectScenePair } from "../store/lessonProgress.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { isStandaloneView } from "../store/views.ts";
 import {
@@ -93,10 +94,12 @@ async function computeRuns(
 }
 
 /** True while a dialog or view is open that can show only the real run, not a preview. */
-function blocksPreview({ dialog, picture, sharded }: ViewState): boolean {
+function blocksPreview(state: ViewState): boolean {
+  const { dialog, picture, sharded } = state;
+  const comparesReplicas = picture === "map" && selectScenePair(state) !== undefined;
   return (
     (dialog !== undefined && dialog.kind !== "writes") ||
-    (isStandaloneView(picture) && !isDiagramName(picture) && sharded === undefined)
+    (isStandaloneView(picture) && !isDiagramName(picture) && !comparesReplicas && sharded === undefined)
   );
 }
 
