@@ -45,7 +45,7 @@ const MARKERS_HEIGHT = 16;
 const BAND_HEIGHT = 15;
 const OUTAGES_HEIGHT = 15;
 const LANE_HEIGHT = 13;
-/** A chart is this much taller than two thin lanes. */
+/** Half the height of the row of controls, which each chart gains when the controls are beside the axis. */
 const CHART_EXTRA_HEIGHT = 21;
 /** Heights of the leader band and of the lane for lag in the small time panel. */
 const BRIEF_BAND = 20;
@@ -61,7 +61,7 @@ const LANE_GROWTH = 67.5;
 const HIGHEST_LANE = 48;
 
 /** The complete axis: marks, terms, outages, the chosen lanes and the ruler. Text is `growth` times as large as usual. */
-export function fullRows(chosen: readonly LaneName[], growth = 1): AxisRows {
+export function fullRows(chosen: readonly LaneName[], growth = 1, isBesideControls = true): AxisRows {
   const grown = (height: number) => Math.round(height * growth);
   const [marks, band] = [grown(MARKERS_HEIGHT), grown(BAND_HEIGHT)];
   const usual = Math.min(HIGHEST_LANE, Math.round(LANE_HEIGHT + (growth - 1) * LANE_GROWTH));
@@ -74,8 +74,9 @@ export function fullRows(chosen: readonly LaneName[], growth = 1): AxisRows {
   // The recall lane appears by itself during a fault. It takes its space from the charts, or else from a spare row, so
   // the stage keeps its size.
   const reserved = thin - Number(shown.includes("recall")) + Number(charts === 0);
+  const extra = isBesideControls ? grown(CHART_EXTRA_HEIGHT) : 0;
   // A single chart keeps the space of two.
-  const total = (charts === 1 ? 2 : charts) * (2 * usual + grown(CHART_EXTRA_HEIGHT)) + reserved * usual;
+  const total = (charts === 1 ? 2 : charts) * (2 * usual + extra) + reserved * usual;
   let next = top;
   for (const lane of shown) {
     const height = CHART_LANES.has(lane) ? Math.floor((total - thin * usual) / charts) : usual;

@@ -2,6 +2,7 @@
 import { DEFAULT_LANES, fullRows } from "../layout/timelineRows.ts";
 import { OPENING_STORY } from "../narration/openingStory.ts";
 import type { FrameSource } from "../store/frameSource.ts";
+import { SPACIOUS_VIEWPORT } from "./browser/breakpoints.ts";
 import { getInitialPanels } from "./browser/panelPreferences.ts";
 import { resolveTabStops } from "./draw/clusterFigure.ts";
 import { readUiScale } from "./draw/palette.ts";
@@ -99,7 +100,10 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
     side.dataset.open = "";
     page.append(side);
   }
-  if (isFootOpen) time.style.setProperty("--axis-height", `${fullRows(DEFAULT_LANES.led, readUiScale(time)).height}px`);
+  if (isFootOpen) {
+    const { height } = fullRows(DEFAULT_LANES.led, readUiScale(time), matchMedia(SPACIOUS_VIEWPORT).matches);
+    time.style.setProperty("--axis-height", `${height}px`);
+  }
   const stopFitting = keepTextFitted(words);
   const painter = new StagePainter({
     elements: { field, plane, surface, canvas },

@@ -5,8 +5,10 @@ import { present } from "../../../base/assert.ts";
 import { type CompactAxisDetail, compactRows, fullRows, scaleRows, shardRows } from "../../layout/timelineRows.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
+import { SPACIOUS_VIEWPORT } from "../browser/breakpoints.ts";
 import { readUiScale } from "../draw/palette.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { AxisLabels } from "./AxisLabels.tsx";
 import { AXIS_KINDS } from "./axisKinds.ts";
 import type { AxisStore } from "./axisStore.ts";
@@ -44,10 +46,11 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
   const hasLabels = !isBrief && !isOfShards;
   const root = useRef<HTMLDivElement>(null);
   const growth = useUiScale(root);
+  const isSpacious = useMediaQuery(SPACIOUS_VIEWPORT);
   const rows = useMemo(() => {
     if (isOfShards) return scaleRows(shardRows(isBrief ? scale : "full"), growth);
-    return isBrief ? scaleRows(compactRows(scale, hasLag), growth) : fullRows(lanes, growth);
-  }, [isBrief, isOfShards, scale, hasLag, lanes, growth]);
+    return isBrief ? scaleRows(compactRows(scale, hasLag), growth) : fullRows(lanes, growth, isSpacious);
+  }, [isBrief, isOfShards, scale, hasLag, lanes, growth, isSpacious]);
 
   useEffect(() => {
     const element = present(root.current, "the time axis");

@@ -5,8 +5,8 @@ import { formatReplicaNames } from "./replicaLines.ts";
 import { textWidth } from "./textWidths.ts";
 import type { LineShape } from "./traceLine.ts";
 
-/** A chart with less height than this many lines of text labels only the ends of its axis. */
-const LINES_FOR_MIDDLE_LABEL = 4;
+/** The heights, in lines of text, from which a chart also labels the bottom and the middle of its axis. */
+const LINES_FOR_LABEL = { zero: 2.5, middle: 4 };
 
 /** Draws grid lines at zero, at `top` and halfway between, and labels them to the right of the lanes. */
 export function paintChartAxis(
@@ -15,7 +15,7 @@ export function paintChartAxis(
   row: AxisRow,
   { top, heightOf, format }: { top: number; heightOf: LineShape["heightOf"]; format: (value: number) => string },
 ): void {
-  const hasMiddleLabel = row.height >= LINES_FOR_MIDDLE_LABEL * 2 * rows.scaleText;
+  const lines = row.height / (2 * rows.scaleText);
   context.save();
   // The grid belongs behind the lines, which have already been drawn.
   context.globalCompositeOperation = "destination-over";
@@ -24,7 +24,7 @@ export function paintChartAxis(
     const y = Math.round(heightOf(value));
     context.fillStyle = value === 0 ? ink.lineStrong : ink.line;
     context.fillRect(0, y, width + 4, 1);
-    if (value === top / 2 && !hasMiddleLabel) continue;
+    if (value < top && lines < LINES_FOR_LABEL[value === 0 ? "zero" : "middle"]) continue;
     context.fillStyle = ink.ink2;
     context.fillText(format(value), width + 8, Math.min(y, row.top + row.height - rows.scaleText));
   }

@@ -12,6 +12,11 @@ describe("the heights of the charts", () => {
     }
   });
 
+  it("leave the stage its height when the controls are above the axis", () => {
+    const CONTROLS_HEIGHT = 42;
+    expect(fullRows(DEFAULT_LANES.led, 1, false).height + CONTROLS_HEIGHT).toBe(fullRows(DEFAULT_LANES.led).height);
+  });
+
   it("double when only one chart is shown, and do not shrink for a lane that the user adds", () => {
     const { lag, height } = fullRows(DEFAULT_LANES.led);
     expect(fullRows(["lag"])).toMatchObject({ height, lag: { height: 2 * (lag?.height ?? 0) } });
