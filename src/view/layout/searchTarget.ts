@@ -2,9 +2,9 @@
  * Lays out a search as a target. The query is the centre, and an item's distance from it depends only on their
  * similarity, so a hop to a more similar item always leads inwards. The target has the radius 1.
  */
-import { cumsum, median, min, quantile, range, scaleLinear, ticks } from "d3";
+import { cumsum, least, median, min, quantile, range, scaleLinear, sum, ticks } from "d3";
 import type { PathNode, PathStep, SearchPath } from "../../model/protocol/indexReports.ts";
-import { centroid, clampBetween, type Point } from "./geometry.ts";
+import { type Box, boxCentredAt, centroid, clampBetween, overlapArea, type Point } from "./geometry.ts";
 
 /** An item with its similarity to the query, and its position on the embedding map. */
 export interface MappedItem extends PathNode, Point {}
@@ -151,4 +151,32 @@ export function findRoute({ steps, found }: SearchPath): SearchRoute {
     from.checked.map((to) => ({ from, to, hop: stops.length - 1 - (hopsLeft.get(from) ?? 0) })),
   );
   return { stops, links };
+}
+
+const LABEL_DIRECTIONS = 16;
+
+/**
+ * Places a label right beside its point, inside `bounds`, where it covers the least of `taken`. Sizes are in pixels.
+ * A label further away would seem to name another point.
+ */
+export function placeLabelBeside(
+  at: Point,
+  size: Pick<Box, "width" | "height">,
+  gap: number,
+  bounds: Box,
+  taken: readonly Box[],
+): Box {
+  const boxes = range(LABEL_DIRECTIONS).map((step) => {
+    const angle = (2 * Math.PI * step) / LABEL_DIRECTIONS;
+    const offset = (share: number, length: number): number => clampBetween(-1, 1.5 * share, 1) * (gap + length / 2);
+    return boxCentredAt(
+      { x: at.x + offset(Math.cos(angle), size.width), y: at.y + offset(Math.sin(angle), size.height) },
+      size,
+    );
+  });
+  const outside = (box: Box): number => box.width * box.height - overlapArea(box, bounds);
+  return (
+    least(boxes, (box) => Math.round(4 * outside(box) + sum(taken, (other) => overlapArea(box, other)))) ??
+    boxCentredAt(at, size)
+  );
 }

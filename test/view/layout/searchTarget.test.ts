@@ -3,7 +3,7 @@ import { pairs } from "d3";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
-import { createTarget, findRoute, traceSpiral } from "../../../src/view/layout/searchTarget.ts";
+import { createTarget, findRoute, placeLabelBeside, traceSpiral } from "../../../src/view/layout/searchTarget.ts";
 
 const between = (min: number, max: number) =>
   fc.integer({ min: 0, max: 1_000 }).map((at) => min + ((max - min) * at) / 1_000);
@@ -72,4 +72,15 @@ it("follows the links to the top result, leaving out side trips and changes of l
     "side-far 3",
     "c-top 2",
   ]);
+});
+
+it("puts a label on the side of its point that is free and inside the picture", () => {
+  const [at, size, bounds] = [
+    { x: 90, y: 50 },
+    { width: 40, height: 10 },
+    { x: 0, y: 0, width: 100, height: 100 },
+  ];
+  const box = placeLabelBeside(at, size, 5, bounds, [{ x: 0, y: 0, width: 100, height: 52 }]);
+  expect(box.y).toBeGreaterThanOrEqual(52);
+  expect(box.x + box.width).toBeLessThanOrEqual(100);
 });

@@ -33,10 +33,19 @@ function IndexNote(): ReactNode {
   return index === undefined ? null : <p className="quiet">{describeIndex(index)}</p>;
 }
 
-export function LessonPairHeader({ question }: { readonly question: SearchQuery | undefined }): ReactNode {
+interface LessonPairHeaderProps {
+  readonly question: SearchQuery | undefined;
+  /** True if the script has several queries, and the replicas visibly disagree about this one. */
+  readonly differsMost: boolean;
+}
+
+export function LessonPairHeader({ question, differsMost }: LessonPairHeaderProps): ReactNode {
   return (
     <div className="target-header row wrap apart">
-      <p className="bold">{question === undefined ? "" : `Search for “${question.label}”`}</p>
+      <p>
+        <b>{question === undefined ? "" : `Search for “${question.label}”`}</b>
+        {differsMost ? <span className="target-detail quiet">, whose answers differ most</span> : null}
+      </p>
       <IndexNote />
     </div>
   );

@@ -19,6 +19,8 @@ export interface Side {
   readonly search: ReplicaSearch;
   readonly route: SearchRoute | undefined;
   readonly points: readonly PathNode[];
+  /** The name of the item at the entry point. Empty if the map does not know the item. */
+  readonly startName: string;
 }
 
 export function describeRecall({ replicaId, alive, recall, outOf }: ReplicaSearch): string {
@@ -42,7 +44,7 @@ function describeRoute({ stops }: SearchRoute, target: Target): string {
     : `Similarity ${start} to ${end} in ${plural(stops.length - 1, "hop")}.`;
 }
 
-interface OutcomeProps extends Omit<Side, "points"> {
+interface OutcomeProps extends Pick<Side, "search" | "route"> {
   readonly target: Target;
   readonly isStuck: boolean;
 }
@@ -99,7 +101,15 @@ interface ReplicaSideProps extends Side {
   readonly chooser: ReactNode;
 }
 
-export function ReplicaSide({ search, route, points, target, playback, chooser }: ReplicaSideProps): ReactNode {
+export function ReplicaSide({
+  search,
+  route,
+  points,
+  startName,
+  target,
+  playback,
+  chooser,
+}: ReplicaSideProps): ReactNode {
   const { replicaId, alive } = search;
   const { frames } = useServices();
   const member = useEqualView(
@@ -134,7 +144,8 @@ export function ReplicaSide({ search, route, points, target, playback, chooser }
         {isOver ? <Transcript search={search} /> : null}
         {isOver || start === undefined ? null : (
           <p className="quiet">
-            {name}’s search starts at similarity {formatSimilarity(start.score, target)}.
+            {name}’s search starts at {startName === "" ? "an item" : <b className="ink">{startName}</b>}, with
+            similarity {formatSimilarity(start.score, target)}.
           </p>
         )}
       </div>

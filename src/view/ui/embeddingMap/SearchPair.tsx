@@ -4,10 +4,10 @@ import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { formatCount } from "../../../base/formatText.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
-import type { ReplicaPair } from "../../../model/protocol/searchComparison.ts";
+import { countUnsharedItems, type ReplicaPair } from "../../../model/protocol/searchComparison.ts";
 import { createTarget, findRoute, type Target } from "../../layout/searchTarget.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { countVisibleSearches } from "../../store/lessonSearches.ts";
+import { countVisibleSearches, listScriptedSearches } from "../../store/lessonSearches.ts";
 import { judgeReplicaSearch } from "../../store/searchPair.ts";
 import { SelectField } from "../controls/SelectField.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
@@ -37,9 +37,18 @@ function buildPicture(model: MapModel, shown: ShownSearch, pair: ReplicaPair): P
   const sides = pair.flatMap((id) => {
     const search = judgeReplicaSearch(shown, id);
     const points = drawn.flatMap((position) => (isStoredOn(model, id, position) ? (items[position] ?? []) : []));
-    return search === undefined ? [] : { search, points, route: search.path && findRoute(search.path) };
+    const route = search?.path && findRoute(search.path);
+    const startName = model.nameAt(model.positions.get(route?.stops[0]?.id ?? "") ?? -1);
+    return search === undefined ? [] : { search, points, route, startName };
   });
   return { target: createTarget(items, shown.comparison.truth), sides, omitted: items.length - drawn.length };
+}
+
+function haveDifferentResults(sides: readonly Side[]): boolean {
+  const [one, other] = sides.map(({ search }) =>
+    search.alive ? search.items.flatMap(({ id, isReturned }) => (isReturned ? id : [])) : undefined,
+  );
+  return one !== undefined && other !== undefined && countUnsharedItems(one, other) > 0;
 }
 
 /** The space that a replica's text takes beside its picture, or above and below it, in em. */
@@ -84,6 +93,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   const stage = useStore(scene.store, (state) => state.stage);
   const version = useStore(scene.store, (state) => state.version);
   const isRevealed = useView((state) => !isTold || countVisibleSearches(state) > 0);
+  const hasSeveralQueries = useView((state) => new Set(listScriptedSearches(state).map(({ text }) => text)).size > 1);
   const { answer: shown, problem } = usePairedSearch(pair);
   const isLoaded = stage.kind === "shown" && model.size > 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the model changes in place, and `version` tells when.
@@ -111,7 +121,10 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   return (
     <div className="target-pair column" data-told={isTold ? "" : undefined}>
       {isTold ? (
-        <LessonPairHeader question={shown?.question} />
+        <LessonPairHeader
+          question={shown?.question}
+          differsMost={isRevealed && hasSeveralQueries && haveDifferentResults(sides)}
+        />
       ) : (
         <PairHeader
           onExample={() => void askForExample(services, model, pair)}

@@ -2,17 +2,18 @@
 import { line, pairs } from "d3";
 import { type ReactNode, useMemo } from "react";
 import type { PathNode } from "../../../model/protocol/indexReports.ts";
-import { type Box, boxCentredAt, distance, type Point } from "../../layout/geometry.ts";
-import { calloutEnd, placeItemLabels } from "../../layout/mapLabels.ts";
-import { type SearchRoute, type Target, toPixels, traceSpiral } from "../../layout/searchTarget.ts";
+import { type Box, boxCentredAt, centreOf, distance, type Point } from "../../layout/geometry.ts";
+import { placeLabelBeside, type SearchRoute, type Target, toPixels, traceSpiral } from "../../layout/searchTarget.ts";
 import type { MarkedItem } from "../../store/searchPair.ts";
 import { describeItemMark, getItemShape, Mark } from "./TargetMarks.tsx";
 import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
 import type { Playback } from "./useHops.ts";
 
-/** An estimate that is generous for the page's typeface, in em. */
-const CHARACTER_WIDTH = 0.58;
+/** The mean width of a bold letter, in em. */
+const CHARACTER_WIDTH = 0.55;
 
+/** A smaller target needs its space for the labels of the path. */
+const MIN_EMS_FOR_SCALE = 15;
 const FAINT_ABOVE_LINKS = 80;
 const SMALL_ABOVE_POINTS = 600;
 
@@ -66,17 +67,15 @@ interface LabelsProps {
 }
 
 function Labels({ labels, taken, size: { width, height, em } }: LabelsProps): ReactNode {
-  const sized = labels.map(({ at, text }) => ({ ...at, width: text.length * CHARACTER_WIDTH * em, height: 1.2 * em }));
-  const boxes = placeItemLabels(sized, { x: width / 2, y: height / 2 }, { width, height, taken }, em / 18);
-  return labels.map(({ at, text }, position) => {
-    const box = boxes[position];
-    return box === undefined ? null : (
-      <g key={text}>
-        <path className="target-callout" d={drawCurve([at, calloutEnd(at, box)]) ?? ""} />
-        <text className="bold" x={box.x + box.width / 2} y={box.y + box.height / 2}>
-          {text}
-        </text>
-      </g>
+  const placed: Box[] = [];
+  return labels.map(({ at, text }) => {
+    const size = { width: text.length * CHARACTER_WIDTH * em, height: em };
+    const box = placeLabelBeside(at, size, 0.5 * em, { x: 0, y: 0, width, height }, [...taken, ...placed]);
+    placed.push(box);
+    return (
+      <text key={text} className="bold" {...centreOf(box)}>
+        {text}
+      </text>
     );
   });
 }
@@ -137,17 +136,17 @@ export function TargetFigure({
     ...(hops === 0 ? [{ at: centre, text: "query" }] : []),
   ];
   const ringLabels: Label[] = [];
-  for (const { score, radius } of target.rings) {
+  for (const { score, radius } of diameter < MIN_EMS_FOR_SCALE * em ? [] : target.rings) {
     const at = { x: centre.x, y: centre.y - radius * scale };
     // On a small target, the labels of neighbouring rings would overlap.
     const hasRoom = at.y > 0.6 * em && (ringLabels.at(-1)?.at.y ?? centre.y) - at.y > 1.2 * em;
     if (hasRoom) ringLabels.push({ at, text: String(score).replace("-", "−") });
   }
   const taken = [
-    ...(end ? [boxCentredAt(centre, { width: scale / 3, height: scale / 3 })] : []),
-    ...curves.flat().map((point) => boxCentredAt(point, { width: 1, height: 1 })),
+    boxCentredAt(centre, { width: 3 * markSize, height: 3 * markSize }),
+    ...curves.flat().map((point) => boxCentredAt(point, { width: markSize, height: markSize })),
     ...ringLabels.map(({ at }) => boxCentredAt(at, { width: 2 * em, height: em })),
-    ...[...marked, ...stops].map((node) => boxCentredAt(locate(node), { width: markSize, height: markSize })),
+    ...[...marked, ...stops].map((node) => boxCentredAt(locate(node), { width: 3 * markSize, height: 3 * markSize })),
   ];
   return (
     <div className="target-figure" ref={observe}>

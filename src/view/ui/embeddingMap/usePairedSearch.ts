@@ -44,7 +44,7 @@ export async function askForPairedSearch(
   return { ...search, question: present(queries[search.chosen], "the chosen query").question };
 }
 
-/** In a lesson, the queries are those of its script. */
+/** In a lesson, the queries come from its script. */
 export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch | undefined> {
   const { store } = useServices();
   const lesson = useView((state) => (selectLessonProgress(state) === undefined ? undefined : state.lesson));
