@@ -62,7 +62,7 @@ function ExpandedTimeline({ axis }: { readonly axis: AxisStore }) {
 /** In a spacious viewport, the controls are to the left of the axis, as in the compact timeline. */
 function WideTimeline({ axis }: { readonly axis: AxisStore }) {
   return (
-    <div className="time-wide row tall pad-x-4 relative">
+    <div className="row tall pad-x-4 relative">
       <PlaybackBlock axis={axis} />
       <TimeAxis axis={axis} isBrief={false} />
       <div className="time-wide-toggle">

@@ -16,8 +16,8 @@ const MIN_SPACING_PX = 15;
 /** Largest distance in CSS pixels from the centre of a mark at which it can be pressed. */
 const HIT_RADIUS_PX = 22;
 
-/** Estimated width of the widest letter in a label, in CSS pixels. */
-const CHARACTER_WIDTH_PX = 8;
+/** Estimated width of the widest letter in a label, as a share of the row's height, which grows with the text. */
+const CHARACTER_WIDTH_SHARE = 0.5;
 
 /** Distance in CSS pixels between the centre of a mark and its word. */
 const LABEL_OFFSET_PX = 9;
@@ -133,7 +133,8 @@ export class MarkerLayer {
         const x = places[at] ?? 0;
         const before = x - (places[at - 1] ?? Number.NEGATIVE_INFINITY);
         const after = (places[at + 1] ?? Number.POSITIVE_INFINITY) - x;
-        this.#words.push(drawMarker(select(element), cluster, { x, before, after, width }));
+        const characterWidth = CHARACTER_WIDTH_SHARE * row.height;
+        this.#words.push(drawMarker(select(element), cluster, { x, before, after, width, characterWidth }));
         const [left, right] = [Math.min(before / 2, HIT_RADIUS_PX), Math.min(after / 2, HIT_RADIUS_PX)];
         const hit = select(element).select(".time-mark-hit");
         hit.attr("x", -left).attr("width", left + right);
@@ -215,13 +216,14 @@ interface MarkerSpace {
   readonly before: number;
   readonly after: number;
   readonly width: number;
+  readonly characterWidth: number;
 }
 
 /** Draws the sign and the word of a mark. */
 function drawMarker(
   element: D3Selection<SVGGElement, Cluster, null, undefined>,
   { chief, marks }: Cluster,
-  { x, before, after, width }: MarkerSpace,
+  { x, before, after, width, characterWidth }: MarkerSpace,
 ): MarkerLabel {
   const { filled, stroked, cross } = MARKER_SHAPES[chief.kind];
   const alike = marks.filter((mark) => mark.kind === chief.kind).length;
@@ -229,7 +231,7 @@ function drawMarker(
   const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
   // One membership change's label would be wrong for a group of several.
   const word = (chief.kind === "members" && alike > 1 ? undefined : label) ?? MARKER_LABELS[chief.kind];
-  const needed = 24 + CHARACTER_WIDTH_PX * (word.length + count.length + 1);
+  const needed = 24 + characterWidth * (word.length + count.length + 1);
   // If the word would extend beyond the end of the axis, it is on the left of its mark.
   const isAtEnd = width - x < needed;
   const hasRoom = (isAtEnd ? before - needed : after) > needed;
@@ -246,7 +248,7 @@ function drawMarker(
     .attr("x", isLeft ? -LABEL_OFFSET_PX : LABEL_OFFSET_PX)
     .attr("text-anchor", isLeft ? "end" : "start")
     .text(words);
-  const length = CHARACTER_WIDTH_PX * (words.length + 1);
+  const length = characterWidth * (words.length + 1);
   const left = isLeft ? x - LABEL_OFFSET_PX - length : x + LABEL_OFFSET_PX;
   return { element: text.node(), left, right: left + length };
 }
