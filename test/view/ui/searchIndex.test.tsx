@@ -251,7 +251,7 @@ describe("the search path", () => {
     expect(await failed.findByText("Could not load r1’s search path: the line is broken")).toBeVisible();
     cleanup();
     const exact = await shown(() => Promise.resolve(undefined));
-    expect(await exact.findByText("r1 scans every item, without using an index.")).toBeVisible();
+    expect(await exact.findByText("r1 scans every searchable item.")).toBeVisible();
     cleanup();
     const down = await shown(() => Promise.resolve(undefined), false);
     expect(await down.findByText("r1 is down.")).toBeVisible();

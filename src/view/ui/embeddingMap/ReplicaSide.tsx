@@ -41,7 +41,7 @@ function describeRoute({ stops }: SearchRoute, target: Target): string {
   const [start, end] = [stops[0], stops.at(-1)].map((stop) => formatSimilarity(stop?.score ?? 0, target));
   return stops.length === 1
     ? `Similarity ${end} at the start.`
-    : `Similarity ${start} to ${end} in ${plural(stops.length - 1, "hop")}.`;
+    : `Similarity goes from ${start} to ${end} in ${plural(stops.length - 1, "hop")}.`;
 }
 
 interface OutcomeProps extends Pick<Side, "search" | "route"> {
@@ -66,7 +66,7 @@ function Outcome({ search, route, target, isStuck }: OutcomeProps): ReactNode {
       {alive ? (
         <p className="quiet target-detail">
           {route === undefined ? explainMissingPath(shownName(replicaId), true) : describeRoute(route, target)}
-          {isStuck ? " No link leads closer from there." : ""}
+          {isStuck ? " No link leads closer." : ""}
         </p>
       ) : null}
     </>

@@ -130,9 +130,11 @@ export function TargetFigure({
   const links = route?.links.filter(({ hop }) => hop < hops) ?? [];
   const marked = isOver ? items : [];
   const [start, end] = [stops[0], isOver && isDeadEnd ? stops.at(-1) : undefined];
+  const bestMissed = marked.find(({ mark }) => mark === "skipped");
   const labels = [
     ...(start ? [{ at: locate(start), text: "start" }] : []),
     ...(end ? [{ at: locate(end), text: "dead end" }] : []),
+    ...(end && bestMissed ? [{ at: locate(bestMissed), text: "missed" }] : []),
     ...(hops === 0 ? [{ at: centre, text: "query" }] : []),
   ];
   const ringLabels: Label[] = [];
@@ -142,10 +144,12 @@ export function TargetFigure({
     const hasRoom = at.y > 0.6 * em && (ringLabels.at(-1)?.at.y ?? centre.y) - at.y > 1.2 * em;
     if (hasRoom) ringLabels.push({ at, text: String(score).replace("-", "−") });
   }
+  const outermost = ringLabels.pop();
+  if (outermost !== undefined) ringLabels.push({ ...outermost, text: `similarity ${outermost.text}` });
   const taken = [
-    boxCentredAt(centre, { width: 3 * markSize, height: 3 * markSize }),
+    boxCentredAt(centre, { width: 2 * em, height: end ? 4 * em : em }),
     ...curves.flat().map((point) => boxCentredAt(point, { width: markSize, height: markSize })),
-    ...ringLabels.map(({ at }) => boxCentredAt(at, { width: 2 * em, height: em })),
+    ...ringLabels.map(({ at, text }) => boxCentredAt(at, { width: text.length * CHARACTER_WIDTH * em, height: em })),
     ...[...marked, ...stops].map((node) => boxCentredAt(locate(node), { width: 3 * markSize, height: 3 * markSize })),
   ];
   return (

@@ -98,6 +98,7 @@ export function TargetLegend({ searches, isRevealed }: TargetLegendProps): React
       {hasPath && isRevealed ? (
         <>
           <LegendEntry shape="route">path</LegendEntry>
+          <LegendEntry shape="stop">hop</LegendEntry>
           <LegendEntry shape="link">link checked</LegendEntry>
         </>
       ) : null}

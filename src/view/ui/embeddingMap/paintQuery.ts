@@ -163,10 +163,14 @@ export function paintQueryNeighbours(
   paintLit: (item: HighlightedItem) => void,
 ): void {
   const { canvas, colours, unit, mark } = context;
-  canvas.setLineDash([]);
-  canvas.strokeStyle = colours.ink;
   canvas.lineWidth = 2.5 * mark;
-  for (const { at } of marked) line(canvas, crossAt, at);
+  for (const { at, tone } of marked) {
+    // A solid line would look like a match that the search found.
+    canvas.setLineDash(tone === "ink" ? [] : [7 * mark, 6 * mark]);
+    canvas.strokeStyle = colours[tone];
+    line(canvas, crossAt, at);
+  }
+  canvas.setLineDash([]);
   for (const { at, box, tone } of lit) {
     canvas.strokeStyle = tone === "amberText" ? colours.amberText : colours.ink3;
     canvas.lineWidth = 1.3 * unit;

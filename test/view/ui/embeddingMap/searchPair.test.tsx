@@ -121,7 +121,7 @@ describe("in free play", () => {
     await open(await createPage(), { ...STALE, cluster: { leader: "r1" } });
     const stale = await findSide("r2");
     expect(stale).toHaveTextContent(/r2 finds [0-4] of the 5 best matches.*(missing|stale|deleted)/);
-    expect(stale).toHaveTextContent("r2 scans every item, without using an index.");
+    expect(stale).toHaveTextContent("r2 scans every searchable item.");
     expect(marksOf(stale, "start")).toEqual([]);
     expect(await findSide("r1")).toHaveTextContent("r1 finds 5 of the 5 best matches");
   });

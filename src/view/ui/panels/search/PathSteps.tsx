@@ -13,7 +13,7 @@ export function summarizePath({ layers, steps, looked, ef, found }: SearchPath):
 
 /** The replica may have no index, may be rebuilding it, or may have fewer items than the search keeps. */
 export function explainMissingPath(name: string, isAlive: boolean): string {
-  return isAlive ? `${name} scans every item, without using an index.` : `${name} is down.`;
+  return isAlive ? `${name} scans every searchable item.` : `${name} is down.`;
 }
 
 export function PathSteps({ steps }: Pick<SearchPath, "steps">): ReactNode {
