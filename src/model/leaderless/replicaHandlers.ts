@@ -14,7 +14,7 @@ export function handleStoreVersions(
 ): void {
   const { refusesWrites, clockSince } = context.state.conditions;
   if (refusesWrites) return;
-  storeVersions(context, versions);
+  storeVersions(context, versions, reason === "write");
   // If a skewed clock makes a tombstone look expired, it was not stored, so do not confirm it.
   if (clockSince !== undefined && versions.some((version) => isExpiredTombstone(context, version))) return;
   send(context, from, { kind: "stored", operation, reason });

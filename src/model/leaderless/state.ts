@@ -92,7 +92,7 @@ export interface LeaderlessState extends MachineState, VersionStore {
   readonly lastApplied: LogIndex;
   /** When the replica last started. It identifies this incarnation in stamps and messages. */
   readonly life: Micros;
-  /** True if the replica was wiped or added later, and so gets its data from the other replicas item by item. */
+  /** True if the replica last started with an empty disk, and so gets its data from the other replicas item by item. */
   readonly startedEmpty: boolean;
   hints: readonly Hint[];
   /**
@@ -147,7 +147,7 @@ export function createLeaderlessReplica(
     commitIndex: logIndex(0),
     lastApplied: logIndex(0),
     life: at,
-    startedEmpty: snapshot.lastIncludedIndex === BLANK_SNAPSHOT_INDEX,
+    startedEmpty: snapshot.lastIncludedIndex === BLANK_SNAPSHOT_INDEX && (peerDisk?.versions.size ?? 0) === 0,
     store: createItemStore(snapshot),
     versions: new Map(),
     leaves: buildMerkleTree(snapshot),

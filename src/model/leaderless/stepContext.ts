@@ -47,8 +47,11 @@ function isOlderItem({ life }: LeaderlessState, { item, version: { stamp } }: St
   return item !== undefined && (stamp === undefined || stamp.at < life);
 }
 
-/** Stores the `versions` that are new, in memory and on disk, unless this replica refuses writes. */
-export function storeVersions(context: StepContext, versions: readonly StoredVersion[]): void {
+/**
+ * Stores the `versions` that are new, in memory and on disk, unless this replica refuses writes. `isWrite` tells an
+ * ordinary write from a repair, because a skewed clock can make a new item look old.
+ */
+export function storeVersions(context: StepContext, versions: readonly StoredVersion[], isWrite = false): void {
   const { state, at, effects } = context;
   if (state.conditions.refusesWrites) return;
   const { conflictRule } = leaderlessConfigOf(state.config);
@@ -60,7 +63,8 @@ export function storeVersions(context: StepContext, versions: readonly StoredVer
     if (held === before) continue;
     if (before.length === MAX_VERSIONS && held.length === MAX_VERSIONS) report(context, { kind: "versionDropped", id });
     setVersions(state, id, held);
-    if (state.startedEmpty && before.length === 0 && isOlderItem(state, version)) extendIndexRebuild(state, at);
+    if (state.startedEmpty && !isWrite && before.length === 0 && isOlderItem(state, version))
+      extendIndexRebuild(state, at);
     effects.push({ kind: "persist", change: { kind: "versions", id, held } });
   }
 }

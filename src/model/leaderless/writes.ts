@@ -111,7 +111,7 @@ function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = Z
   state.open.set(operation, open);
   state.unconfirmed.set(operation, after(at, HINT_AFTER));
   const { refusesWrites } = state.conditions;
-  storeVersions(context, [stored]);
+  storeVersions(context, [stored], true);
   // Conflicting versions are sent along, so that a later author who has read one of them has read all.
   const versions = refusesWrites ? [stored] : versionsIncluding(state, stored);
   for (const other of otherReplicas(state))

@@ -33,6 +33,7 @@ export function extendIndexRebuild(state: MachineState, at: Micros): void {
 export function cancelUnneededRebuild({ indexRebuild, config, id }: MachineState, at: Micros): void {
   if (indexRebuild === undefined || indexSettingsOf(config, id) !== undefined) return;
   indexRebuild.progress = { ...indexRebuild.progress, readyAt: at };
+  indexRebuild.isCancelled = true;
 }
 
 /** The rebuild after the replica's faults have changed at time `at`. It stands still during a pause. */
@@ -49,13 +50,13 @@ export function indexTimerAt({ progress, isReported }: NonNullable<MachineState[
 }
 
 export function handleIndexTimer(state: MachineState): readonly Effect[] {
-  const { indexRebuild, config, id } = state;
+  const { indexRebuild } = state;
   if (indexRebuild === undefined) return [];
   if (!indexRebuild.isReported) {
     indexRebuild.isReported = true;
     return [{ kind: "report", event: { kind: "indexRebuildStarted" } }];
   }
   state.indexRebuild = undefined;
-  const isComplete = indexSettingsOf(config, id) !== undefined;
+  const isComplete = indexRebuild.isCancelled !== true;
   return [{ kind: "report", event: { kind: "indexRebuildEnded", items: indexRebuild.progress.items, isComplete } }];
 }

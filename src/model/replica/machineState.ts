@@ -29,7 +29,7 @@ export interface MachineState {
   /** The syncs of the disk in progress, the oldest first. */
   readonly syncs: readonly unknown[];
   /** The rebuild of the search index in progress. `isReported` is true once the run has been told of its start. */
-  indexRebuild: { progress: IndexRebuild; isReported: boolean } | undefined;
+  indexRebuild: { progress: IndexRebuild; isReported: boolean; isCancelled?: true } | undefined;
 }
 
 /** True if a sync of the disk takes time on this replica. */

@@ -124,3 +124,15 @@ it("exports the end of a temporary setting as an action of its own, so that the 
   ]);
   expect(actions.filter((action) => action.for !== undefined)).toEqual([]);
 });
+
+it.each([
+  [{ for: "3s" }, { leftOut: true }],
+  [{ for: "5s", leftOut: true }, { for: "1s" }],
+  [{ for: "2s" }, { for: "3s", leftOut: true }],
+])("restores a setting although an overlapping action is left out: %j, %j", async (first, second) => {
+  const actions = [
+    { at: "1s", do: "setSearchIndex", ef: 20, ...first },
+    { at: "2s", do: "setSearchIndex", ef: 30, ...second },
+  ];
+  expect((await observe(actions)).index?.ef).toBe(CLUSTER.searchIndex.ef);
+});

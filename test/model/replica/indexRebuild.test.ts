@@ -1,4 +1,5 @@
 // Tests `searchIndex.insertTime`: when a rebuild starts and ends, what searches do meanwhile, and determinism.
+
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
@@ -9,6 +10,8 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { startGauges } from "../../../src/model/observers/lessonGauges.ts";
 import { measureIndexSize, searchExactly, searchPath, searchStore } from "../../../src/model/replica/searchIndex.ts";
+import { queueDelayAt } from "../../../src/model/shards/machineLoad.ts";
+import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { compileInputs, compileRun } from "../../support/compileInputs.ts";
 import { recordClusterEvents } from "../../support/recordEvents.ts";
 import {
@@ -91,6 +94,33 @@ describe("a rebuild of the index", () => {
     expect(counts.reduce((sum, count) => sum + count)).toBe(240);
   });
 
+  it("is not started by ordinary leaderless writes that a slow clock makes look old", () => {
+    const writes = [1, 2, 3].map((n) => ({
+      at: `${50 + n}s`,
+      do: "write",
+      client: `c${n}`,
+      id: `new-${n}`,
+      text: "tent",
+    }));
+    const actions = [{ at: "500ms", do: "clock", replica: "r1", offset: "-2min" }, WIPE, ...writes];
+    const { timesOf } = runUntil(scenario(actions, { mode: "leaderless" }), seconds(55));
+    expect(timesOf("writeAcknowledged")).toHaveLength(3);
+    expect(timesOf("indexRebuildStarted").filter((at) => at > seconds(50))).toEqual([]);
+  });
+
+  it("delays the searches of other shards on the same machine", () => {
+    const slowest = (insertTime: string) => {
+      const actions = [{ at: "1s", do: "crash", machine: "m1", for: "100ms" }];
+      const rest = { shards: { count: 2, machines: 3 }, workload: { ...IDLE, searchesPerSecond: 20 } };
+      const inputs = compileInputs(scenario(actions, { searchIndex: { ...WEAK, insertTime }, scanTime: "1s" }, rest));
+      const run = replay(inputs, datasetByName(inputs.config.workload.dataset), seconds(3));
+      if (!(run instanceof ShardedRun)) throw new Error("The run has shards.");
+      return Math.max(...run.sharded.state.machines.map(({ processor }) => queueDelayAt(processor, seconds(3))));
+    };
+    expect(slowest("0s")).toBeLessThan(millis(100));
+    expect(slowest("1s")).toBeGreaterThan(millis(500));
+  });
+
   it("starts on a replica of a shard that has moved to another machine", () => {
     const actions = [{ at: "1s", do: "removeMachine", machine: "m1" }];
     const inputs = compileInputs(
@@ -126,11 +156,17 @@ describe("a rebuild of the index", () => {
     expect(runUntil(options, seconds(10)).timesOf("indexRebuildEnded")).toEqual([millis(9_400)]);
   });
 
-  it("ends when the index is switched off", () => {
-    const { events } = runUntil(scenario([RESTART, { at: "3s", do: "setSearchIndex", kind: "none" }]), seconds(5));
-    const ends = events.filter(({ fact }) => fact.kind === "indexRebuildEnded");
-    expect(ends).toMatchObject([{ at: seconds(3), fact: { isComplete: false } }]);
-  });
+  it.each([[[]], [[{ at: "3s", do: "setSearchIndex", ...WEAK }]]])(
+    "ends when the index is switched off, followed by %j",
+    (more) => {
+      const { events } = runUntil(
+        scenario([RESTART, { at: "3s", do: "setSearchIndex", kind: "none" }, ...more]),
+        seconds(5),
+      );
+      const ends = events.filter(({ fact }) => fact.kind === "indexRebuildEnded");
+      expect(ends).toMatchObject([{ at: seconds(3), fact: { isComplete: false } }]);
+    },
+  );
 
   it("ends on time on an overloaded replica", () => {
     const options = scenario([RESTART], { leader: "r1" }, { workload: { ...IDLE, searchesPerSecond: 100 } });

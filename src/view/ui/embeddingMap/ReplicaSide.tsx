@@ -1,6 +1,5 @@
 /** One replica's half of the comparison: its name, its index, the picture of its search, and the result in words. */
 import type { ReactNode } from "react";
-import { plural } from "../../../base/formatText.ts";
 import type { PathNode } from "../../../model/protocol/indexReports.ts";
 import type { SearchRoute, Target } from "../../layout/searchTarget.ts";
 import { shownName } from "../../names/shownNames.ts";
@@ -39,9 +38,7 @@ function isDeadEnd({ path, items }: ReplicaSearch): boolean {
 
 function describeRoute({ stops }: SearchRoute, target: Target): string {
   const [start, end] = [stops[0], stops.at(-1)].map((stop) => formatSimilarity(stop?.score ?? 0, target));
-  return stops.length === 1
-    ? `Similarity ${end} at the start.`
-    : `Similarity goes from ${start} to ${end} in ${plural(stops.length - 1, "hop")}.`;
+  return stops.length === 1 ? `Similarity ${end} at the start.` : `Similarity goes from ${start} to ${end}.`;
 }
 
 interface OutcomeProps extends Pick<Side, "search" | "route"> {

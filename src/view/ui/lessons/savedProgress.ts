@@ -1,4 +1,5 @@
 /** Saves the user's progress in a lesson together with the run, and restores it. */
+import { deepEqual } from "../../../base/equality.ts";
 import type { RunContent, SavedLessonProgress } from "../../../data/link/runContent.ts";
 import { lessonStartTime } from "../../../data/scenarios/lessonFile.ts";
 import { keepOnlyScripted } from "../../../data/scenarios/scriptedCommands.ts";
@@ -18,6 +19,19 @@ function fromSavedScene({ at, step, guesses }: SavedLessonProgress): ResumePoint
   return { at, step: step === "stop" ? "coming" : step === "free" ? "over" : step, guesses };
 }
 
+/** A side run saves only the name of its lesson, which may have come from a link with its choices in another order. */
+function toBuiltInChoices({ lesson, left }: NonNullable<LoadedScenario["within"]>): LessonProgress {
+  const builtIn = loadBuiltInLesson(lesson.name);
+  if ("problem" in builtIn) return left;
+  const guesses = left.guesses.map((guess, at) => {
+    const [asked, today] = [left.chapter.scenes[at]?.ask, builtIn.chapter.scenes[at]?.ask];
+    if (typeof guess !== "number" || asked?.kind !== "choose" || today?.kind !== "choose") return guess;
+    const position = today.choices.findIndex(({ is }) => deepEqual(is, asked.choices[guess]?.is));
+    return position < 0 ? undefined : position;
+  });
+  return { ...left, guesses };
+}
+
 /** Adds the open puzzle, or the progress in the current lesson, to a run that is about to be saved. */
 export function attachLessonProgress(content: RunContent, state: ViewState): RunContent {
   const { lesson } = state;
@@ -33,7 +47,7 @@ export function attachLessonProgress(content: RunContent, state: ViewState): Run
   const own = { ...content, chapter: { ...progress.chapter, title: lesson.title }, scene: toSavedScene(progress) };
   return within === undefined
     ? own
-    : { ...own, within: { lesson: within.lesson.name, scene: toSavedScene(within.left) } };
+    : { ...own, within: { lesson: within.lesson.name, scene: toSavedScene(toBuiltInChoices(within)) } };
 }
 
 /** A lesson with its saved progress (`left`), which is undefined if the user was in the sandbox. */

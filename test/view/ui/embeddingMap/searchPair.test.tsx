@@ -103,6 +103,24 @@ it("draws the path, the links and the results of each replica's own search", asy
   );
 });
 
+it("chooses the query whose answers differ most", async () => {
+  const page = await createPage();
+  await open(page, { seed: 8, cluster: { leader: "r1", searchIndex: WEAK }, workload: { writesPerSecond: 0 } }, "tent");
+  const vectors = PHONE_SEARCHES.map((text) =>
+    present(createTextQuery({ dataset: "products", embedding: "meaning" }, text).vector, text),
+  );
+  const unshared = [];
+  for (const vector of vectors) {
+    const [one = [], other = []] = (await page.session.ask("search", vector, 5)).answers.map(({ neighbours }) =>
+      idsOf(neighbours),
+    );
+    unshared.push(one.filter((id) => !other.includes(id)).length);
+  }
+  const most = unshared.indexOf(Math.max(...unshared));
+  expect(most).toBeGreaterThan(0);
+  expect((await page.session.ask("pairedSearch", [r1, r2], vectors, 5)).chosen).toBe(most);
+});
+
 describe("in free play", () => {
   it("tells a dead end from a search that succeeds", async () => {
     await open(

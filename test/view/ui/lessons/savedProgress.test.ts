@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { createPausedRunContent } from "../../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../src/data/link/runDocument.ts";
 import { tryCommand } from "../../../../src/view/controllers/tryCommand.ts";
-import { getStopTime, selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress, getStopTime, selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
 import { askAboutAnotherRun } from "../../../../src/view/ui/lessons/lessonNavigation.ts";
 import {
@@ -114,4 +114,18 @@ it("translates the parent lesson's guesses only in a link that was saved with th
   });
   expect(parseRunDocument(text)).toMatchObject(withGuesses(0));
   expect(parseRunDocument(text.replace(',"choiceOrder":2', ""))).toMatchObject(withGuesses(1));
+});
+
+it("saves a guess by today's order of choices, if the lesson came from a link with another order", async () => {
+  const page = await createHeadlessPage();
+  const lesson = loadBuiltInLesson("leases-and-fencing");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenes = lesson.chapter.scenes.map((scene) =>
+    scene.ask?.kind === "choose" ? { ...scene, ask: { ...scene.ask, choices: scene.ask.choices.toReversed() } } : scene,
+  );
+  const chapter = { ...lesson.chapter, scenes };
+  const left = { ...createLessonProgress(chapter, []), guesses: [undefined, 0] };
+  const side = { ...lesson, within: { lesson: { ...lesson, chapter }, left } };
+  const state = { ...page.store.getState(), lesson: side, course: createLessonProgress(lesson.chapter, []) };
+  expect(attachLessonProgress(await captureOpenRun(page), state).within?.scene.guesses).toEqual([undefined, 1]);
 });
