@@ -39,7 +39,8 @@ describe("the breakpoints", () => {
     [1_280, 560, ["--low", "--not-phone", "--low-not-phone"]],
     [800, 600, ["--large", "--not-phone"]],
     [901, 1_400, ["--large", "--not-phone"]],
-    [1_920, 1_080, ["--large", "--not-phone"]],
+    [1_199, 720, ["--large", "--not-phone"]],
+    [1_920, 1_080, ["--large", "--spacious", "--not-phone"]],
   ])("at %i x %i match %j", (width, height, names) => {
     happyDOM.setViewport({ width, height });
     const matching = Object.entries(CUSTOM_MEDIA_QUERIES).filter(([, query]) => matchMedia(query).matches);

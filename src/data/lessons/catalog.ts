@@ -55,7 +55,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
     title: "Failover and consensus",
     entries: [
       lesson("one-more-replica", "Fault tolerance", ["majority", "2f+1"]),
-      lesson("who-leads", "Leader election", ["Raft", "term", "failover"]),
+      lesson("who-leads", "Leader election", ["Raft", "term", "failover", "leader crashes"]),
       lesson("who-can-save", "Partitions and split brain", ["CAP", "minority", "cut"]),
       lesson("forty-orders", "Asynchronous failover", ["durability", "rollback"]),
       lesson("week-asleep", "Raft’s voting rule", [
@@ -148,7 +148,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
   {
     title: "Sharding",
     entries: [
-      lesson("one-dead-machine", "Scatter-gather queries", ["hedging", "tail latency", "shard down"]),
+      lesson("one-dead-machine", "Scatter-gather queries", ["hedging", "tail latency", "shard down", "slow search"]),
       lesson("one-leader-of-six", "One leader per shard", ["Fault isolation", "blast radius", "shard down"]),
       lesson("six-times-the-saves", "Horizontal scaling", ["throughput"]),
       lesson("seventh-machine", "Rebalancing", ["resharding", "data movement"]),
@@ -199,6 +199,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
         "vector index",
         "reindexing",
         "recovery time",
+        "slow search",
         "exact search",
       ]),
       lesson("half-reembedded", "Re-embedding", ["model migration"]),

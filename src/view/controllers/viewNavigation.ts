@@ -1,4 +1,5 @@
 /** Tells which views the user has opened, and leaves the views that hide the open run. */
+import type { ReplicaPair } from "../../model/protocol/searchComparison.ts";
 import { selectLessonProgress } from "../store/lessonProgress.ts";
 import { listOpenViews, withViews } from "../store/openViews.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -27,4 +28,10 @@ export function closePageViews({ store }: Pick<AppServices, "store">): void {
       state,
     ),
   );
+}
+
+/** Opens the embedding map with the current search on two replicas. */
+export function showSearchPair({ store }: Pick<AppServices, "store">, mapPair: ReplicaPair): void {
+  store.getState().showPicture("map");
+  if (store.getState().picture === "map") store.setState({ mapPair });
 }

@@ -61,3 +61,11 @@ export function findDisagreeingReplicas({ answers }: SearchComparison): ReplicaP
   }
   return most.pair;
 }
+
+/** Whether two replicas return the same items, in whatever version. Undefined unless both are running. */
+export function compareResults({ answers }: SearchComparison, pair: ReplicaPair): "same" | "different" | undefined {
+  const [one, other] = answers
+    .filter(({ replicaId, alive }) => alive && pair.includes(replicaId))
+    .map(({ neighbours }) => neighbours.map(({ id }) => id));
+  return one && other && (countUnsharedItems(one, other) === 0 ? "same" : "different");
+}

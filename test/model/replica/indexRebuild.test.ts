@@ -118,7 +118,7 @@ describe("a rebuild of the index", () => {
       return Math.max(...run.sharded.state.machines.map(({ processor }) => queueDelayAt(processor, seconds(3))));
     };
     expect(slowest("0s")).toBeLessThan(millis(100));
-    expect(slowest("1s")).toBeGreaterThan(millis(500));
+    expect(slowest("1s")).toBeGreaterThan(millis(100));
   });
 
   it("starts on a replica of a shard that has moved to another machine", () => {

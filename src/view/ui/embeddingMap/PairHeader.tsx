@@ -1,10 +1,14 @@
 /** The query above the two replicas' searches, with the settings of their index. */
+
 import type { ReactNode } from "react";
+import { plural } from "../../../base/formatText.ts";
 import type { SearchIndexConfig } from "../../../model/protocol/config.ts";
 import { isImportedDataset } from "../../../model/protocol/dataset.ts";
 import type { ReplicaPair } from "../../../model/protocol/searchComparison.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { selectDataset } from "../../controllers/searchQueries.ts";
+import { formatNames } from "../../store/format.ts";
+import { compareResults } from "../../store/searchPair.ts";
 import type { SearchQuery } from "../../store/uiState.ts";
 import { Button } from "../controls/Button.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
@@ -19,13 +23,28 @@ function describeIndex({ m, ef }: SearchIndexConfig): string {
   return `${m < WEAK_BELOW.m || ef < WEAK_BELOW.ef ? "Weakened" : "HNSW"} index: m ${m}, ef ${ef}`;
 }
 
-/** Searches for the neighbours of some items, and makes the search whose answers differ most the user's query. */
-export async function askForExample(services: AppServices, model: MapModel, pair: ReplicaPair): Promise<void> {
+/**
+ * Searches for the neighbours of some items, and makes the search whose answers differ most the user's query. With
+ * `reportsAgreement`, a notice says if there is no difference.
+ */
+export async function askForExample(
+  services: AppServices,
+  model: MapModel,
+  pair: ReplicaPair,
+  reportsAgreement = false,
+): Promise<void> {
   const { session, store } = services;
-  const { searchK, config, question } = store.getState();
+  const { searchK, config, question, ask, notify } = store.getState();
   const k = searchK ?? config?.workload.k ?? 1;
-  const found = await notifyOnError(services, () => askForPairedSearch(session, pair, listExampleQueries(model), k));
-  if (found !== undefined && store.getState().question === question) store.getState().ask(found.question);
+  const examples = listExampleQueries(model);
+  const found = await notifyOnError(services, () => askForPairedSearch(session, pair, examples, k));
+  if (found === undefined || store.getState().question !== question) return;
+  ask(found.question);
+  if (reportsAgreement && compareResults(found.comparison, pair) === "same") {
+    notify(
+      `${formatNames(pair)} return the same items for all ${plural(examples.length, "sample search", "sample searches")}.`,
+    );
+  }
 }
 
 function IndexNote(): ReactNode {

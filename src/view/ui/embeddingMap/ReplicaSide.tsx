@@ -44,9 +44,10 @@ function describeRoute({ stops }: SearchRoute, target: Target): string {
 interface OutcomeProps extends Pick<Side, "search" | "route"> {
   readonly target: Target;
   readonly isStuck: boolean;
+  readonly hasTwoModels: boolean;
 }
 
-function Outcome({ search, route, target, isStuck }: OutcomeProps): ReactNode {
+function Outcome({ search, route, target, isStuck, hasTwoModels }: OutcomeProps): ReactNode {
   const { replicaId, alive, recall, outOf, items, faults } = search;
   const top = items.find(({ isReturned }) => isReturned);
   // The picture and the headline already say what the index missed.
@@ -60,12 +61,13 @@ function Outcome({ search, route, target, isStuck }: OutcomeProps): ReactNode {
           Top result: <b>{top.name}</b>
         </p>
       )}
-      {alive ? (
+      {top === undefined ? null : (
         <p className="quiet target-detail">
           {route === undefined ? explainMissingPath(shownName(replicaId), true) : describeRoute(route, target)}
           {isStuck ? " No link leads closer." : ""}
+          {hasTwoModels && faults.skipped > 0 ? " Items with the other model’s embeddings cannot be found." : ""}
         </p>
-      ) : null}
+      )}
     </>
   );
 }
@@ -113,8 +115,8 @@ export function ReplicaSide({
     () => frames.latest && listReplicaMembers(frames.latest).find(({ id }) => id === replicaId),
   );
   // While two models are in use, even a perfect index misses matches.
-  const isReembedding = useView(({ embedding }) => embedding !== undefined && embedding.left > 0);
-  const isStuck = isDeadEnd(search) && !isReembedding;
+  const hasTwoModels = useView(({ embedding }) => embedding !== undefined && embedding.left > 0);
+  const isStuck = isDeadEnd(search) && !hasTwoModels;
   const isOver = playback.hops === Number.POSITIVE_INFINITY;
   const name = shownName(replicaId);
   const start = route?.stops[0];
@@ -137,7 +139,9 @@ export function ReplicaSide({
         isDeadEnd={isStuck}
       />
       <div className="target-text">
-        {isOver || !alive ? <Outcome search={search} route={route} target={target} isStuck={isStuck} /> : null}
+        {isOver || !alive ? (
+          <Outcome search={search} route={route} target={target} isStuck={isStuck} hasTwoModels={hasTwoModels} />
+        ) : null}
         {isOver ? <Transcript search={search} /> : null}
         {isOver || start === undefined ? null : (
           <p className="quiet">

@@ -1,14 +1,14 @@
 /** One search on two replicas, side by side. Each picture has the query in its centre. */
 import "./searchPair.css";
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { formatCount } from "../../../base/formatText.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
-import { countUnsharedItems, type ReplicaPair } from "../../../model/protocol/searchComparison.ts";
+import type { ReplicaPair } from "../../../model/protocol/searchComparison.ts";
 import { createTarget, findRoute, type Target } from "../../layout/searchTarget.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { countVisibleSearches, listScriptedSearches } from "../../store/lessonSearches.ts";
-import { judgeReplicaSearch } from "../../store/searchPair.ts";
+import { compareResults, judgeReplicaSearch } from "../../store/searchPair.ts";
 import { SelectField } from "../controls/SelectField.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useReplicaIds } from "../hooks/useReplicaIds.ts";
@@ -42,13 +42,6 @@ function buildPicture(model: MapModel, shown: ShownSearch, pair: ReplicaPair): P
     return search === undefined ? [] : { search, points, route, startName };
   });
   return { target: createTarget(items, shown.comparison.truth), sides, omitted: items.length - drawn.length };
-}
-
-function haveDifferentResults(sides: readonly Side[]): boolean {
-  const [one, other] = sides.map(({ search }) =>
-    search.alive ? search.items.flatMap(({ id, isReturned }) => (isReturned ? id : [])) : undefined,
-  );
-  return one !== undefined && other !== undefined && countUnsharedItems(one, other) > 0;
 }
 
 /** The space that a replica's text takes beside its picture, or above and below it, in em. */
@@ -108,6 +101,13 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
       void askForExample(services, model, pair);
   }, [isLoaded, isTold]);
 
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // On a small screen, the panel that opened this picture has closed.
+    if (!isTold && document.activeElement?.closest(".map, .panel") === null)
+      root.current?.focus({ preventScroll: true });
+  }, [isTold]);
+
   const [replays, setReplays] = useState(0);
   const sides = picture?.sides ?? [];
   const hopCount = Math.max(0, ...sides.map(({ route }) => (route?.stops.length ?? 1) - 1));
@@ -119,15 +119,20 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
         (isTold ? "Searching…" : "Enter a query to send to both replicas."))
       : `Could not search the replicas: ${problem}`;
   return (
-    <div className="target-pair column" data-told={isTold ? "" : undefined}>
+    <div className="target-pair column unringed" ref={root} tabIndex={-1} data-told={isTold ? "" : undefined}>
       {isTold ? (
         <LessonPairHeader
           question={shown?.question}
-          differsMost={isRevealed && hasSeveralQueries && haveDifferentResults(sides)}
+          differsMost={
+            isRevealed &&
+            hasSeveralQueries &&
+            shown !== undefined &&
+            compareResults(shown.comparison, pair) === "different"
+          }
         />
       ) : (
         <PairHeader
-          onExample={() => void askForExample(services, model, pair)}
+          onExample={() => void askForExample(services, model, pair, true)}
           onReplay={hopCount === 0 ? undefined : () => setReplays(replays + 1)}
         />
       )}
@@ -149,7 +154,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
           ))
         )}
       </div>
-      <TargetLegend searches={sides.map(({ search }) => search)} isRevealed={isRevealed} />
+      <TargetLegend searches={sides.map(({ search }) => search)} isRevealed={isRevealed} hasHops={hopCount > 0} />
       {picture?.omitted ? (
         <p className="note">{formatCount(picture.omitted)} less similar items are not drawn.</p>
       ) : null}

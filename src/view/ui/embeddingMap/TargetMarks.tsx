@@ -86,22 +86,23 @@ interface TargetLegendProps {
   readonly searches: readonly ReplicaSearch[];
   /** False while the marks of the results would give away an answer. */
   readonly isRevealed: boolean;
+  readonly hasHops: boolean;
 }
 
-export function TargetLegend({ searches, isRevealed }: TargetLegendProps): ReactNode {
+export function TargetLegend({ searches, isRevealed, hasHops }: TargetLegendProps): ReactNode {
   const items = isRevealed ? searches.flatMap((search) => search.items) : [];
   const marks = group(items, getItemShape);
   const hasPath = searches.some(({ path }) => path !== undefined);
   return (
     <ul className="target-legend line wrap quiet" aria-label="Legend of the searches">
       <LegendEntry shape="query">query: closer is more similar</LegendEntry>
-      {hasPath && isRevealed ? (
+      {hasHops && isRevealed ? (
         <>
           <LegendEntry shape="route">path</LegendEntry>
           <LegendEntry shape="stop">hop</LegendEntry>
-          <LegendEntry shape="link">link checked</LegendEntry>
         </>
       ) : null}
+      {hasPath && isRevealed ? <LegendEntry shape="link">link checked</LegendEntry> : null}
       {[...marks].map(([shape, marked]) => (
         <LegendEntry key={shape} shape={shape}>
           {formatList([...new Set(marked.map(describeItemMark))], "or")}

@@ -27,6 +27,7 @@ import { paintSpaces } from "./paintSpaces.ts";
 import { HIGHLIGHT_COUNT, MAP_HINT_ID, nearestShownItems } from "./queryOverlay.ts";
 import { searchFromMap } from "./searchFromMap.ts";
 import { throttled } from "./throttle.ts";
+import { listVisibleItems } from "./visibleItems.ts";
 
 const MAX_ZOOM = 60;
 /** Side in CSS pixels of a square with the area of the map on a typical desktop. On smaller maps, signs are smaller. */
@@ -40,23 +41,6 @@ const SHADING_RADIUS = { share: 0.44, least: 4, most: 26 } as const;
 
 function pixelAt({ x, y }: Point, { scaleX, scaleY, shiftX, shiftY }: MapTransform): Point {
   return { x: x * scaleX + shiftX, y: y * scaleY + shiftY };
-}
-
-/** Returns the indices of the items within a viewport of the given size. */
-export function listVisibleItems(
-  model: MapModel,
-  fit: MapTransform,
-  standings: Uint8Array,
-  width: number,
-  height: number,
-): readonly number[] {
-  const inSight: number[] = [];
-  for (let position = 0; position < model.size; position += 1) {
-    if ((standings[position] ?? 0) === 0) continue;
-    const { x, y } = itemPixel(model.places, position, fit);
-    if (x >= 0 && y >= 0 && x <= width && y <= height) inSight.push(position);
-  }
-  return inSight;
 }
 
 /** The texts that lie over the map, which leaves their areas free if possible. */

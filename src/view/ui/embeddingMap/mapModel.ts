@@ -3,6 +3,7 @@
 import type { Quadtree } from "d3";
 import type { ReplicaId } from "../../../base/ids.ts";
 import { colourOfEmbedding } from "../../../data/colours.ts";
+import { toFirstModelVector } from "../../../data/firstModelVector.ts";
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import {
   type Holdings,
@@ -142,6 +143,12 @@ export class MapModel {
   /** The embedding of one item. It shares memory with the model, and must be copied before it is stored. */
   rowOf(position: number): Float32Array {
     return this.#rows.subarray(position * this.dimension, (position + 1) * this.dimension);
+  }
+
+  /** A query for an item's neighbours. */
+  queryFor(position: number): Float32Array {
+    const values = this.rowOf(position).slice();
+    return this.reembedded.has(position) ? toFirstModelVector(values) : values;
   }
 
   nameAt(position: number): string {

@@ -17,11 +17,11 @@ function buildQuery(model: MapModel, chosen: MapSelection): SearchQuery {
   if (chosen.kind === "item") {
     const { position } = chosen;
     const label = `similar to ${model.nameAt(position)}`;
-    return { ...asked, label, itemId: model.ids[position], vector: model.rowOf(position).slice() };
+    return { ...asked, label, itemId: model.ids[position], vector: model.queryFor(position) };
   }
   const middle = new Float32Array(model.dimension);
   for (const position of chosen.around) {
-    for (const [at, value] of model.rowOf(position).entries()) middle[at] = (middle[at] ?? 0) + value;
+    for (const [at, value] of model.queryFor(position).entries()) middle[at] = (middle[at] ?? 0) + value;
   }
   return {
     ...asked,

@@ -6,8 +6,8 @@ import type { PairedSearch, ReplicaPair } from "../../../model/protocol/searchCo
 import type { ClusterSession } from "../../../model/protocol/session.ts";
 import { createVectorQuery } from "../../controllers/searchQueries.ts";
 import { selectLessonProgress } from "../../store/lessonProgress.ts";
-import { listScriptedSearches, searchCommandToQuery } from "../../store/lessonSearches.ts";
-import type { SearchQuery } from "../../store/uiState.ts";
+import { countVisibleSearches, listScriptedSearches, searchCommandToQuery } from "../../store/lessonSearches.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../store/uiState.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { type RunQueryResult, useRunQuery } from "../hooks/useRunQuery.ts";
 import type { MapModel } from "./mapModel.ts";
@@ -24,9 +24,8 @@ export interface ShownSearch extends PairedSearch {
 export function listExampleQueries(model: MapModel): readonly SearchQuery[] {
   return range(0, model.size, Math.ceil(model.size / MAX_EXAMPLES)).flatMap((position) => {
     const [id, payload] = [model.ids[position], model.payloads[position]];
-    // The session embeds a query with the second model itself, so it needs a vector of the first.
-    if (id === undefined || payload === undefined || model.reembedded.has(position)) return [];
-    return createVectorQuery({ id, payload, values: model.rowOf(position).slice() });
+    if (id === undefined || payload === undefined) return [];
+    return createVectorQuery({ id, payload, values: model.queryFor(position) });
   });
 }
 
@@ -57,8 +56,9 @@ export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch |
     [pair, offered, k],
   );
   const result = useRunQuery(query, POLL_INTERVAL_MS);
-  // The lesson's sandbox goes on with the same query.
-  const chosen = lesson === undefined ? undefined : result.answer?.question;
+  // The Search panel and the lesson's sandbox go on with the same query, unless that would give away an answer.
+  const isRevealed = useView((state) => countVisibleSearches(state) > 0);
+  const chosen = lesson && (isRevealed ? result.answer?.question : EMPTY_QUERY);
   useEffect(() => {
     if (chosen !== undefined) store.getState().ask(chosen);
   }, [store, chosen]);

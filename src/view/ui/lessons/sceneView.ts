@@ -76,8 +76,9 @@ function useSceneView(): void {
     else if (isDiagramName(store.getState().picture)) show("stage");
   }, [store, isMap, isPlayed, diagram, keptDiagram]);
   useEffect(() => {
-    if (isMap && isPlayed) store.setState({ mapPair: pair });
-  }, [store, isMap, isPlayed, pair]);
+    // The sandbox shows the same pair, but not its results while they would give away an answer.
+    if (isMap && isPlayed) store.setState({ mapPair: count > 0 ? pair : undefined });
+  }, [store, isMap, isPlayed, pair, count]);
   useEffect(() => {
     // The picture of two replicas chooses its own query.
     if (isMap && isPlayed && pair === undefined) store.getState().ask(getNthQuery(store.getState(), count));

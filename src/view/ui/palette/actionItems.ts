@@ -1,11 +1,13 @@
 /** Turns the action registry and the replica, machine, zone and controller menus into palette items. */
 
 import type { Frame } from "../../../model/protocol/frame.ts";
+import type { ReplicaPair } from "../../../model/protocol/searchComparison.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
 import { buildClusterMembershipItems } from "../../controllers/membershipMenu.ts";
+import { showSearchPair } from "../../controllers/viewNavigation.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { canRemoveMachine } from "../../narration/rebalancePlan.ts";
-import { isAwaitingGuess } from "../../store/lessonProgress.ts";
+import { isAwaitingGuess, isLessonOpen } from "../../store/lessonProgress.ts";
 import { summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -46,6 +48,23 @@ export function buildViewItems(state: ViewState): readonly PaletteItem[] {
       }),
     ),
   );
+}
+
+export function buildSearchPairItem(state: ViewState): PaletteItem {
+  const [first, second] = state.replicas.map(({ replicaId }) => replicaId);
+  const pair: ReplicaPair | undefined = first && second && !isShardOverview(state) ? [first, second] : undefined;
+  return {
+    title: "One search on two replicas",
+    description: "Draw the path and the results of each search",
+    synonyms: ["compare replicas", "side by side", "HNSW", "index", "disagree"],
+    unavailable:
+      pair === undefined
+        ? "This needs two replicas. With shards, open a shard first."
+        : isLessonOpen(state)
+          ? "Leave the lesson first."
+          : undefined,
+    perform: (services) => pair && showSearchPair(services, pair),
+  };
 }
 
 /** Submenus whose entries make sense without the submenu's name. */

@@ -6,7 +6,7 @@ import { formatEntryLabel, readLessonQuestion, toSearchableEntry } from "../cata
 import { startCatalogEntry } from "../catalog/startCatalogEntry.ts";
 import { type Match, rankMatches, TITLE_RANK } from "../glossary/rankMatches.ts";
 import { GLOSSARY_ROWS } from "../glossary/searchGlossary.ts";
-import { buildActionItems, buildViewItems } from "./actionItems.ts";
+import { buildActionItems, buildSearchPairItem, buildViewItems } from "./actionItems.ts";
 import { buildDatabaseItems, buildFailoverItem } from "./newRunItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 import { buildSettingItems } from "./settingItems.ts";
@@ -40,7 +40,7 @@ const GLOSSARY_ITEMS = GLOSSARY_ROWS.map(
 export function buildPaletteGroups(state: ViewState, frame: Frame | undefined): readonly PaletteGroup[] {
   return [
     { name: "Actions", items: [...buildActionItems(state, frame), buildFailoverItem(state)] },
-    { name: "Views", items: buildViewItems(state) },
+    { name: "Views", items: [...buildViewItems(state), buildSearchPairItem(state)] },
     { name: "Databases", items: buildDatabaseItems(state) },
     { name: "Lessons, puzzles and corner cases", items: CATALOG_ITEMS },
     { name: "Settings", items: buildSettingItems(state) },

@@ -8,6 +8,8 @@ import type { LineShape } from "./traceLine.ts";
 /** The heights, in lines of text, from which a chart also labels the bottom and the middle of its axis. */
 const LINES_FOR_LABEL = { zero: 2.5, middle: 4 };
 
+const LABEL_INDENT_PX = 8;
+
 /** Draws grid lines at zero, at `top` and halfway between, and labels them to the right of the lanes. */
 export function paintChartAxis(
   context: CanvasRenderingContext2D,
@@ -26,7 +28,14 @@ export function paintChartAxis(
     context.fillRect(0, y, width + 4, 1);
     if (value < top && lines < LINES_FOR_LABEL[value === 0 ? "zero" : "middle"]) continue;
     context.fillStyle = ink.ink2;
-    context.fillText(format(value), width + 8, Math.min(y, row.top + row.height - rows.scaleText));
+    const label = format(value);
+    // A large count has no space for its unit, which the labels of the peaks repeat.
+    const fits = textWidth(context, ink, "label", label) <= rows.scaleWidth - LABEL_INDENT_PX;
+    context.fillText(
+      fits ? label : label.replace(/ \D+$/, ""),
+      width + LABEL_INDENT_PX,
+      Math.min(y, row.top + row.height - rows.scaleText),
+    );
   }
   context.restore();
 }

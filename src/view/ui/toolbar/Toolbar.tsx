@@ -71,15 +71,15 @@ function ModeChoice({ cluster }: { readonly cluster: ClusterConfig }) {
 
 /** Controls for the replication mode, W, R and N. Their warnings appear below the toolbar. */
 function ClusterControls({ cluster, hasSelector }: { readonly cluster: ClusterConfig; readonly hasSelector: boolean }) {
+  // The map starts right below the toolbar. The mode's menu still has the warnings.
+  const hasWarningLine = useView(({ picture }) => picture !== "map");
   return (
     <>
       {hasSelector ? <ModeChoice cluster={cluster} /> : <ModeButton cluster={cluster} isNarrow={false} hasWords />}
       <div className="bar-quorums row">
         <QuorumSteppers cluster={cluster} />
       </div>
-      <div className="bar-below">
-        <QuorumWarningList cluster={cluster} />
-      </div>
+      <div className="bar-below">{hasWarningLine ? <QuorumWarningList cluster={cluster} /> : null}</div>
     </>
   );
 }

@@ -1,4 +1,5 @@
 // One search on two replicas, drawn from a real session.
+
 import { act, cleanup, render, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { pairs } from "d3";
@@ -9,6 +10,7 @@ import { seconds } from "../../../../src/base/units.ts";
 import { PHONE_SEARCHES } from "../../../../src/data/classroom/phoneSearches.ts";
 import { createTextQuery, setTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
 import { getStopTime } from "../../../../src/view/store/lessonProgress.ts";
+import { EMPTY_QUERY } from "../../../../src/view/store/uiState.ts";
 import EmbeddingMap from "../../../../src/view/ui/embeddingMap/EmbeddingMap.tsx";
 import { MAX_TARGET_POINTS, samplePositions } from "../../../../src/view/ui/embeddingMap/targetPoints.ts";
 import { AppContext } from "../../../../src/view/ui/hooks/appContext.ts";
@@ -157,6 +159,23 @@ describe("in free play", () => {
     expect(page.store.getState().mapPair).toEqual([r3, r1]);
   });
 
+  it("blames the second model during a re-embedding, and still finds examples afterwards", async () => {
+    const page = await createPage();
+    const reembed = (perSecond: number) => ({
+      workload: { writesPerSecond: 0 },
+      actions: [{ at: "1s", do: "reembed", perSecond }],
+    });
+    await open(page, reembed(30), "tent");
+    expect(await findSide("r1")).toHaveTextContent("Items with the other model’s embeddings cannot be found.");
+    page.store.getState().ask(EMPTY_QUERY);
+    await open(page, reembed(200));
+    const side = await findSide("r1");
+    const { label } = page.store.getState().question;
+    expect(side).toHaveTextContent(`r1 finds 5 of the 5 best matchesTop result: ${label.replace("similar to ", "")}`);
+    await userEvent.click(screen.getByRole("button", { name: "Look for a difference" }));
+    await vi.waitFor(() => expect(page.store.getState().notice?.text).toMatch(/^r1 and r2 return the same items/));
+  });
+
   it("plays the hops before it shows the results, unless motion is reduced", async () => {
     vi.restoreAllMocks();
     await open(await createPage(), { seed: 8, cluster: { searchIndex: WEAK } }, "wireless music");
@@ -185,6 +204,8 @@ describe("in free play", () => {
     expect(await offerFor(undefined)).toBeNull();
     await userEvent.click(present(await offerFor(WEAK), "the offer"));
     expect(page.store.getState()).toMatchObject({ picture: "map", mapPair: [r1, r2] });
+    act(() => page.store.setState(({ runId }) => ({ runId: runId + 1 })));
+    expect(screen.queryByRole("button")).toBeNull();
   });
 });
 
@@ -206,9 +227,11 @@ it("shows only the starts until a lesson's question is answered", async () => {
   const side = await findSide("r2");
   expect([...side.querySelectorAll("[data-item]")].map((mark) => mark.getAttribute("data-shape"))).toEqual(["start"]);
   expect(document.body).not.toHaveTextContent(/finds|missed|dead end|returned/);
+  expect(page.store.getState().question.vector).toBeUndefined();
   const answered = await stopAt(at, "answered");
   act(() => page.store.setState({ course: answered.course }));
   expect(side).toHaveTextContent("r2 finds 0 of the 5 best matches");
+  expect(page.store.getState().question.text).toBe("wireless music");
 });
 
 it("draws the most similar items of a large data set, and a sample of the others", () => {
