@@ -98,7 +98,8 @@ export function paintPeakLabels(
     // A backlog builds up slowly and ends suddenly, so the free space is to the right of its peak.
     const fitsRight = peak.x + length + 2 * LABEL_GAP_PX <= end;
     const left = fitsRight ? peak.x + LABEL_GAP_PX : peak.x - LABEL_GAP_PX - length;
-    const y = Math.max(peak.y, row.top + rows.scaleText);
+    // The lines at zero would strike through the label of a low peak.
+    const y = Math.max(Math.min(peak.y, shape.heightOf(0) - rows.scaleText), row.top + rows.scaleText);
     const place = { left, right: left + length + LABEL_GAP_PX, y };
     const isTaken = taken.some(
       (other) => other.left < place.right && left < other.right && Math.abs(other.y - y) < 2 * rows.scaleText,
