@@ -1,8 +1,11 @@
 /** Replaces the startup screen with the React app, or with an error message. */
+
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import { loadUiPreferences } from "../storage/uiPreferences.ts";
 import { App } from "./App.tsx";
 import { stripContentParams } from "./browser/pageUrl.ts";
+import { resolveTheme } from "./browser/theme.ts";
 import { Button } from "./controls/Button.tsx";
 import type { AppServices } from "./hooks/appContext.ts";
 import "./styles/page.css";
@@ -53,5 +56,7 @@ export function mountPage(root: HTMLElement, services: AppServices): void {
 
 /** Shows the reason why the page could not start. */
 export function mountStartupError(root: HTMLElement, failure: StartupFailure): void {
+  const prefersDark = matchMedia("(prefers-color-scheme: dark)").matches;
+  document.documentElement.dataset.theme = resolveTheme(loadUiPreferences().theme ?? "system", prefersDark);
   createRoot(root).render(<StartupError {...failure} />);
 }
