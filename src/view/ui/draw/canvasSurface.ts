@@ -89,7 +89,7 @@ export class CanvasSurface {
 
 type Conditions = Pick<CanvasSurface, "size" | "resolution" | "palette" | "isStill">;
 
-const REDUCED_MOTION_QUERY = "(prefers-reduced-motion: reduce)";
+export const REDUCED_MOTION_QUERY = "(prefers-reduced-motion: reduce)";
 
 /**
  * Calls `changed` when the page is zoomed or its window moves to another screen. Browsers have no event for this, only a

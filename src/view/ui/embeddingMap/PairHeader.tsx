@@ -16,7 +16,7 @@ import { SearchField } from "../panels/search/SearchField.tsx";
 import type { MapModel } from "./mapModel.ts";
 import { askForPairedSearch, listExampleQueries } from "./usePairedSearch.ts";
 
-/** Settings below these are so far below the defaults that nobody would use them for real data. */
+/** An index counts as weakened if a setting is below these values, which are far below the defaults. */
 const WEAK_BELOW = { m: 8, ef: 10 } as const;
 
 function describeIndex({ m, ef }: SearchIndexConfig): string {
@@ -63,7 +63,7 @@ export function LessonPairHeader({ question, differsMost }: LessonPairHeaderProp
     <div className="target-header row wrap apart">
       <p>
         <b>{question === undefined ? "" : `Search for “${question.label}”`}</b>
-        {differsMost ? <span className="target-detail quiet">, whose answers differ most</span> : null}
+        {differsMost ? <span className="target-detail quiet"> (the biggest disagreement)</span> : null}
       </p>
       <IndexNote />
     </div>

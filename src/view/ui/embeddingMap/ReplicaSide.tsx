@@ -55,7 +55,7 @@ function Outcome({ search, route, target, isStuck, hasTwoModels }: OutcomeProps)
   return (
     <>
       <p className={`target-recall bold ${recall < outOf ? "warning" : ""}`}>{describeRecall(search)}</p>
-      {alive && others !== "correct" ? <p>{others}</p> : null}
+      {alive && others !== "correct" ? <p className="target-detail">{others}</p> : null}
       {top === undefined ? null : (
         <p>
           Top result: <b>{top.name}</b>

@@ -95,11 +95,10 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
     [model, version, isLoaded, shown, pair],
   );
   useReportViewReady(picture !== undefined || problem !== undefined);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a query that the user clears later must stay empty.
   useEffect(() => {
     if (isLoaded && !isTold && services.store.getState().question.label === "")
       void askForExample(services, model, pair);
-  }, [isLoaded, isTold]);
+  }, [services, model, pair, isLoaded, isTold]);
 
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -156,7 +155,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
       </div>
       <TargetLegend searches={sides.map(({ search }) => search)} isRevealed={isRevealed} hasHops={hopCount > 0} />
       {picture?.omitted ? (
-        <p className="note">{formatCount(picture.omitted)} less similar items are not drawn.</p>
+        <p className="note">Of the items far from the query, {formatCount(picture.omitted)} are not drawn.</p>
       ) : null}
       <p className="only-read" role="status">
         {isTold || playback.hops < Number.POSITIVE_INFINITY

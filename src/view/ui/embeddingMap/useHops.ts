@@ -1,5 +1,7 @@
 /** Plays both searches hop by hop. */
+
 import { useEffect, useState } from "react";
+import { REDUCED_MOTION_QUERY } from "../draw/canvasSurface.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 
 const LONGEST_HOP_MS = 700;
@@ -13,7 +15,7 @@ export interface Playback {
 
 /** Starts again whenever `key` changes, and stays at the start while it is undefined. */
 export function useHops(key: string | undefined, count: number): Playback {
-  const isStill = useMediaQuery("(prefers-reduced-motion: reduce)");
+  const isStill = useMediaQuery(REDUCED_MOTION_QUERY);
   const [played, setPlayed] = useState({ key, hops: 0 });
   if (played.key !== key) setPlayed({ key, hops: 0 });
   const isOver = isStill || count === 0 || played.hops > count;

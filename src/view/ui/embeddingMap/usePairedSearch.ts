@@ -1,4 +1,4 @@
-/** Keeps one search on two replicas up to date. It is the user's query, or the example whose answers differ most. */
+/** Keeps one search on two replicas up to date. It uses the user's query, or a query of the open lesson. */
 import { range } from "d3";
 import { useCallback, useEffect, useMemo } from "react";
 import { present } from "../../../base/assert.ts";
