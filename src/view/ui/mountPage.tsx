@@ -2,7 +2,6 @@
 
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { loadUiPreferences } from "../storage/uiPreferences.ts";
 import { App } from "./App.tsx";
 import { stripContentParams } from "./browser/pageUrl.ts";
 import { resolveTheme } from "./browser/theme.ts";
@@ -57,6 +56,6 @@ export function mountPage(root: HTMLElement, services: AppServices): void {
 /** Shows the reason why the page could not start. */
 export function mountStartupError(root: HTMLElement, failure: StartupFailure): void {
   const prefersDark = matchMedia("(prefers-color-scheme: dark)").matches;
-  document.documentElement.dataset.theme = resolveTheme(loadUiPreferences().theme ?? "system", prefersDark);
+  document.documentElement.dataset.theme = resolveTheme("system", prefersDark);
   createRoot(root).render(<StartupError {...failure} />);
 }
