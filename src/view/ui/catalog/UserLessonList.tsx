@@ -10,7 +10,7 @@ import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { matchesQuery } from "../glossary/rankMatches.ts";
 import { useCloseDialog, useServices } from "../hooks/appContext.ts";
 import { editSavedLesson } from "../lessonEditor/lessonDraft.ts";
-import { openScenario } from "../share/scenarioFiles.ts";
+import { openScenario } from "../lessons/openScenario.ts";
 
 /** Title and description of a saved lesson, or the reason why it cannot be read. */
 function describeSavedLesson({ text }: StoredLesson): { readonly title: string; readonly about: string } {

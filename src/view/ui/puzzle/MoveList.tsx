@@ -5,7 +5,7 @@ import { isOverloadPuzzle } from "../../../model/protocol/puzzle.ts";
 import type { PuzzleMove } from "../../../model/protocol/puzzleMoves.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
-import type { LoadedPuzzle } from "../share/puzzleLoading.ts";
+import type { LoadedPuzzle } from "../share/loadedPuzzle.ts";
 import { takeBackMove } from "./attempts.ts";
 import { describePuzzleMove } from "./puzzleText.ts";
 

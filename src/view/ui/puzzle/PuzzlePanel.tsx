@@ -27,13 +27,8 @@ import { PresentButton } from "../lessons/PresentButton.tsx";
 import { useLessonLayout } from "../lessons/sceneView.ts";
 import { ProjectorMode } from "../presenter/ProjectorMode.ts";
 import { LinkField } from "../share/LinkField.tsx";
-import {
-  buildPuzzleLink,
-  isBuiltInPuzzle,
-  isLoadedPuzzle,
-  type LoadedPuzzle,
-  loadBuiltInPuzzle,
-} from "../share/puzzleLoading.ts";
+import { isLoadedPuzzle, type LoadedPuzzle } from "../share/loadedPuzzle.ts";
+import { buildPuzzleLink, isBuiltInPuzzle, loadBuiltInPuzzle } from "../share/puzzleLoading.ts";
 import { type PuzzleAttempt, watchPuzzleAttempts } from "./attempts.ts";
 import { explainPuzzleFailure } from "./explainFailure.ts";
 import { GoalMetrics } from "./GoalMetrics.tsx";

@@ -2,6 +2,7 @@
  * Tracks the user's attempt at a puzzle. The moves are simply the run's unscripted commands, so undo, branching and
  * reloading need no special handling. A worker computes the outcome in advance.
  */
+
 import { errorMessage } from "../../../base/formatText.ts";
 import { inputsDigest } from "../../../data/scenarios/exportScenario.ts";
 import { withoutMoves } from "../../../data/scenarios/puzzleFile.ts";
@@ -11,7 +12,7 @@ import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { startLesson } from "../../controllers/runLifecycle.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../hooks/appContext.ts";
-import type { LoadedPuzzle } from "../share/puzzleLoading.ts";
+import type { LoadedPuzzle } from "../share/loadedPuzzle.ts";
 
 export interface PuzzleAttempt {
   readonly moves: readonly PuzzleMove[];

@@ -13,10 +13,10 @@ import { IconButton } from "../controls/IconButton.tsx";
 import { InputField } from "../controls/InputField.tsx";
 import { RenameForm } from "../controls/RenameForm.tsx";
 import { useCloseDialog, useServices, useView } from "../hooks/appContext.ts";
+import { openFile } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
 import { StoredVectorsList } from "./StoredVectorsList.tsx";
-import { openFile } from "./scenarioFiles.ts";
 
 const MAX_NAME_LENGTH = 60;
 

@@ -26,11 +26,12 @@ import { deserializeLesson } from "../lessons/lessonSerialization.ts";
 import { resumePresenting } from "../presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../presenter/savedLecture.ts";
 import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
+import { installFileDrop } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
 import { isDrillLink, openDrillLink, openWithRequestedView } from "./requestedView.ts";
 import { describeSharedRun, openRunContent } from "./runContent.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
-import { checkDisplayLimits, installFileDrop } from "./scenarioFiles.ts";
+import { checkDisplayLimits } from "./scenarioFiles.ts";
 import { openFromUrlQuery, parseUrlQuery, type RequestedRun, resolveRequestedRun } from "./urlQuery.ts";
 import "./dropping.css";
 

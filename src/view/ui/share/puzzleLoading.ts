@@ -8,24 +8,11 @@ import { withoutSolution } from "../../../data/scenarios/puzzleFile.ts";
 import { checkScenario, compileScenario } from "../../../data/scenarios/scenario.ts";
 import { keepOnlyScripted } from "../../../data/scenarios/scriptedCommands.ts";
 import { MODEL_VERSION } from "../../../model/protocol/config.ts";
-import type { Puzzle } from "../../../model/protocol/puzzle.ts";
-import type { RunInputs } from "../../../model/protocol/session.ts";
-import type { LoadedScenario } from "../../store/uiState.ts";
 import { toInitialRunContent } from "../lessons/lessonSerialization.ts";
-
-export type LoadedPuzzle = LoadedScenario & { readonly puzzle: Puzzle };
+import { createLoadedPuzzle, type LoadedPuzzle } from "./loadedPuzzle.ts";
 
 /** The query parameter that holds the number of moves the sender needed. */
 export const SOLVED_PARAM = "solved";
-
-export function isLoadedPuzzle(lesson: LoadedScenario | undefined): lesson is LoadedPuzzle {
-  return lesson?.puzzle !== undefined;
-}
-
-/** `inputs` must describe the unsolved run. */
-export function createLoadedPuzzle(name: string, inputs: RunInputs, puzzle: Puzzle, speed: number): LoadedPuzzle {
-  return { name, title: puzzle.task, about: puzzle.situation, inputs, at: puzzle.from, speed, puzzle };
-}
 
 /** Returns undefined for an unknown name. `seed` overrides the puzzle's seed. */
 export function loadBuiltInPuzzle(name: string, seed?: number): LoadedPuzzle | undefined {

@@ -1,32 +1,25 @@
-/** Exports the open run as a scenario file, and opens files that the user picks or drops. */
+/** Exports the open run as a scenario file, and reads a run from such a file. */
 
 import type { Micros } from "../../../base/units.ts";
 import type { RunContent } from "../../../data/link/runContent.ts";
-import { detectUnsupportedFormat } from "../../../data/readers/unsupportedFormats.ts";
 import { runToScenario, scenarioToInputs } from "../../../data/scenarios/exportScenario.ts";
-import { decodeTextFile } from "../../../data/scenarios/fileText.ts";
 import { decodeLesson } from "../../../data/scenarios/lessonFile.ts";
 import { withoutSolution } from "../../../data/scenarios/puzzleFile.ts";
 import { withLoadedDataset } from "../../../data/scenarios/requiredDataFile.ts";
 import { compileScenario } from "../../../data/scenarios/scenario.ts";
 import { parseScenarioText } from "../../../data/scenarios/scenarioText.ts";
-import { SCENARIO_FORMAT, type ScenarioFile } from "../../../data/scenarios/schema.ts";
+import type { ScenarioFile } from "../../../data/scenarios/schema.ts";
 import { markAllScripted } from "../../../data/scenarios/scriptedCommands.ts";
 import { loadWordTable } from "../../../data/wordVectors/wordTable.ts";
 import { MODEL_VERSION } from "../../../model/protocol/config.ts";
 import type { ImportedDataset, RequiredDataset } from "../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
-import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../store/shardConversion.ts";
 import type { LoadedScenario } from "../../store/uiState.ts";
-import { isEmbedded } from "../browser/embedUrl.ts";
-import type { AppServices } from "../hooks/appContext.ts";
-import { openWithVectors } from "../importVectors/storedVectors.ts";
-import { playLesson } from "../lessons/lessonPlayback.ts";
-import { createLoadedPuzzle } from "./puzzleLoading.ts";
+import { createLoadedPuzzle } from "./loadedPuzzle.ts";
 
 /** Hand-written scenario files are far smaller than this. */
-const MAX_SCENARIO_BYTES = 4_000_000;
+export const MAX_SCENARIO_BYTES = 4_000_000;
 
 /** Running the resulting file on the command line gives the same run hash. */
 export function runToScenarioText({ inputs, place, speed }: RunContent, title: string): string {
@@ -39,7 +32,7 @@ export function buildExportFileName({ inputs }: RunContent, at: Micros, kind: st
 }
 
 /** A seed and vectors that replace those in a scenario file. */
-interface ScenarioOverrides {
+export interface ScenarioOverrides {
   readonly seed?: number | undefined;
   /** The vectors that the scenario needs. */
   readonly data?: ImportedDataset;
@@ -115,79 +108,4 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
     chapter: decodeLesson(file),
     warning,
   };
-}
-
-/** Opens the run in a scenario file, after asking for vectors that it needs. After an error the open run stays. */
-export async function openScenario(
-  services: AppServices,
-  text: string,
-  name: string,
-  choices: ScenarioOverrides = {},
-): Promise<void> {
-  const { notify, notifyToStay } = services.store.getState();
-  await loadWordVectorsIfNeeded(text);
-  const found = parseScenarioRun(text, name, choices);
-  if (!("problem" in found)) {
-    await playLesson(services, found);
-    // Readers of an embedded run cannot fix the file, so do not warn them.
-    const isShown = services.store.getState().lesson === found && !isEmbedded(location.search);
-    return isShown && found.warning !== undefined ? notifyToStay(found.warning) : undefined;
-  }
-  if (found.wanted === undefined) return notify(found.problem);
-  const goOn = (data: ImportedDataset) => openScenario(services, text, name, { ...choices, data });
-  await openWithVectors(services, { by: `“${name}”`, data: found.wanted, goOn });
-}
-
-/** Matches a scenario's `format` field, but not the same text escaped inside a string in a vector file. */
-const SCENARIO_FORMAT_PATTERN = new RegExp(String.raw`\bformat\b[^\\]{1,200}?${SCENARIO_FORMAT}`);
-
-/** True if the file is meant to be a scenario, in JSON or YAML. Removing NUL bytes makes this work for UTF-16 too. */
-function looksLikeScenario(bytes: Uint8Array): boolean {
-  const text = new TextDecoder("latin1").decode(bytes).replaceAll("\0", "");
-  return (/^\W*[{/#]/.test(text) || detectUnsupportedFormat(bytes) === "YAML") && SCENARIO_FORMAT_PATTERN.test(text);
-}
-
-/**
- * Opens a file by its content, whatever its name. A scenario starts a new run, and anything else goes to the vector
- * import dialog.
- */
-export async function openFile(services: AppServices, file: File): Promise<void> {
-  await notifyOnError(services, async () => {
-    const { notify, openDialog, dialog } = services.store.getState();
-    const bytes = file.size <= MAX_SCENARIO_BYTES ? new Uint8Array(await file.arrayBuffer()) : undefined;
-    if (bytes === undefined || !looksLikeScenario(bytes)) {
-      const waiting = dialog?.kind === "load" ? dialog.request : undefined;
-      return openDialog({ kind: "load", request: { ...waiting, from: file } });
-    }
-    const text = decodeTextFile(bytes);
-    if (!text.ok) return notify(`“${file.name}” cannot be opened: ${text.problem}.`);
-    return openScenario(services, text.value, file.name);
-  });
-}
-
-/** Opens files dropped anywhere on the page. Returns a function that removes the listeners. */
-export function installFileDrop(services: AppServices): () => void {
-  const root = document.documentElement;
-  const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes("Files") === true;
-  const over = (event: DragEvent) => {
-    if (!hasFiles(event)) return;
-    event.preventDefault();
-    root.dataset.dropping = "";
-  };
-  const leave = (event: DragEvent) => {
-    if (event.relatedTarget === null) delete root.dataset.dropping;
-  };
-  const drop = (event: DragEvent) => {
-    if (!hasFiles(event)) return;
-    event.preventDefault();
-    delete root.dataset.dropping;
-    const file = event.dataTransfer?.files[0];
-    if (file !== undefined) void openFile(services, file);
-  };
-  const ending = new AbortController();
-  const { signal } = ending;
-  window.addEventListener("dragover", over, { signal });
-  window.addEventListener("dragleave", leave, { signal });
-  window.addEventListener("drop", drop, { signal });
-  return () => ending.abort();
 }

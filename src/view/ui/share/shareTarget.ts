@@ -7,7 +7,8 @@ import type { LoadedScenario } from "../../store/uiState.ts";
 import { isReachableByOthers } from "../browser/pageUrl.ts";
 import { loadBuiltInLesson } from "../lessons/builtInLessons.ts";
 import { serializeLesson } from "../lessons/lessonSerialization.ts";
-import { buildPuzzleLink, isLoadedPuzzle } from "./puzzleLoading.ts";
+import { isLoadedPuzzle } from "./loadedPuzzle.ts";
+import { buildPuzzleLink } from "./puzzleLoading.ts";
 
 function tryParseUrl(text: string): URL | undefined {
   try {

@@ -16,8 +16,9 @@ import type { AppServices } from "../hooks/appContext.ts";
 import { type LoadedLesson, loadBuiltInLesson } from "../lessons/builtInLessons.ts";
 import { followLecture } from "../lessons/followedLecture.ts";
 import { playLesson } from "../lessons/lessonPlayback.ts";
+import { openScenario } from "../lessons/openScenario.ts";
 import { loadBuiltInPuzzle, SOLVED_PARAM, withFriendScore } from "./puzzleLoading.ts";
-import { loadWordVectorsIfNeeded, openScenario, parseScenarioRun } from "./scenarioFiles.ts";
+import { loadWordVectorsIfNeeded, parseScenarioRun } from "./scenarioFiles.ts";
 
 const MAX_SEED = 4_294_967_295;
 

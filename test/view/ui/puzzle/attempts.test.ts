@@ -1,4 +1,5 @@
 // Tests puzzles on a headless page: move limits, outcomes, links and reloads.
+
 import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
@@ -17,14 +18,11 @@ import { attachLessonProgress } from "../../../../src/view/ui/lessons/savedProgr
 import { type PuzzleAttempt, takeBackMove, watchPuzzleAttempts } from "../../../../src/view/ui/puzzle/attempts.ts";
 import { explainPuzzleFailure } from "../../../../src/view/ui/puzzle/explainFailure.ts";
 import { formatGoalMetric, getPuzzleStage } from "../../../../src/view/ui/puzzle/puzzleText.ts";
-import {
-  buildPuzzleLink,
-  deserializePuzzle,
-  isLoadedPuzzle,
-  loadBuiltInPuzzle,
-} from "../../../../src/view/ui/share/puzzleLoading.ts";
+import { isLoadedPuzzle } from "../../../../src/view/ui/share/loadedPuzzle.ts";
+import { openFile } from "../../../../src/view/ui/share/openFile.ts";
+import { buildPuzzleLink, deserializePuzzle, loadBuiltInPuzzle } from "../../../../src/view/ui/share/puzzleLoading.ts";
 import { captureOpenRun, openRunContent } from "../../../../src/view/ui/share/runContent.ts";
-import { openFile, parseScenarioRun } from "../../../../src/view/ui/share/scenarioFiles.ts";
+import { parseScenarioRun } from "../../../../src/view/ui/share/scenarioFiles.ts";
 import { parseUrlQuery } from "../../../../src/view/ui/share/urlQuery.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
