@@ -17,7 +17,7 @@ import { listPreloadFiles, pagePreloadPlugin, workerPreloadPlugin } from "./src/
 import { replaceModulesPlugin } from "./src/build/replaceModules.ts";
 import { RequiredMatches } from "./src/build/requiredMatches.ts";
 import { singleFilePlugins } from "./src/build/singleFile.ts";
-import { CUSTOM_MEDIA_QUERIES } from "./src/view/ui/browser/breakpoints.ts";
+import { CUSTOM_MEDIA_QUERIES } from "./src/view/ui/shared/browser/breakpoints.ts";
 import { bundledWorker } from "./test/support/bundledWorker.ts";
 import { browserFlags, findTestBrowser } from "./test/support/findBrowser.ts";
 import { SlowestFirstSequencer } from "./test/support/slowestFirst.ts";
@@ -299,8 +299,8 @@ const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig
           defineChunks(
             matches,
             "index",
-            ["page", "src/view/ui/mountPage.tsx", "src/host/workerServices.ts"],
-            ["opening", "src/view/ui/share/initialRun.ts"],
+            ["page", "src/view/ui/shell/mountPage.tsx", "src/host/workerServices.ts"],
+            ["opening", "src/view/ui/shell/share/initialRun.ts"],
           ),
       },
     },

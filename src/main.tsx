@@ -15,13 +15,13 @@ import { importLecturerTokenFromUrl } from "./view/storage/lecturerToken.ts";
 import { getPreviousAutosaveId } from "./view/storage/tabId.ts";
 import { FrameSource } from "./view/store/frameSource.ts";
 import { createViewStore, type ViewStore } from "./view/store/viewStore.ts";
-import { enableOfflineSupport } from "./view/ui/browser/offlineSupport.ts";
-import { retryWithBackoff } from "./view/ui/browser/retry.ts";
-import { installTranslationGuard } from "./view/ui/browser/translationGuard.ts";
-import { installUiScaling } from "./view/ui/browser/uiScale.ts";
-import { showStartupScreen } from "./view/ui/firstPicture.ts";
-import type { AppServices } from "./view/ui/hooks/appContext.ts";
-import { startFrameLoop } from "./view/ui/startup/frameLoop.ts";
+import { enableOfflineSupport } from "./view/ui/shared/browser/offlineSupport.ts";
+import { retryWithBackoff } from "./view/ui/shared/browser/retry.ts";
+import { installTranslationGuard } from "./view/ui/shared/browser/translationGuard.ts";
+import { installUiScaling } from "./view/ui/shared/browser/uiScale.ts";
+import type { AppServices } from "./view/ui/shared/hooks/appContext.ts";
+import { startFrameLoop } from "./view/ui/shared/startup/frameLoop.ts";
+import { showStartupScreen } from "./view/ui/shell/firstPicture.ts";
 
 /** How long each startup step waits for the run requested in the URL. */
 const INITIAL_RUN_WAIT_MS = 600;
@@ -36,17 +36,17 @@ const MAX_LOAD_ATTEMPTS = 5;
 async function importPage() {
   // The build puts both modules into one file.
   const [page, { workerServices }] = await Promise.all([
-    import("./view/ui/mountPage.tsx"),
+    import("./view/ui/shell/mountPage.tsx"),
     import("./host/workerServices.ts"),
   ]);
   return { ...page, workerServices };
 }
 
 /** The script of the lecturer's window, which shows no run and needs nothing else of the page. */
-const importLecturerWindow = () => import("./view/ui/presenter/LecturerWindow.tsx");
+const importLecturerWindow = () => import("./view/ui/teaching/presenter/LecturerWindow.tsx");
 
 /** The script that opens links, scenarios and saved runs. */
-const importRunOpener = () => import("./view/ui/share/initialRun.ts");
+const importRunOpener = () => import("./view/ui/shell/share/initialRun.ts");
 
 function sleep(milliseconds: number): Promise<undefined> {
   return new Promise((resolve) => setTimeout(() => resolve(undefined), milliseconds));

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { VIEW_NAMES } from "../src/view/store/views.ts";
 import {
   asyncViolations,
   customTimeoutViolations,
@@ -42,78 +43,131 @@ const belowUi = [
   "view/storage",
 ];
 
+/** The groups of view/ui from the bottom up. A group imports only the groups before it. */
+const groups = ["shared", "drawing", "files", "teaching", "views", "shell"];
+
 /** The features of view/ui from the bottom up, each with the features that it imports besides styles, the foundation and controls. */
 const features: Readonly<Record<string, readonly string[]>> = {
-  draw: [],
-  gestures: ["draw"],
-  imageExport: ["draw"],
-  productImages: [],
-  notices: [],
-  toolbar: [],
-  importVectors: [],
-  regions: [],
-  writeList: [],
-  clusterForm: [],
-  timeline: ["draw"],
-  compare: ["draw"],
-  whatIf: [],
-  cures: [],
-  lessons: ["draw", "whatIf", "cures"],
-  storyPanel: ["whatIf", "lessons"],
-  "panels/events": [],
-  "panels/settings": [],
-  "panels/write": ["productImages", "importVectors"],
-  "panels/shop": ["importVectors", "panels/write"],
-  "panels/search": ["productImages", "importVectors"],
-  customer: ["draw", "productImages", "notices", "storyPanel", "panels/search"],
-  stage: ["draw", "gestures", "productImages", "lessons", "customer"],
-  shards: ["draw", "notices", "lessons", "storyPanel", "panels/shop", "panels/search", "customer", "stage"],
-  compactCluster: ["draw", "lessons", "stage", "shards"],
-  conflicts: ["draw", "productImages", "compactCluster"],
-  embeddingMap: ["draw", "productImages", "panels/search", "compactCluster"],
-  shardMap: ["draw", "compactCluster", "embeddingMap", "shards"],
-  panels: ["panels/events", "panels/settings", "panels/write", "panels/shop", "panels/search", "shards"],
-  presenter: ["draw", "timeline", "whatIf", "lessons", "customer"],
-  "diagrams/parts": ["compactCluster", "presenter"],
-  "diagrams/history": ["lessons", "diagrams/parts"],
-  "diagrams/logs": ["draw", "lessons", "diagrams/parts"],
-  "diagrams/hashRing": ["draw", "lessons", "diagrams/parts"],
-  "diagrams/overload": ["cures", "diagrams/parts"],
-  "diagrams/backups": ["draw", "lessons", "diagrams/parts"],
-  diagrams: ["diagrams/backups", "diagrams/overload", "diagrams/history", "diagrams/logs", "diagrams/hashRing"],
-  share: ["imageExport", "importVectors", "lessons", "presenter"],
-  spacetime: ["draw", "compactCluster", "imageExport"],
-  drill: ["share", "clusterForm"],
-  lessonEditor: ["importVectors", "lessons", "share"],
-  puzzle: ["lessons", "presenter", "cures", "share"],
-  glossary: [],
-  catalog: ["glossary", "lessons", "share", "lessonEditor", "puzzle"],
-  palette: ["panels/settings", "stage", "shards", "glossary", "catalog"],
-  dialogs: [
-    "catalog",
-    "glossary",
-    "importVectors",
-    "regions",
-    "writeList",
-    "clusterForm",
-    "timeline",
-    "compare",
-    "lessons",
-    "panels/settings",
-    "panels/search",
-    "shards",
-    "share",
-    "lessonEditor",
-    "puzzle",
+  "shared/clusterForm": [],
+  "drawing/figures": [],
+  "drawing/productImages": [],
+  "drawing/timeAxis": [],
+  "files/imageExport": ["drawing/figures"],
+  "files/importVectors": [],
+  "files/scenarios": [],
+  "teaching/whatIf": [],
+  "teaching/cures": [],
+  "teaching/glossary": [],
+  "teaching/lessons": [
+    "drawing/figures",
+    "files/importVectors",
+    "files/scenarios",
+    "teaching/whatIf",
+    "teaching/cures",
   ],
-  embed: ["diagrams", "notices", "lessons", "embeddingMap", "stage", "shards", "shardMap", "puzzle", "dialogs"],
+  "teaching/presenter": ["drawing/figures", "drawing/timeAxis", "teaching/whatIf", "teaching/lessons"],
+  "teaching/puzzle": ["files/scenarios", "teaching/cures", "teaching/lessons", "teaching/presenter"],
+  "teaching/lessonEditor": ["files/importVectors", "files/scenarios", "teaching/lessons"],
+  "teaching/catalog": ["teaching/glossary", "teaching/lessons", "teaching/puzzle", "teaching/lessonEditor"],
+  "views/parts/search": ["files/importVectors"],
+  "views/cluster/gestures": ["drawing/figures"],
+  "views/cluster/storyPanel": ["teaching/whatIf", "teaching/lessons"],
+  "views/cluster/customer": [
+    "drawing/figures",
+    "drawing/productImages",
+    "views/parts/search",
+    "views/cluster/storyPanel",
+  ],
+  "views/cluster/stage": [
+    "drawing/figures",
+    "drawing/productImages",
+    "teaching/lessons",
+    "views/cluster/gestures",
+    "views/cluster/customer",
+  ],
+  "views/cluster/shards": [
+    "drawing/figures",
+    "teaching/lessons",
+    "views/cluster/storyPanel",
+    "views/cluster/customer",
+    "views/cluster/stage",
+  ],
+  "views/parts/compactCluster": ["drawing/figures", "teaching/lessons", "views/cluster/stage", "views/cluster/shards"],
+  "views/parts/diagramFrame": ["teaching/presenter", "views/parts/compactCluster"],
+  "views/logs": ["drawing/figures", "teaching/lessons", "views/parts/diagramFrame"],
+  "views/history": ["teaching/lessons", "views/parts/diagramFrame"],
+  "views/spacetime": ["drawing/figures", "files/imageExport", "views/parts/compactCluster"],
+  "views/map": ["drawing/figures", "drawing/productImages", "views/parts/search", "views/parts/compactCluster"],
+  "views/map/shardMap": ["views/cluster/shards", "views/parts/compactCluster", "views/map"],
+  "views/load": ["teaching/cures", "views/parts/diagramFrame"],
+  "views/backups": ["views/parts/diagramFrame"],
+  "views/ring": ["views/parts/diagramFrame"],
+  "views/conflicts": ["drawing/figures", "drawing/productImages", "views/parts/compactCluster"],
+  "views/compare": ["drawing/figures"],
+  "views/drill": ["shared/clusterForm", "files/scenarios"],
+  views: ["views/logs", "views/history", "views/load", "views/backups", "views/ring"],
+  "shell/toolbar": [],
+  "shell/timeline": ["drawing/figures", "drawing/timeAxis"],
+  "shell/notices": [],
+  "shell/regions": [],
+  "shell/writeList": [],
+  "shell/panels/events": [],
+  "shell/panels/settings": [],
+  "shell/panels/write": ["drawing/productImages", "files/importVectors"],
+  "shell/panels/shop": ["files/importVectors", "shell/panels/write"],
+  "shell/panels/search": ["drawing/productImages", "views/parts/search", "views/cluster/shards"],
+  "shell/panels": [
+    "shell/panels/events",
+    "shell/panels/settings",
+    "shell/panels/write",
+    "shell/panels/shop",
+    "shell/panels/search",
+  ],
+  "shell/share": [
+    "files/imageExport",
+    "files/importVectors",
+    "files/scenarios",
+    "teaching/lessons",
+    "teaching/presenter",
+    "teaching/puzzle",
+  ],
+  "shell/palette": [
+    "teaching/glossary",
+    "teaching/catalog",
+    "views/cluster/stage",
+    "views/cluster/shards",
+    "shell/panels/settings",
+  ],
+  "shell/dialogs": [
+    "shared/clusterForm",
+    "files/importVectors",
+    "teaching/glossary",
+    "teaching/lessonEditor",
+    "teaching/catalog",
+    "views/cluster/shards",
+    "shell/timeline",
+    "shell/regions",
+    "shell/writeList",
+    "shell/panels/settings",
+    "shell/panels/search",
+    "shell/share",
+  ],
+  "shell/embed": [
+    "teaching/lessons",
+    "teaching/puzzle",
+    "views/cluster/storyPanel",
+    "views/cluster/stage",
+    "views/cluster/shards",
+    "views/map",
+    "views/map/shardMap",
+    "views",
+    "shell/notices",
+    "shell/dialogs",
+  ],
 };
 
 /** These folders form the lowest layer of view/ui together, so they have no row of their own. */
-const foundationFolders = ["actions", "browser", "hooks", "startup"];
-
-/** The files that assemble the page. They may import all of the view. */
-const pageFiles = ["App.tsx", "app.css", "aroundStage.css", "mountPage.tsx", "firstPicture.ts", "firstPicture.css"];
+const foundationFolders = ["shared/actions", "shared/browser", "shared/hooks", "shared/startup"];
 
 function uiLayer(path: string, imported: readonly string[]): Layer {
   // Forms are an edge: what users type is checked there with a schema.
@@ -121,7 +175,7 @@ function uiLayer(path: string, imported: readonly string[]): Layer {
 }
 
 const inUi = (name: string) => `${ui}/${name}`;
-const shared = [inUi("styles"), ui, inUi("controls")];
+const shared = ["shared/styles", "shared", "shared/controls"].map(inUi);
 
 const layers: readonly Layer[] = [
   // The composition root may import every layer that runs in a browser.
@@ -195,11 +249,11 @@ const layers: readonly Layer[] = [
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {
     path: "phone/run",
-    layers: ["base", "model", "data", "host", "view/store", "view/narration", inUi("productImages")],
+    layers: ["base", "model", "data", "host", "view/store", "view/narration", inUi("drawing/productImages")],
     packages: [],
   },
   // The phones' page uses only the view's colours and product images.
-  { path: "phone", layers: ["base", "data", "phone/run", inUi("productImages")], packages: [] },
+  { path: "phone", layers: ["base", "data", "phone/run", inUi("drawing/productImages")], packages: [] },
   { path: "build", layers: [], packages: ["node:", "vite"] },
 
   // The view may import only the model's protocol.
@@ -213,18 +267,17 @@ const layers: readonly Layer[] = [
     packages: [],
   },
   { path: "view/storage", layers: ["base", protocol, "data"], packages: ["idb"] },
-  uiLayer(inUi("styles"), []),
-  uiLayer(ui, [inUi("styles")]),
-  uiLayer(inUi("controls"), [inUi("styles"), ui]),
+  ...shared.map((path, place) => uiLayer(path, shared.slice(0, place))),
   ...Object.entries(features).map(([feature, imported]) => uiLayer(inUi(feature), [...shared, ...imported.map(inUi)])),
-  ...pageFiles.map((file) => uiLayer(inUi(file), ["view"])),
+  // The files directly in shell assemble the page, so they may import all of the view.
+  uiLayer(inUi("shell"), ["view"]),
 ];
 
 /** Forbidden imports that are tolerated for now, each with its reason. */
 const debts: readonly ImportException[] = [
   {
-    file: "view/ui/actions/dismissibleLayers.ts",
-    imports: "../lessons/sandbox.ts",
+    file: "view/ui/shared/actions/dismissibleLayers.ts",
+    imports: "../../teaching/lessons/sandbox.ts",
     reason: "one list has all that Escape closes, and closing a trial inside a lesson plays that lesson again",
   },
 ];
@@ -232,10 +285,10 @@ const debts: readonly ImportException[] = [
 /** Files that may use their own breakpoints, each with its reason. */
 const sizeDebts: readonly string[] = [
   // An iframe can have any shape, so the text goes where there is more space.
-  "embed/embed.css",
+  "shell/embed/embed.css",
   // These depend on the width of their container, which changes with the open panels.
-  "notices/notices.css",
-  "presenter/present.css",
+  "shell/notices/notices.css",
+  "teaching/presenter/present.css",
 ].map(inUi);
 
 const pureFolders = ["base", "model"];
@@ -274,6 +327,15 @@ describe("the source", () => {
     expect(rowsThatLookUp(features)).toEqual([]);
   });
 
+  it("has groups in view/ui that import in one direction", () => {
+    expect(listFolders(ui)).toEqual(groups.toSorted());
+    expect(importsOfHigherGroups(features)).toEqual([]);
+  });
+
+  it("has a folder for each view", () => {
+    expect(listFolders(inUi("views"))).toEqual([...VIEW_NAMES, "parts"].toSorted());
+  });
+
   it("has no files that import one another in a circle, not even for their types", () => {
     expect(findImportCycles(sources)).toEqual([]);
   });
@@ -305,7 +367,7 @@ describe("the source", () => {
 
   it("asks for no size but those of the three windows, except in the files that are listed as debts", () => {
     const files = [...sources, ...readSources("src", /\.css$/)].filter(
-      ({ file }) => file !== inUi("browser/breakpoints.ts"),
+      ({ file }) => file !== inUi("shared/browser/breakpoints.ts"),
     );
     const found = files.flatMap(({ file, text }) => sizeQueryViolations(file, text));
     expectNone(found.filter(({ file }) => !sizeDebts.includes(file)));
@@ -351,13 +413,13 @@ describe("the table of layers", () => {
   it("allows a layer itself, what stands in its row, and the packages of its row with their parts", () => {
     expect(
       imports(
-        "view/ui/stage/Stage.tsx",
+        "view/ui/views/cluster/stage/Stage.tsx",
         `import { useStore } from "zustand";
         import { Dialog } from "@base-ui/react/dialog";
-        import { micros } from "../../../base/units.ts";
-        import { selectLag } from "../../store/selectors.ts";
-        import type { Frame } from "../../../model/protocol/frame.ts";
-        import { drawLinks } from "../draw/links.ts";
+        import { micros } from "../../../../../base/units.ts";
+        import { selectLag } from "../../../../store/selectors.ts";
+        import type { Frame } from "../../../../../model/protocol/frame.ts";
+        import { drawLinks } from "../../../drawing/figures/links.ts";
         import "./stage.css";`,
       ),
     ).toEqual([]);
@@ -370,31 +432,35 @@ describe("the table of layers", () => {
   });
 
   it.each([
-    ["an import", `import { step } from "../../model/replica/step.ts";`],
-    ["an import of types", `import type { Replica } from "../../model/replica/step.ts";`],
-    ["an import for its effects", `import "../../model/replica/step.ts";`],
-    ["a dynamic import", `const later = () => import("../../model/replica/step.ts");`],
-    ["a dynamic import in backticks", "const later = () => import(`../../model/replica/step.ts`);"],
-    ["the import of a type in place", `type Replica = import("../../model/replica/step.ts").Replica;`],
-    ["a re-export", `export { step } from "../../model/replica/step.ts";`],
-    ["a re-export of everything", `export * from "../../model/replica/step.ts";`],
-    ["a worker's address", `new Worker(new URL("../../model/replica/step.ts", import.meta.url), { type: "module" });`],
-    ["an address with a query", `import step from "../../model/replica/step.ts?worker&inline";`],
+    ["an import", `import { step } from "../../../model/replica/step.ts";`],
+    ["an import of types", `import type { Replica } from "../../../model/replica/step.ts";`],
+    ["an import for its effects", `import "../../../model/replica/step.ts";`],
+    ["a dynamic import", `const later = () => import("../../../model/replica/step.ts");`],
+    ["a dynamic import in backticks", "const later = () => import(`../../../model/replica/step.ts`);"],
+    ["the import of a type in place", `type Replica = import("../../../model/replica/step.ts").Replica;`],
+    ["a re-export", `export { step } from "../../../model/replica/step.ts";`],
+    ["a re-export of everything", `export * from "../../../model/replica/step.ts";`],
+    [
+      "a worker's address",
+      `new Worker(new URL("../../../model/replica/step.ts", import.meta.url), { type: "module" });`,
+    ],
+    ["an address with a query", `import step from "../../../model/replica/step.ts?worker&inline";`],
   ])("sees %s", (_, text) => {
-    expect(imports("view/ui/App.tsx", text)).toHaveLength(1);
+    expect(imports("view/ui/shell/App.tsx", text)).toHaveLength(1);
   });
 
   it.each([
-    ["view/ui/App.tsx", "comlink"],
-    ["view/ui/App.tsx", "../../host/session.ts"],
-    ["view/ui/App.tsx", "../../model/verdict/promises.ts"],
-    ["view/ui/actions/keyboard.ts", "../controls/Tip.tsx"],
-    ["view/ui/actions/keyboard.ts", "../App.tsx"],
-    ["view/ui/controls/NumberField.tsx", "../panels/settings/settings.ts"],
-    ["view/ui/timeline/TimePanel.tsx", "../dialogs/Dialogs.tsx"],
-    ["view/ui/panels/search/SearchPanel.tsx", "../SidePanel.tsx"],
+    ["view/ui/shell/App.tsx", "comlink"],
+    ["view/ui/shell/App.tsx", "../../../host/session.ts"],
+    ["view/ui/shell/App.tsx", "../../../model/verdict/promises.ts"],
+    ["view/ui/shared/actions/keyboard.ts", "../controls/Tip.tsx"],
+    ["view/ui/shared/actions/keyboard.ts", "../../shell/App.tsx"],
+    ["view/ui/shared/controls/NumberField.tsx", "../../shell/panels/settings/settings.ts"],
+    ["view/ui/shell/timeline/TimePanel.tsx", "../dialogs/Dialogs.tsx"],
+    ["view/ui/shell/panels/search/SearchPanel.tsx", "../SidePanel.tsx"],
+    ["view/ui/views/map/EmbeddingMap.tsx", "../../shell/panels/search/SearchPanel.tsx"],
     ["view/store/slices.ts", "react"],
-    ["view/store/slices.ts", "../ui/App.tsx"],
+    ["view/store/slices.ts", "../ui/shell/App.tsx"],
     ["view/store/slices.ts", "../layout/ring.ts"],
     ["view/layout/ring.ts", "zustand"],
     ["view/layout/ring.ts", "../../data/catalogue.ts"],
@@ -425,6 +491,11 @@ describe("the table of layers", () => {
     expect(rowsThatLookUp({ low: ["high", "gone"], high: ["low"] })).toEqual(["low: high", "low: gone"]);
   });
 
+  it("sees a feature that imports from a higher group", () => {
+    const table = { "views/map": ["drawing/figures", "views/parts"], "files/scenarios": ["views/map"] };
+    expect(importsOfHigherGroups(table)).toEqual(["files/scenarios: views/map"]);
+  });
+
   it("sees a circle of files, by whatever kind of import, and names each of its files", () => {
     const files = [
       { file: "base/a.ts", text: `import type { B } from "./b.ts";` },
@@ -450,7 +521,7 @@ describe("the table of layers", () => {
 
   it("forbids imports that cannot be read", () => {
     const text = `export const f = (at: string) => [import(at), new URL(at, import.meta.url), import.meta.glob("./*.ts")];
-      /// <reference path="../view/ui/App.tsx" />`;
+      /// <reference path="../view/ui/shell/App.tsx" />`;
     expect(imports("host/spawn.ts", text)).toHaveLength(4);
   });
 
@@ -544,12 +615,12 @@ describe("the rules of the pure folders", () => {
     ["/* @ts-ignore */ const a = b;", "@ts-ignore"],
     ["// @ts-nocheck\nconst a = b;", "@ts-nocheck"],
   ])("see that %s overrules the type checker", (text, silenced) => {
-    expect(found(escapeViolations("view/ui/App.tsx", text))).toEqual([silenced]);
+    expect(found(escapeViolations("view/ui/shell/App.tsx", text))).toEqual([silenced]);
   });
 
   it("allow what the type checker checks", () => {
     const text = `const a = b as const; const c = d as unknown; const e = f as Term; const g = "as any";`;
-    expect(escapeViolations("view/ui/App.tsx", text)).toEqual([]);
+    expect(escapeViolations("view/ui/shell/App.tsx", text)).toEqual([]);
   });
 
   it.each([
@@ -578,7 +649,7 @@ describe("the rules of the pure folders", () => {
 
 describe("the rule against copies of the quorum rules", () => {
   it.each(["up >= majorityOf(total)", "Math.floor(total / 2) + 1", "here * 2 > voters.length"])("sees %s", (text) => {
-    expect(quorumArithmeticViolations("view/ui/App.tsx", text)).toHaveLength(1);
+    expect(quorumArithmeticViolations("view/ui/shell/App.tsx", text)).toHaveLength(1);
   });
 });
 
@@ -591,13 +662,13 @@ describe("the rule against comparing kinds of cluster", () => {
     `protocolOf(cluster) === "raft"`,
     `switch (kind) { case "led": }`,
   ])("sees %s", (text) => {
-    expect(kindComparisonViolations("view/ui/App.tsx", text)).toHaveLength(1);
+    expect(kindComparisonViolations("view/ui/shell/App.tsx", text)).toHaveLength(1);
   });
 
   it("allows the names as values", () => {
-    expect(kindComparisonViolations("view/ui/App.tsx", `const kind = "led"; choose({ mode: "leaderless" });`)).toEqual(
-      [],
-    );
+    expect(
+      kindComparisonViolations("view/ui/shell/App.tsx", `const kind = "led"; choose({ mode: "leaderless" });`),
+    ).toEqual([]);
   });
 });
 
@@ -640,6 +711,18 @@ function rowsThatLookUp(table: typeof features): string[] {
   return Object.entries(table).flatMap(([feature, imported], place) =>
     imported.filter((other) => !order.slice(0, place).includes(other)).map((other) => `${feature}: ${other}`),
   );
+}
+
+function importsOfHigherGroups(table: typeof features): string[] {
+  const rankOf = (feature: string) => groups.findIndex((group) => `${feature}/`.startsWith(`${group}/`));
+  return Object.entries(table).flatMap(([feature, imported]) =>
+    imported.filter((other) => rankOf(other) > rankOf(feature)).map((other) => `${feature}: ${other}`),
+  );
+}
+
+function listFolders(below: string): string[] {
+  const entries = readdirSync(posix.join(root, "src", below), { withFileTypes: true });
+  return entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : [])).toSorted();
 }
 
 function expectNone(violations: readonly Violation[]): void {

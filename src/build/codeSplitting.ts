@@ -3,7 +3,7 @@ import type { Rolldown } from "vite";
 import type { RequiredMatches } from "./requiredMatches.ts";
 
 /** Large data tables that are not needed at startup. */
-const TABLES = ["src/data/wordVectors/table.json", "src/view/ui/imageExport/embeddedFont.ts"];
+const TABLES = ["src/data/wordVectors/table.json", "src/view/ui/files/imageExport/embeddedFont.ts"];
 
 /** True if `id` is the entry module or one of its transitive static imports. */
 function isReachableFrom(

@@ -3,7 +3,7 @@
  * free to use.
  *
  * Each product is one line: name | description | price in euros | improvement of its next edition | drawing in
- * `view/ui/productImages/goods.svg`. The id of a product is its position in this file ("p-001" is the first). New products are
+ * `view/ui/drawing/productImages/goods.svg`. The id of a product is its position in this file ("p-001" is the first). New products are
  * therefore added at the end; otherwise the ids of all later ones would change. `products.ts` reads and checks the
  * lines.
  */

@@ -1,5 +1,5 @@
 /** Connects the phone page to its simulation worker. The worker and the product images are loaded lazily. */
-import drawings from "../view/ui/productImages/goods.svg?url";
+import drawings from "../view/ui/drawing/productImages/goods.svg?url";
 import type { PhoneWorkerRequest, PhoneWorkerResponse } from "./run/workerProtocol.ts";
 
 /** Loading starts after a random delay, so that the whole class does not download the worker at once. */

@@ -8,7 +8,7 @@ import { roundTripsExactly } from "../../src/data/link/runDocument.ts";
 import { contentFromLink, contentToShare } from "../../src/data/link/sharing.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
-import { parseScenarioRun, runToScenarioText } from "../../src/view/ui/share/scenarioFiles.ts";
+import { parseScenarioRun, runToScenarioText } from "../../src/view/ui/files/scenarios/scenarioFiles.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import {
   hashAfterReopening,

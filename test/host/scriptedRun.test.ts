@@ -12,7 +12,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
-import { runToScenarioText } from "../../src/view/ui/share/scenarioFiles.ts";
+import { runToScenarioText } from "../../src/view/ui/files/scenarios/scenarioFiles.ts";
 import { caseCount } from "../support/cases.ts";
 import { chaosCommands } from "../support/chaos.ts";
 import {

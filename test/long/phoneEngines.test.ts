@@ -10,7 +10,7 @@ import { ClassServer, createSecret } from "../../src/cli/classroom/classServer.t
 import { createPageServer, readPageFiles } from "../../src/cli/pageServer.ts";
 import type { FollowedRun } from "../../src/data/classroom/classMessages.ts";
 import { whyPhonesCannotFollow } from "../../src/data/classroom/followedRun.ts";
-import { loadBuiltInLessons } from "../../src/view/ui/lessons/builtInLessons.ts";
+import { loadBuiltInLessons } from "../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { ENGINES, findLaunchSpec, launchBrowser } from "../support/browserEngines.ts";
 import { connectLecturer } from "../support/classroomClients.ts";
 import { buildFollowedRun } from "../support/followedRun.ts";

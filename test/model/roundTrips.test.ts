@@ -12,7 +12,7 @@ import {
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
 import { regionRoundTrips, replicationDelays, roundTrip } from "../../src/model/protocol/roundTrips.ts";
 import { suggestTimings, timingWarnings } from "../../src/model/protocol/timeouts.ts";
-import { survivesRegionOutage } from "../../src/view/ui/regions/regionTradeOffs.ts";
+import { survivesRegionOutage } from "../../src/view/ui/shell/regions/regionTradeOffs.ts";
 
 const usual = defaultRun(1);
 const ids = replicaIds(5);

@@ -12,7 +12,7 @@ import { buildShopScreen } from "../../src/phone/run/shopScreen.ts";
 import { describeReceiptReplication } from "../../src/view/narration/writeReceiptText.ts";
 import { extractFrameState } from "../../src/view/store/applyFrame.ts";
 import { createEmptyRunState } from "../../src/view/store/runState.ts";
-import { buildLogTable } from "../../src/view/ui/diagrams/logs/logTable.ts";
+import { buildLogTable } from "../../src/view/ui/views/logs/logTable.ts";
 import { controllerInputs } from "../support/controllerChronicles.ts";
 import { buildFollowedRun } from "../support/followedRun.ts";
 import { InlineHost } from "../support/inlineHost.ts";

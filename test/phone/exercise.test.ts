@@ -30,15 +30,19 @@ import {
   getSubmissionKey,
   handleExerciseInput,
   updateExercise,
-} from "../../src/view/ui/presenter/classExercise.ts";
+} from "../../src/view/ui/teaching/presenter/classExercise.ts";
 import {
   buildPhoneExercise,
   computeExerciseOutcomes,
   recordSubmissions,
-} from "../../src/view/ui/presenter/exerciseHost.ts";
-import { groupExerciseResults, summarizeExercise } from "../../src/view/ui/presenter/exerciseResults.ts";
-import { buildLectureView } from "../../src/view/ui/presenter/lectureView.ts";
-import { parseSavedLecture, restoreExercises, serializeLecture } from "../../src/view/ui/presenter/savedLecture.ts";
+} from "../../src/view/ui/teaching/presenter/exerciseHost.ts";
+import { groupExerciseResults, summarizeExercise } from "../../src/view/ui/teaching/presenter/exerciseResults.ts";
+import { buildLectureView } from "../../src/view/ui/teaching/presenter/lectureView.ts";
+import {
+  parseSavedLecture,
+  restoreExercises,
+  serializeLecture,
+} from "../../src/view/ui/teaching/presenter/savedLecture.ts";
 import { caseCount } from "../support/cases.ts";
 import { measureExercisesInline, planInline } from "../support/inlineServices.ts";
 import { initialLessonProgress, lessonNamed } from "../support/lessonStops.ts";

@@ -10,7 +10,7 @@ it("keeps only the design tokens that the phone page reads, directly or through 
 });
 
 it("keeps the tokens that the lazily loaded product images read", () => {
-  const images = readFileSync(new URL("../../src/view/ui/productImages/goods.svg", import.meta.url), "utf8");
+  const images = readFileSync(new URL("../../src/view/ui/drawing/productImages/goods.svg", import.meta.url), "utf8");
   const tokens = [...new Set(images.match(/(?<=var\()--[\w-]+/g))];
   const page = `<style>p{${tokens.map((token) => `${token}:red`).join(";")}}</style>`;
   expect(removeUnusedTokens(page)).toBe(page);

@@ -12,7 +12,7 @@ import { HostedSession } from "../../src/host/session.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { createKillCommand } from "../../src/model/protocol/commands.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
-import { loadBuiltInLessons } from "../../src/view/ui/lessons/builtInLessons.ts";
+import { loadBuiltInLessons } from "../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { buildFollowedRun } from "../support/followedRun.ts";
 import { InlineHost } from "../support/inlineHost.ts";

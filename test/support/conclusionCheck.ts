@@ -2,7 +2,7 @@
 import type { Conclusion } from "../../src/data/comparisonSummary.ts";
 import type { RunMeasures } from "../../src/model/protocol/comparison.ts";
 import type { RequestCounts } from "../../src/model/protocol/report.ts";
-import type { NamedRun } from "../../src/view/ui/compare/runNames.ts";
+import type { NamedRun } from "../../src/view/ui/views/compare/runNames.ts";
 
 /** The words of a claim, its value (NaN if not measured), and the tolerance for a tie with a lower value. */
 type Claim = readonly [RegExp, (measures: RunMeasures) => number, (value: number) => number];

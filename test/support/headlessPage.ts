@@ -11,7 +11,7 @@ import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
-import { pullFrame } from "../../src/view/ui/startup/frameLoop.ts";
+import { pullFrame } from "../../src/view/ui/shared/startup/frameLoop.ts";
 import { InlineHost } from "./inlineHost.ts";
 import { inlineServices } from "./inlineServices.ts";
 

@@ -9,7 +9,7 @@ import {
   type LessonPhase,
   type LessonProgress,
 } from "../../src/view/store/lessonProgress.ts";
-import { type LoadedLesson, loadBuiltInLesson } from "../../src/view/ui/lessons/builtInLessons.ts";
+import { type LoadedLesson, loadBuiltInLesson } from "../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { InlineHost } from "./inlineHost.ts";
 import { planInline } from "./inlineServices.ts";
 

@@ -1,6 +1,6 @@
 /** Mocks `matchMedia` to simulate a phone or desktop viewport, until mocks are restored. */
 import { vi } from "vitest";
-import { NARROW_VIEWPORT, PHONE_VIEWPORT } from "../../src/view/ui/browser/breakpoints.ts";
+import { NARROW_VIEWPORT, PHONE_VIEWPORT } from "../../src/view/ui/shared/browser/breakpoints.ts";
 
 export function mockPhoneViewport(): void {
   matchOnly((query) => query === PHONE_VIEWPORT || query === NARROW_VIEWPORT);

@@ -242,7 +242,7 @@ const SIZE_IN_SCRIPT = new RegExp(
 
 /** Reports size queries that bypass the shared breakpoints. */
 export function sizeQueryViolations(file: string, text: string): Violation[] {
-  const rule = "the page has the windows of view/ui/browser/breakpoints.ts, and is fluid between them";
+  const rule = "the page has the windows of view/ui/shared/browser/breakpoints.ts, and is fluid between them";
   return [...text.matchAll(file.endsWith(".css") ? SIZE_IN_SHEET : SIZE_IN_SCRIPT)].map(({ 0: query, index }) =>
     violation(file, { name: query.trim(), line: text.slice(0, index).split("\n").length }, rule),
   );

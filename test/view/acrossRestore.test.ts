@@ -24,8 +24,8 @@ import { describeReceiptOutcome, describeReceiptReplication } from "../../src/vi
 import { getClientResults } from "../../src/view/store/clientResults.ts";
 import { convertRunToMode, describeModeConversion } from "../../src/view/store/modeConversion.ts";
 import { convertToSharded } from "../../src/view/store/shardConversion.ts";
-import { countOrderOutcomes } from "../../src/view/ui/presenter/customerStats.ts";
-import { summarizeCustomers } from "../../src/view/ui/presenter/customerText.ts";
+import { countOrderOutcomes } from "../../src/view/ui/teaching/presenter/customerStats.ts";
+import { summarizeCustomers } from "../../src/view/ui/teaching/presenter/customerText.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { buildFollowedRun } from "../support/followedRun.ts";
 import { createHeadlessPage } from "../support/headlessPage.ts";

@@ -1,8 +1,8 @@
 // Tests UI scaling and the named viewport breakpoints.
 import { afterEach, describe, expect, it } from "vitest";
 import { expandCustomMedia } from "../../src/build/customMedia.ts";
-import { CUSTOM_MEDIA_QUERIES, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../../src/view/ui/browser/breakpoints.ts";
-import { computeScaleFactors, computeScreenScale } from "../../src/view/ui/browser/uiScale.ts";
+import { CUSTOM_MEDIA_QUERIES, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../../src/view/ui/shared/browser/breakpoints.ts";
+import { computeScaleFactors, computeScreenScale } from "../../src/view/ui/shared/browser/uiScale.ts";
 
 declare const happyDOM: { setViewport(size: { width: number; height: number }): void };
 

@@ -10,14 +10,14 @@ import { FIRST_SEED, firstPageRun } from "../../src/model/protocol/config.ts";
 import { describeConfig } from "../../src/view/controllers/openCluster.ts";
 import { MODE_DISPLAY_ORDER } from "../../src/view/narration/replicationModeText.ts";
 import { createRunInputs } from "../../src/view/store/runInputs.ts";
-import { type Purpose, sizeOf } from "../../src/view/ui/clusterForm/changeSize.ts";
+import { type Purpose, sizeOf } from "../../src/view/ui/shared/clusterForm/changeSize.ts";
 import {
   type ClusterDraft,
   draftOfSetup,
   type FieldTexts,
   withText,
-} from "../../src/view/ui/clusterForm/clusterDraft.ts";
-import { type ResolvedDraft, resolveDraft } from "../../src/view/ui/clusterForm/resolveDraft.ts";
+} from "../../src/view/ui/shared/clusterForm/clusterDraft.ts";
+import { type ResolvedDraft, resolveDraft } from "../../src/view/ui/shared/clusterForm/resolveDraft.ts";
 import { createHeadlessPage } from "../support/headlessPage.ts";
 
 const REGIONS: ClusterSetup = {

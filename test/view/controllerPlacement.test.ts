@@ -11,9 +11,9 @@ import type { RunConfig } from "../../src/model/protocol/config.ts";
 import { describeConfig } from "../../src/view/controllers/openCluster.ts";
 import { createPatchedRun, createRunInputs } from "../../src/view/store/runInputs.ts";
 import { convertToSharded, convertToUnsharded } from "../../src/view/store/shardConversion.ts";
-import { draftOfSetup, type FieldTexts, type System } from "../../src/view/ui/clusterForm/clusterDraft.ts";
-import { resolveDraft } from "../../src/view/ui/clusterForm/resolveDraft.ts";
-import { applyRegionDraft, createRegionDraft } from "../../src/view/ui/regions/regionDraft.ts";
+import { draftOfSetup, type FieldTexts, type System } from "../../src/view/ui/shared/clusterForm/clusterDraft.ts";
+import { resolveDraft } from "../../src/view/ui/shared/clusterForm/resolveDraft.ts";
+import { applyRegionDraft, createRegionDraft } from "../../src/view/ui/shell/regions/regionDraft.ts";
 
 const OPENSEARCH: ClusterSetup = { cluster: { preset: "opensearch" } };
 const QDRANT: ClusterSetup = { cluster: { preset: "qdrant" } };

@@ -13,9 +13,9 @@ import {
   type Withheld,
 } from "../../src/view/store/indexState.ts";
 import type { LessonPhase } from "../../src/view/store/lessonProgress.ts";
-import { describeMember, listReplicaMembers } from "../../src/view/ui/compactCluster/clusterMembers.ts";
-import { IndexIndicator } from "../../src/view/ui/embeddingMap/IndexIndicator.tsx";
-import { buildLegendContent } from "../../src/view/ui/stage/legendContent.ts";
+import { buildLegendContent } from "../../src/view/ui/views/cluster/stage/legendContent.ts";
+import { IndexIndicator } from "../../src/view/ui/views/map/IndexIndicator.tsx";
+import { describeMember, listReplicaMembers } from "../../src/view/ui/views/parts/compactCluster/clusterMembers.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { lessonNamed, lessonStops } from "../support/lessonStops.ts";
 import { renderApp, renderPanel, renderStage } from "../support/renderApp.tsx";

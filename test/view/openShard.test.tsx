@@ -19,11 +19,11 @@ import { shownName } from "../../src/view/names/shownNames.ts";
 import { describeEvent } from "../../src/view/narration/eventText.ts";
 import { selectShardedStory } from "../../src/view/narration/shardedStories.ts";
 import { getEventContext } from "../../src/view/store/clusterKind.ts";
-import { SELECT_ACTIONS } from "../../src/view/ui/actions/viewActions.ts";
-import { AppContext } from "../../src/view/ui/hooks/appContext.ts";
-import { captureOpenRun, openRunContent } from "../../src/view/ui/share/runContent.ts";
-import { buildControllerMenu } from "../../src/view/ui/stage/controllerMenu.ts";
-import MetricsDialog from "../../src/view/ui/timeline/MetricsDialog.tsx";
+import { SELECT_ACTIONS } from "../../src/view/ui/shared/actions/viewActions.ts";
+import { AppContext } from "../../src/view/ui/shared/hooks/appContext.ts";
+import { captureOpenRun, openRunContent } from "../../src/view/ui/shell/share/runContent.ts";
+import MetricsDialog from "../../src/view/ui/shell/timeline/MetricsDialog.tsx";
+import { buildControllerMenu } from "../../src/view/ui/views/cluster/stage/controllerMenu.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { createHeadlessPage, type HeadlessPage, openShard } from "../support/headlessPage.ts";
 

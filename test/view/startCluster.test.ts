@@ -9,9 +9,9 @@ import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { readOpenConfig, readOpenSetup } from "../../src/view/controllers/openCluster.ts";
 import { startRun, undoRun } from "../../src/view/controllers/runLifecycle.ts";
 import { createRunInputs } from "../../src/view/store/runInputs.ts";
-import { type ClusterDraft, draftOfSetup } from "../../src/view/ui/clusterForm/clusterDraft.ts";
-import { resolveDraft } from "../../src/view/ui/clusterForm/resolveDraft.ts";
-import { startCluster } from "../../src/view/ui/clusterForm/startCluster.ts";
+import { type ClusterDraft, draftOfSetup } from "../../src/view/ui/shared/clusterForm/clusterDraft.ts";
+import { resolveDraft } from "../../src/view/ui/shared/clusterForm/resolveDraft.ts";
+import { startCluster } from "../../src/view/ui/shared/clusterForm/startCluster.ts";
 import { r1, r2 } from "../support/frameBuilders.ts";
 import { createHeadlessPage, type HeadlessPage } from "../support/headlessPage.ts";
 

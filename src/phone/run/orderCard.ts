@@ -10,7 +10,7 @@ import { userWriteOutcomes } from "../../model/observers/lostWrites.ts";
 import { monitorOf } from "../../model/observers/monitor.ts";
 import { receiptFrame } from "../../model/observers/writeReceipts.ts";
 import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
-import { findProductImage } from "../../view/ui/productImages/findProductImage.ts";
+import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 
 export interface OrderCard {
   readonly title: string;

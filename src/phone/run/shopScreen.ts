@@ -20,7 +20,7 @@ import { formatProductValue, getProductNote } from "../../view/narration/product
 import { formatClientName } from "../../view/narration/storyPhrases.ts";
 import { type ClientResults, getClientResults, hasStalePrice } from "../../view/store/clientResults.ts";
 import type { StorefrontProduct } from "../../view/store/storefrontResults.ts";
-import { findProductImage } from "../../view/ui/productImages/findProductImage.ts";
+import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 import { buildOrderCard, type OrderCard } from "./orderCard.ts";
 
 export interface ShopRow {

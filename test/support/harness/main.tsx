@@ -17,8 +17,8 @@ import {
 } from "../../../src/host/planClient.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
-import { App } from "../../../src/view/ui/App.tsx";
-import { startFrameLoop } from "../../../src/view/ui/startup/frameLoop.ts";
+import { startFrameLoop } from "../../../src/view/ui/shared/startup/frameLoop.ts";
+import { App } from "../../../src/view/ui/shell/App.tsx";
 import { FakeSession } from "../fakeSession.ts";
 import * as pictures from "../frameGallery.ts";
 

@@ -6,7 +6,7 @@ import { HostedSession } from "../../../src/host/session.ts";
 import { queueConfigChange } from "../../../src/view/controllers/configQueue.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
-import type { AppServices } from "../../../src/view/ui/hooks/appContext.ts";
+import type { AppServices } from "../../../src/view/ui/shared/hooks/appContext.ts";
 import { InlineHost } from "../../support/inlineHost.ts";
 import { inlineServices } from "../../support/inlineServices.ts";
 

@@ -19,7 +19,7 @@ import { undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { decidesByModel } from "../../../src/view/narration/conflictRuleText.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
-import { loadBuiltInLesson } from "../../../src/view/ui/lessons/builtInLessons.ts";
+import { loadBuiltInLesson } from "../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 /** Opens the two-region lesson one second after its partition heals. */

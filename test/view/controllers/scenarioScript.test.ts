@@ -6,7 +6,7 @@ import { loadBuiltInScenario } from "../../../src/data/scenarios/loadBuiltIn.ts"
 import { builtInToLoadedScenario } from "../../../src/view/controllers/builtInScenario.ts";
 import { endScript, restartRun, startLesson, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../src/view/controllers/tryCommand.ts";
-import { actionById } from "../../../src/view/ui/actions/actions.ts";
+import { actionById } from "../../../src/view/ui/shared/actions/actions.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 

@@ -22,11 +22,11 @@ import {
   selectPreviewSpan,
   setWhatIfValue,
 } from "../../../src/view/store/whatIfState.ts";
-import { actionById } from "../../../src/view/ui/actions/actions.ts";
-import { performAction } from "../../../src/view/ui/actions/performAction.ts";
-import { SANDBOX_ACTIONS } from "../../../src/view/ui/lessons/sandbox.ts";
-import { captureOpenRun } from "../../../src/view/ui/share/runContent.ts";
-import { EventLoader } from "../../../src/view/ui/spacetime/eventLoader.ts";
+import { actionById } from "../../../src/view/ui/shared/actions/actions.ts";
+import { performAction } from "../../../src/view/ui/shared/actions/performAction.ts";
+import { captureOpenRun } from "../../../src/view/ui/shell/share/runContent.ts";
+import { SANDBOX_ACTIONS } from "../../../src/view/ui/teaching/lessons/sandbox.ts";
+import { EventLoader } from "../../../src/view/ui/views/spacetime/eventLoader.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 import { planInline } from "../../support/inlineServices.ts";

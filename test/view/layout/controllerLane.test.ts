@@ -13,7 +13,7 @@ import {
   type RunSegment,
 } from "../../../src/view/layout/spacetime.ts";
 import { extendSegment } from "../../../src/view/layout/spacetimeSegments.ts";
-import { isNotable } from "../../../src/view/ui/spacetime/eventText.ts";
+import { isNotable } from "../../../src/view/ui/views/spacetime/eventText.ts";
 import { chronicleOf, controllerInputs } from "../../support/controllerChronicles.ts";
 
 const inputs = controllerInputs([

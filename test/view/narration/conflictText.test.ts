@@ -18,7 +18,7 @@ import {
   explainSameAsLastWriteWins,
 } from "../../../src/view/narration/conflictRuleText.ts";
 import { findCommonNoun, nameConflictSides } from "../../../src/view/narration/conflictText.ts";
-import { loadBuiltInLesson } from "../../../src/view/ui/lessons/builtInLessons.ts";
+import { loadBuiltInLesson } from "../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { NO_RATES, runPartitionedWorkload, runWithConflictingWrites } from "../../support/divergedClusters.ts";
 import { healWithRule, searchAsClient } from "../../support/healAndSearch.ts";
 

@@ -10,8 +10,8 @@ import { formatExplanation } from "../../../src/view/narration/causalExplanation
 import { describeClaim } from "../../../src/view/narration/claimText.ts";
 import { buildFeedRows, describeFeedRow } from "../../../src/view/narration/feedRows.ts";
 import { createTimelineMark } from "../../../src/view/store/timeSeries.ts";
-import { describeDiagramEvent, describeMessageTiming } from "../../../src/view/ui/spacetime/eventText.ts";
-import { MARKER_LABELS } from "../../../src/view/ui/timeline/markerShapes.ts";
+import { MARKER_LABELS } from "../../../src/view/ui/shell/timeline/markerShapes.ts";
+import { describeDiagramEvent, describeMessageTiming } from "../../../src/view/ui/views/spacetime/eventText.ts";
 import { caseCount } from "../../support/cases.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
 import { chronicleOf, controllerInputs } from "../../support/controllerChronicles.ts";

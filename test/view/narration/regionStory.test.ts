@@ -4,7 +4,7 @@ import { defaultRun, type RunConfig } from "../../../src/model/protocol/config.t
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
-import { applyRegionDraft, createRegionDraft } from "../../../src/view/ui/regions/regionDraft.ts";
+import { applyRegionDraft, createRegionDraft } from "../../../src/view/ui/shell/regions/regionDraft.ts";
 import { aFrame, aReplica, leading, r1, r2, r3 } from "../../support/frames.ts";
 
 const three = applyRegionDraft(defaultRun(1), createRegionDraft(["Virginia", 1], ["Ireland", 1], ["Singapore", 1]));

@@ -22,7 +22,7 @@ import { createStoryContext } from "../../../src/view/narration/storyContext.ts"
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { predictRead } from "../../../src/view/store/readPrediction.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
-import { deriveCustomerState } from "../../../src/view/ui/customer/useCustomer.ts";
+import { deriveCustomerState } from "../../../src/view/ui/shared/hooks/useCustomer.ts";
 import { ClusterOracle, parseFirstReplicaId } from "../../support/clusterOracle.ts";
 import {
   captureRunFrame,

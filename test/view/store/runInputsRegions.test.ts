@@ -5,7 +5,7 @@ import { defaultRun } from "../../../src/model/protocol/config.ts";
 import { regionRoundTrips } from "../../../src/model/protocol/roundTrips.ts";
 import { distantRegionGaps } from "../../../src/view/layout/regionMap.ts";
 import { createPatchedRun } from "../../../src/view/store/runInputs.ts";
-import { applyRegionDraft, createRegionDraft } from "../../../src/view/ui/regions/regionDraft.ts";
+import { applyRegionDraft, createRegionDraft } from "../../../src/view/ui/shell/regions/regionDraft.ts";
 
 const three = applyRegionDraft(defaultRun(1), createRegionDraft(["Virginia", 1], ["Ireland", 1], ["Singapore", 1]));
 

@@ -13,8 +13,8 @@ import {
   findNearestPoint,
   findPointForKey,
   listOfferedPoints,
-} from "../../../src/view/ui/diagrams/backups/restorePoints.ts";
-import { containsWrite } from "../../../src/view/ui/diagrams/backups/stripLayout.ts";
+} from "../../../src/view/ui/views/backups/restorePoints.ts";
+import { containsWrite } from "../../../src/view/ui/views/backups/stripLayout.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 async function openAndDelete(deleteAt = 26.1) {

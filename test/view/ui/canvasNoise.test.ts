@@ -1,6 +1,6 @@
 // Tests the detection of browsers that add noise to canvas pixels.
 import { expect, it } from "vitest";
-import { hasCanvasNoise } from "../../../src/view/ui/draw/canvasNoise.ts";
+import { hasCanvasNoise } from "../../../src/view/ui/drawing/figures/canvasNoise.ts";
 
 /** The expected RGBA values of the test pattern. */
 const painted = Array.from({ length: 256 }, (_, at) => [

@@ -3,8 +3,8 @@ import { act, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../src/base/units.ts";
 import type { ViewState } from "../../../src/view/store/viewStore.ts";
-import { closeTopmostLayer } from "../../../src/view/ui/actions/dismissibleLayers.ts";
-import { announceSimplerLayout } from "../../../src/view/ui/browser/panelPreferences.ts";
+import { closeTopmostLayer } from "../../../src/view/ui/shared/actions/dismissibleLayers.ts";
+import { announceSimplerLayout } from "../../../src/view/ui/shared/browser/panelPreferences.ts";
 import { chooseFromMainMenu } from "../../support/menus.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 

@@ -1,7 +1,7 @@
 // Tests the cluster form on the page.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
+import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/shell/palette/paletteGroups.ts";
 import { fillClusterForm } from "../../support/clusterForm.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { conflictsIn } from "../../../src/model/observers/conflictOutcomes.ts";
 import type { ItemPayload } from "../../../src/model/protocol/item.ts";
-import { selectResultRows, stripSharedSentences } from "../../../src/view/ui/conflicts/resultRows.ts";
+import { selectResultRows, stripSharedSentences } from "../../../src/view/ui/views/conflicts/resultRows.ts";
 import { runPartitionedWorkload } from "../../support/divergedClusters.ts";
 
 const conflict = present(conflictsIn(runPartitionedWorkload(1, "lastWrite").state).shown, "a conflict");

@@ -10,8 +10,8 @@ import { FakeSession } from "../../support/fakeSession.ts";
 import { healthyTrio } from "../../support/frames.ts";
 import { leaderlessFive } from "../../support/leaderlessFrames.ts";
 import { renderApp } from "../../support/renderApp.tsx";
-import "../../../src/view/ui/stage/ConflictTag.tsx";
-import "../../../src/view/ui/conflicts/ConflictRulesView.tsx";
+import "../../../src/view/ui/views/cluster/stage/ConflictTag.tsx";
+import "../../../src/view/ui/views/conflicts/ConflictRulesView.tsx";
 
 const TITLES = ["Last write wins", "Keep both", "Average both", "Newest model wins"];
 

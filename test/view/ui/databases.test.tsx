@@ -3,7 +3,7 @@ import { screen, waitFor, within } from "@testing-library/react";
 import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { DATABASES } from "../../../src/data/databases/databases.ts";
-import "../../../src/view/ui/dialogs/DatabasesDialog.tsx";
+import "../../../src/view/ui/shell/dialogs/DatabasesDialog.tsx";
 import { compileRun } from "../../support/compileInputs.ts";
 import { aConfig } from "../../support/frames.ts";
 import { chooseFromMainMenu } from "../../support/menus.ts";

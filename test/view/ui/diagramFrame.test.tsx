@@ -2,8 +2,8 @@
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { createLessonProgress } from "../../../src/view/store/lessonProgress.ts";
-import { DiagramFrame } from "../../../src/view/ui/diagrams/parts/DiagramFrame.tsx";
-import { useView } from "../../../src/view/ui/hooks/appContext.ts";
+import { useView } from "../../../src/view/ui/shared/hooks/appContext.ts";
+import { DiagramFrame } from "../../../src/view/ui/views/parts/diagramFrame/DiagramFrame.tsx";
 import { lessonNamed } from "../../support/lessonStops.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 

@@ -1,7 +1,7 @@
 // Tests label placement in the space-time diagram.
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { type DiagramLabel, resolveLabelOverlaps } from "../../../src/view/ui/spacetime/labelOverlap.ts";
+import { type DiagramLabel, resolveLabelOverlaps } from "../../../src/view/ui/views/spacetime/labelOverlap.ts";
 import { caseCount } from "../../support/cases.ts";
 
 const words = fc.constantFrom("vote", "vote request", "leads 2", "1", "W", "down");

@@ -2,10 +2,10 @@
 import { act, screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
-import { DiagramFrame } from "../../../src/view/ui/diagrams/parts/DiagramFrame.tsx";
-import { DiagramStory } from "../../../src/view/ui/diagrams/parts/DiagramStory.tsx";
-import { DIM_DELAY_MS, UPDATING_TEXT } from "../../../src/view/ui/hooks/diagramLag.ts";
-import { useRunQuery } from "../../../src/view/ui/hooks/useRunQuery.ts";
+import { DIM_DELAY_MS, UPDATING_TEXT } from "../../../src/view/ui/shared/hooks/diagramLag.ts";
+import { useRunQuery } from "../../../src/view/ui/shared/hooks/useRunQuery.ts";
+import { DiagramFrame } from "../../../src/view/ui/views/parts/diagramFrame/DiagramFrame.tsx";
+import { DiagramStory } from "../../../src/view/ui/views/parts/diagramFrame/DiagramStory.tsx";
 import { renderApp } from "../../support/renderApp.tsx";
 
 beforeEach(() => vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] }));

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../src/base/units.ts";
 import type { UserCommand } from "../../../src/model/protocol/commands.ts";
 import { HEALTHY } from "../../../src/model/protocol/step.ts";
-import "../../../src/view/ui/dialogs/Dialogs.tsx";
+import "../../../src/view/ui/shell/dialogs/Dialogs.tsx";
 import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../../support/frameBuilders.ts";
 import { healthyTrio, partitionOfFive } from "../../support/frames.ts";
 import { chooseMenuItem } from "../../support/menus.ts";

@@ -3,7 +3,7 @@ import { screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { after, seconds } from "../../../src/base/units.ts";
 import { OPENING_STORY } from "../../../src/view/narration/openingStory.ts";
-import { FIRST_LESSON_INPUT, recordEarlyInput } from "../../../src/view/ui/startup/earlyInput.ts";
+import { FIRST_LESSON_INPUT, recordEarlyInput } from "../../../src/view/ui/shared/startup/earlyInput.ts";
 import { aConfig, healthyTrio, r1 } from "../../support/frames.ts";
 import { mockDesktopViewport } from "../../support/mockViewport.ts";
 import { renderApp } from "../../support/renderApp.tsx";

@@ -11,7 +11,7 @@ import {
   SETTLE_MS,
   STORE_UPDATE_INTERVAL_MS,
   startFrameLoop,
-} from "../../../src/view/ui/startup/frameLoop.ts";
+} from "../../../src/view/ui/shared/startup/frameLoop.ts";
 import { FakeSession } from "../../support/fakeSession.ts";
 import { aFrame } from "../../support/frames.ts";
 import { acknowledged, done, worldEvent } from "../store/eventFixtures.ts";

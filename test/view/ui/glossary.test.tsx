@@ -1,8 +1,8 @@
 // Tests that a course's terms can be found in the glossary, the command palette and the catalog.
 import { screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { findNamedTerms, GLOSSARY_ROWS } from "../../../src/view/ui/glossary/searchGlossary.ts";
-import { SYLLABUS_TERMS } from "../../../src/view/ui/glossary/syllabusTerms.ts";
+import { findNamedTerms, GLOSSARY_ROWS } from "../../../src/view/ui/teaching/glossary/searchGlossary.ts";
+import { SYLLABUS_TERMS } from "../../../src/view/ui/teaching/glossary/syllabusTerms.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
 describe("the glossary", () => {

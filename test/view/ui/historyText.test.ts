@@ -6,7 +6,7 @@ import { selectExcerpt } from "../../../src/model/checkers/historyExcerpt.ts";
 import { MAX_RECORDED_OPERATIONS } from "../../../src/model/protocol/itemHistory.ts";
 import { layOutHistory } from "../../../src/view/layout/historyBars.ts";
 import { applyDots, centreDots } from "../../../src/view/layout/historyDots.ts";
-import { describeSequence, labelDetails } from "../../../src/view/ui/diagrams/history/historyText.ts";
+import { describeSequence, labelDetails } from "../../../src/view/ui/views/history/historyText.ts";
 
 it.each([
   [MAX_RECORDED_OPERATIONS - 1, "the history so far is linearizable"],

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { rememberVersion } from "../../../src/view/storage/lastVersion.ts";
 import { createViewStore, type ViewStore } from "../../../src/view/store/viewStore.ts";
-import { enableOfflineSupport } from "../../../src/view/ui/browser/offlineSupport.ts";
+import { enableOfflineSupport } from "../../../src/view/ui/shared/browser/offlineSupport.ts";
 
 /** The entry script of this version. `other` stands for another version in the same folder. */
 const script = import.meta.url.replace(

@@ -12,11 +12,11 @@ import { builtInToLoadedScenario } from "../../../src/view/controllers/builtInSc
 import { restartRun, startLesson, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { returnToLive, showViolation } from "../../../src/view/controllers/showViolation.ts";
 import { createLessonProgress } from "../../../src/view/store/lessonProgress.ts";
-import { parseUrlQuery } from "../../../src/view/ui/share/urlQuery.ts";
+import { parseUrlQuery } from "../../../src/view/ui/shell/share/urlQuery.ts";
 import { loadAllBuiltIns } from "../../support/builtInScenarios.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { lessonNamed } from "../../support/lessonStops.ts";
-import "../../../src/view/ui/lessons/LessonPlayer.tsx";
+import "../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { renderApp } from "../../support/renderApp.tsx";
 
 function twoAm() {

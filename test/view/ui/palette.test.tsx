@@ -3,12 +3,12 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
-import { ACTIONS } from "../../../src/view/ui/actions/actions.ts";
-import { loadCatalogRows, searchCatalog } from "../../../src/view/ui/catalog/catalogRows.ts";
-import { rankMatches } from "../../../src/view/ui/glossary/rankMatches.ts";
-import { buildActionItems, buildViewItems } from "../../../src/view/ui/palette/actionItems.ts";
-import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
-import { buildSettingItems } from "../../../src/view/ui/palette/settingItems.ts";
+import { ACTIONS } from "../../../src/view/ui/shared/actions/actions.ts";
+import { buildActionItems, buildViewItems } from "../../../src/view/ui/shell/palette/actionItems.ts";
+import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/shell/palette/paletteGroups.ts";
+import { buildSettingItems } from "../../../src/view/ui/shell/palette/settingItems.ts";
+import { loadCatalogRows, searchCatalog } from "../../../src/view/ui/teaching/catalog/catalogRows.ts";
+import { rankMatches } from "../../../src/view/ui/teaching/glossary/rankMatches.ts";
 import { aConfig } from "../../support/frames.ts";
 import { renderApp, renderPanel } from "../../support/renderApp.tsx";
 

@@ -6,7 +6,7 @@ import type { ReplicaFrame } from "../../../src/model/protocol/frame.ts";
 import { canSustainWrites, meetsQuorum, quorumRulesOf } from "../../../src/model/protocol/quorumRules.ts";
 import { extractFrameState } from "../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState, type ReplicaSummary } from "../../../src/view/store/runState.ts";
-import { describePartitionSide, findWritableShards } from "../../../src/view/ui/dialogs/partitionOutlook.ts";
+import { describePartitionSide, findWritableShards } from "../../../src/view/ui/shell/dialogs/partitionOutlook.ts";
 import { aFrame, aReplica, r1, r2, r3 } from "../../support/frameBuilders.ts";
 import { buildCluster, listPartitions, listSettings, runPartition } from "../../support/partitionRuns.ts";
 

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { catalogue } from "../../../src/data/catalogue.ts";
 import { catalogueTexts } from "../../../src/data/products.ts";
-import { findProductImage } from "../../../src/view/ui/productImages/findProductImage.ts";
-import drawings from "../../../src/view/ui/productImages/goods.svg?raw";
+import { findProductImage } from "../../../src/view/ui/drawing/productImages/findProductImage.ts";
+import drawings from "../../../src/view/ui/drawing/productImages/goods.svg?raw";
 
 const symbols = [...drawings.matchAll(/<symbol id="goods-(\w+)"/g)].map(([, name]) => name);
 

@@ -1,6 +1,6 @@
 // Tests the QR code for share links.
 import { describe, expect, it } from "vitest";
-import { encodeQrCode } from "../../../src/view/ui/controls/encodeQrCode.ts";
+import { encodeQrCode } from "../../../src/view/ui/shared/controls/encodeQrCode.ts";
 
 describe("a link's QR code", () => {
   it.each([30, 200, 500])("has a quiet zone of exactly four modules for %i characters", (length) => {

@@ -11,14 +11,14 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { defaultRun } from "../../../src/model/protocol/config.ts";
 import { regionRoundTrips, roundTrip } from "../../../src/model/protocol/roundTrips.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
-import { AWS_REGIONS, pingBetween } from "../../../src/view/ui/regions/awsRoundTrips.ts";
-import { PresetTable } from "../../../src/view/ui/regions/PresetTable.tsx";
+import { AWS_REGIONS, pingBetween } from "../../../src/view/ui/shell/regions/awsRoundTrips.ts";
+import { PresetTable } from "../../../src/view/ui/shell/regions/PresetTable.tsx";
 import {
   applyRegionDraft,
   createRegionDraft,
   regionDraftFromConfig,
-} from "../../../src/view/ui/regions/regionDraft.ts";
-import "../../../src/view/ui/regions/RegionsDialog.tsx";
+} from "../../../src/view/ui/shell/regions/regionDraft.ts";
+import "../../../src/view/ui/shell/regions/RegionsDialog.tsx";
 import { replayWithLeader } from "../../../src/view/controllers/runLifecycle.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { compileInputs } from "../../support/compileInputs.ts";

@@ -1,6 +1,6 @@
 // Tests retrying with backoff.
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { retryWithBackoff } from "../../../src/view/ui/browser/retry.ts";
+import { retryWithBackoff } from "../../../src/view/ui/shared/browser/retry.ts";
 
 beforeEach(() => {
   vi.useFakeTimers();

@@ -3,7 +3,7 @@
 import { act, render, screen } from "@testing-library/react";
 import { useRef } from "react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { useCollapseLevel } from "../../../src/view/ui/controls/useCollapseLevel.ts";
+import { useCollapseLevel } from "../../../src/view/ui/shared/controls/useCollapseLevel.ts";
 import { mockPhoneViewport } from "../../support/mockViewport.ts";
 
 const PART = 100;

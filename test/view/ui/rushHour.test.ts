@@ -12,10 +12,10 @@ import { openPreparedRun } from "../../../src/view/controllers/preparedRun.ts";
 import { redoRun, startDefaultRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { startRushHour } from "../../../src/view/controllers/rushHour.ts";
 import { describeClientLimit, narrateOverload } from "../../../src/view/narration/overloadStories.ts";
-import { openView } from "../../../src/view/ui/actions/mainViewActions.ts";
-import { CURES } from "../../../src/view/ui/cures/cures.ts";
-import { describeLoadChart } from "../../../src/view/ui/diagrams/overload/loadSeries.ts";
-import { captureOpenRun, openRunContent } from "../../../src/view/ui/share/runContent.ts";
+import { openView } from "../../../src/view/ui/shared/actions/mainViewActions.ts";
+import { captureOpenRun, openRunContent } from "../../../src/view/ui/shell/share/runContent.ts";
+import { CURES } from "../../../src/view/ui/teaching/cures/cures.ts";
+import { describeLoadChart } from "../../../src/view/ui/views/load/loadSeries.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 const r3 = replicaId(3);

@@ -8,10 +8,10 @@ import type { SearchComparison } from "../../../src/model/protocol/searchCompari
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../src/view/store/uiState.ts";
 import { createViewStore, type ViewStore } from "../../../src/view/store/viewStore.ts";
-import { AppContext } from "../../../src/view/ui/hooks/appContext.ts";
-import { LiveRegion } from "../../../src/view/ui/notices/LiveRegion.tsx";
-import { ResultsAnnouncer } from "../../../src/view/ui/panels/search/ResultsAnnouncer.tsx";
-import "../../../src/view/ui/notices/eventAnnouncements.ts";
+import { AppContext } from "../../../src/view/ui/shared/hooks/appContext.ts";
+import { LiveRegion } from "../../../src/view/ui/shell/notices/LiveRegion.tsx";
+import { ResultsAnnouncer } from "../../../src/view/ui/shell/panels/search/ResultsAnnouncer.tsx";
+import "../../../src/view/ui/shell/notices/eventAnnouncements.ts";
 import { FakeSession } from "../../support/fakeSession.ts";
 import { c1, r1, r2 } from "../../support/frameBuilders.ts";
 import { inlineServices } from "../../support/inlineServices.ts";

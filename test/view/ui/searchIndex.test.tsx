@@ -7,7 +7,7 @@ import type { SearchIndexConfig } from "../../../src/model/protocol/config.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
 import type { DivergentQuery, IndexReport, SearchPath } from "../../../src/model/protocol/indexReports.ts";
 import type { SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
-import { reportInterval } from "../../../src/view/ui/panels/settings/useIndexReport.ts";
+import { reportInterval } from "../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
 import { aConfig, aFrame } from "../../support/frameBuilders.ts";
 import { healthyTrio } from "../../support/frames.ts";
 import { renderApp, renderPanel } from "../../support/renderApp.tsx";
@@ -55,8 +55,8 @@ const path: SearchPath = {
 const comparison: SearchComparison = { at: ZERO, k: 5, truth: [], answers: [], standing: [] };
 
 beforeAll(async () => {
-  await import("../../../src/view/ui/panels/search/HnswSearchPath.tsx");
-  await import("../../../src/view/ui/notices/IndexingCard.tsx");
+  await import("../../../src/view/ui/shell/panels/search/HnswSearchPath.tsx");
+  await import("../../../src/view/ui/shell/notices/IndexingCard.tsx");
 });
 
 async function settingsOf(frame: Frame) {

@@ -3,13 +3,13 @@ import { describe, expect, it } from "vitest";
 import { millis } from "../../../src/base/units.ts";
 import { explainUnsupportedCommand } from "../../../src/model/cluster/unsupportedCommands.ts";
 import { MAX_DURATION } from "../../../src/model/protocol/limits.ts";
-import { parseNumber, parseSeed } from "../../../src/view/ui/controls/parseNumber.ts";
+import { parseNumber, parseSeed } from "../../../src/view/ui/shared/controls/parseNumber.ts";
 import {
   convertLatencyModel,
   LATENCY_KINDS,
   parseSamples,
   summarizeLatencyModel,
-} from "../../../src/view/ui/panels/settings/latencyDistributions.ts";
+} from "../../../src/view/ui/shell/panels/settings/latencyDistributions.ts";
 import {
   DEFAULT_LATENCY_LENS,
   latencySettings,
@@ -19,14 +19,14 @@ import {
   mixturePartLens,
   NETWORK_SCOPE,
   weightSetting,
-} from "../../../src/view/ui/panels/settings/linkQualitySettings.ts";
+} from "../../../src/view/ui/shell/panels/settings/linkQualitySettings.ts";
 import {
   COST_SETTINGS,
   type NumberSetting,
   RATE_SETTINGS,
   STALENESS_SETTING,
   TIMING_SETTINGS,
-} from "../../../src/view/ui/panels/settings/numberSettings.ts";
+} from "../../../src/view/ui/shell/panels/settings/numberSettings.ts";
 import { aConfig, r1, r2 } from "../../support/frameBuilders.ts";
 
 const config = aConfig(3);

@@ -7,8 +7,8 @@ import { seconds } from "../../../src/base/units.ts";
 import { mockDesktopViewport } from "../../support/mockViewport.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { captureShardedFrame, runAfter, startShardsWithController } from "../../support/shardedClusters.ts";
-import "../../../src/view/ui/shards/ShardGrid.tsx";
-import "../../../src/view/ui/shards/ShardNarration.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 
 beforeEach(mockDesktopViewport);
 

@@ -9,8 +9,8 @@ import { renderApp } from "../../support/renderApp.tsx";
 import { buildZones } from "../../support/selfHealingFuzzer.ts";
 import { captureShardedFrame, createMonitoredShardedRun, shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
-import "../../../src/view/ui/shards/ShardGrid.tsx";
-import "../../../src/view/ui/shards/ShardNarration.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 
 beforeEach(mockDesktopViewport);
 

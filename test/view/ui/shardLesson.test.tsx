@@ -5,19 +5,19 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../src/base/units.ts";
 import type { ShardsConfig } from "../../../src/model/protocol/shards.ts";
 import { createLessonProgress, type LessonPhase } from "../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../src/view/ui/lessons/builtInLessons.ts";
-import { describeSandbox } from "../../../src/view/ui/lessons/SandboxPanel.tsx";
-import { getFaultTarget } from "../../../src/view/ui/lessons/sandbox.ts";
+import { loadBuiltInLesson } from "../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { describeSandbox } from "../../../src/view/ui/teaching/lessons/SandboxPanel.tsx";
+import { getFaultTarget } from "../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { mockDesktopViewport } from "../../support/mockViewport.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { captureShardedFrame, createMonitoredShardedRun, shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
-import "../../../src/view/ui/shards/ShardedCustomerWindow.tsx";
-import "../../../src/view/ui/shards/ShardGrid.tsx";
-import "../../../src/view/ui/shards/ShardSearch.tsx";
-import "../../../src/view/ui/shards/ShardShop.tsx";
-import "../../../src/view/ui/shards/ShardNarration.tsx";
-import "../../../src/view/ui/shardMap/ShardMap.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardedCustomerWindow.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
+import "../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
+import "../../../src/view/ui/shell/panels/shop/ShardShop.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
+import "../../../src/view/ui/views/map/shardMap/ShardMap.tsx";
 
 beforeEach(mockDesktopViewport);
 

@@ -4,12 +4,12 @@ import { beforeEach, expect, it } from "vitest";
 import type { Micros } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { createLessonProgress } from "../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../src/view/ui/lessons/builtInLessons.ts";
+import { loadBuiltInLesson } from "../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { mockDesktopViewport } from "../../support/mockViewport.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { captureShardedFrame, createMonitoredShardedRun } from "../../support/shardedClusters.ts";
-import "../../../src/view/ui/shards/ShardGrid.tsx";
-import "../../../src/view/ui/shardMap/ShardMap.tsx";
+import "../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
+import "../../../src/view/ui/views/map/shardMap/ShardMap.tsx";
 import { isLongSuite } from "../../support/cases.ts";
 
 beforeEach(mockDesktopViewport);

@@ -14,7 +14,7 @@ import { r1, r2, r3 } from "../../support/frames.ts";
 import { recordChronicle } from "../../support/recordChronicle.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { lost } from "../store/eventFixtures.ts";
-import "../../../src/view/ui/spacetime/Spacetime.tsx";
+import "../../../src/view/ui/views/spacetime/Spacetime.tsx";
 
 const config = { ...defaultRun(1), cluster: { ...DEFAULT_CLUSTER, initialLeader: r1 } };
 const commands = [{ at: seconds(2), command: { kind: "crash", replicaId: r1 } }] as const;

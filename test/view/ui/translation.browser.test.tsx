@@ -2,9 +2,9 @@
 import { act, cleanup, render } from "@testing-library/react";
 import { afterEach, expect, it } from "vitest";
 import { nextFraction, rngStream } from "../../../src/base/rng.ts";
-import { installTranslationGuard } from "../../../src/view/ui/browser/translationGuard.ts";
-import { writeText } from "../../../src/view/ui/draw/domUpdates.ts";
-import { createTextLine } from "../../../src/view/ui/draw/textLine.ts";
+import { writeText } from "../../../src/view/ui/drawing/figures/domUpdates.ts";
+import { createTextLine } from "../../../src/view/ui/drawing/figures/textLine.ts";
+import { installTranslationGuard } from "../../../src/view/ui/shared/browser/translationGuard.ts";
 import { translateTexts } from "../../support/translator.ts";
 
 let stop = () => {};

@@ -1,6 +1,6 @@
 // Tests when and how far the event list scrolls automatically.
 import { describe, expect, it } from "vitest";
-import { computeScrollTop, hasUserSeeked } from "../../../src/view/ui/panels/events/useScrollToPlayhead.ts";
+import { computeScrollTop, hasUserSeeked } from "../../../src/view/ui/shell/panels/events/useScrollToPlayhead.ts";
 
 const at = (now: number, playing = false) => ({ now, playing, isBack: true });
 

@@ -1,6 +1,6 @@
 // User-supplied names may contain characters that XML forbids, which would make an exported SVG unreadable.
 import { expect, it } from "vitest";
-import { sanitiseXmlText } from "../../../src/view/ui/draw/xmlText.ts";
+import { sanitiseXmlText } from "../../../src/view/ui/drawing/figures/xmlText.ts";
 
 it("replaces only illegal XML characters with spaces", () => {
   expect(sanitiseXmlText("two\u000blines\u0000 half\ud83d")).toBe("two lines  half ");

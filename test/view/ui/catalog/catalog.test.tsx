@@ -9,8 +9,8 @@ import { builtInNames } from "../../../../src/data/scenarios/builtInScenarios.ts
 import { saveCompletedLesson } from "../../../../src/view/storage/completedLessons.ts";
 import { saveSolvedPuzzle } from "../../../../src/view/storage/solvedPuzzles.ts";
 import { isLectureId } from "../../../../src/view/store/lectureState.ts";
-import { loadCatalogRows, searchCatalog } from "../../../../src/view/ui/catalog/catalogRows.ts";
-import { getNextLessonName } from "../../../../src/view/ui/lessons/lessonNavigation.ts";
+import { loadCatalogRows, searchCatalog } from "../../../../src/view/ui/teaching/catalog/catalogRows.ts";
+import { getNextLessonName } from "../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 
 const rows = loadCatalogRows();

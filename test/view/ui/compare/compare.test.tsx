@@ -6,7 +6,7 @@ import { seconds } from "../../../../src/base/units.ts";
 import { createCompareApi } from "../../../../src/host/compareService.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
 import type { OpenComparison } from "../../../../src/model/protocol/comparison.ts";
-import { choosePlaybackRate } from "../../../../src/view/ui/compare/ProjectorComparison.tsx";
+import { choosePlaybackRate } from "../../../../src/view/ui/views/compare/ProjectorComparison.tsx";
 import { isLongSuite } from "../../../support/cases.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../support/frames.ts";
 import { chooseView } from "../../../support/menus.ts";

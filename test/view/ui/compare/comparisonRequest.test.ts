@@ -19,11 +19,14 @@ import {
   defaultComparisonSpan,
   findDivergenceTime,
   type OpenRun,
-} from "../../../../src/view/ui/compare/comparisonRequest.ts";
-import { describeSharedFault } from "../../../../src/view/ui/compare/comparisonSummary.ts";
-import { tableAsCsv, tableAsMarkdown } from "../../../../src/view/ui/compare/exportTable.ts";
-import { describeDifferentTargets, introduceFaultTargets } from "../../../../src/view/ui/compare/FaultTargetNotes.tsx";
-import { completedRuns, namedColumns } from "../../../../src/view/ui/compare/runNames.ts";
+} from "../../../../src/view/ui/views/compare/comparisonRequest.ts";
+import { describeSharedFault } from "../../../../src/view/ui/views/compare/comparisonSummary.ts";
+import { tableAsCsv, tableAsMarkdown } from "../../../../src/view/ui/views/compare/exportTable.ts";
+import {
+  describeDifferentTargets,
+  introduceFaultTargets,
+} from "../../../../src/view/ui/views/compare/FaultTargetNotes.tsx";
+import { completedRuns, namedColumns } from "../../../../src/view/ui/views/compare/runNames.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../support/frames.ts";
 import { buildClientFigures, buildRequestCounts } from "../../../support/runMeasures.ts";
 

@@ -22,8 +22,8 @@ import {
   describeWhoLostWhat,
   findBestPositions,
   summarizeLostWrites,
-} from "../../../../src/view/ui/compare/comparisonSummary.ts";
-import { completedRuns, type NamedRun, namedColumns } from "../../../../src/view/ui/compare/runNames.ts";
+} from "../../../../src/view/ui/views/compare/comparisonSummary.ts";
+import { completedRuns, type NamedRun, namedColumns } from "../../../../src/view/ui/views/compare/runNames.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { chaosCommands } from "../../../support/chaos.ts";
 import { findFalseConclusions } from "../../../support/conclusionCheck.ts";

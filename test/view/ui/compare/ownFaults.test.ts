@@ -14,11 +14,11 @@ import {
   buildSettingsComparison,
   defaultComparisonSpan,
   type OpenRun,
-} from "../../../../src/view/ui/compare/comparisonRequest.ts";
-import { tableAsMarkdown } from "../../../../src/view/ui/compare/exportTable.ts";
-import { describeOmittedActions } from "../../../../src/view/ui/compare/omittedActions.ts";
-import { describeOwnFaults, findFaultPeriod, includesFault } from "../../../../src/view/ui/compare/ownFaults.ts";
-import { completedRuns, namedColumns } from "../../../../src/view/ui/compare/runNames.ts";
+} from "../../../../src/view/ui/views/compare/comparisonRequest.ts";
+import { tableAsMarkdown } from "../../../../src/view/ui/views/compare/exportTable.ts";
+import { describeOmittedActions } from "../../../../src/view/ui/views/compare/omittedActions.ts";
+import { describeOwnFaults, findFaultPeriod, includesFault } from "../../../../src/view/ui/views/compare/ownFaults.ts";
+import { completedRuns, namedColumns } from "../../../../src/view/ui/views/compare/runNames.ts";
 import { r1, r2, r3 } from "../../../support/frames.ts";
 
 const config = defaultRun(47);

@@ -1,6 +1,6 @@
 // Tests the small cluster diagram in the Compare dialog.
 import { expect, it } from "vitest";
-import { SmallStage } from "../../../../src/view/ui/compare/smallStage.ts";
+import { SmallStage } from "../../../../src/view/ui/views/compare/smallStage.ts";
 import { partitionOfFive } from "../../../support/frames.ts";
 
 it("hides per-replica counts of lost writes", () => {

@@ -9,8 +9,8 @@ import { showDrill } from "../../../../src/view/controllers/drillNavigation.ts";
 import { queueRunChange } from "../../../../src/view/controllers/runChangeQueue.ts";
 import { restartRun, restartWithConfig, startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
 import { loadShownDrill } from "../../../../src/view/storage/shownDrill.ts";
-import { actionById } from "../../../../src/view/ui/actions/actions.ts";
-import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
+import { actionById } from "../../../../src/view/ui/shared/actions/actions.ts";
+import { performAction } from "../../../../src/view/ui/shared/actions/performAction.ts";
 import { createWorkers } from "../../../support/drillWorkers.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { present } from "../../../../src/base/assert.ts";
 import type { LinkedCluster } from "../../../../src/data/drill/drillLink.ts";
 import { TrialStorage } from "../../../../src/view/storage/trialStorage.ts";
-import { DrillSession } from "../../../../src/view/ui/drill/drillSession.ts";
+import { DrillSession } from "../../../../src/view/ui/views/drill/drillSession.ts";
 import { createWorkers } from "../../../support/drillWorkers.ts";
 
 const ASYNC: LinkedCluster = { name: "Async", setup: { cluster: { mode: "async" } } };

@@ -3,7 +3,7 @@ import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { drillLinkFragment, type LinkedCluster } from "../../../../src/data/drill/drillLink.ts";
 import { loadShownDrill } from "../../../../src/view/storage/shownDrill.ts";
-import { getDrillSession } from "../../../../src/view/ui/drill/drillSession.ts";
+import { getDrillSession } from "../../../../src/view/ui/views/drill/drillSession.ts";
 import { createWorkers } from "../../../support/drillWorkers.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 

@@ -23,13 +23,13 @@ import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { countDrillFailures, type DrillResult } from "../../../../src/view/store/drillResult.ts";
 import { countLostWrites, countWritesAtRisk } from "../../../../src/view/store/lostWrites.ts";
 import { createViewStore, type ViewState } from "../../../../src/view/store/viewStore.ts";
-import { createCellResult, createScenarioResult } from "../../../../src/view/ui/drill/trialResult.ts";
-import { parseScenarioRun } from "../../../../src/view/ui/share/scenarioFiles.ts";
 import {
   buildOutageBars,
   listOutageLabels,
   selectVisibleOutages,
-} from "../../../../src/view/ui/timeline/outageBars.ts";
+} from "../../../../src/view/ui/drawing/timeAxis/outageBars.ts";
+import { parseScenarioRun } from "../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
+import { createCellResult, createScenarioResult } from "../../../../src/view/ui/views/drill/trialResult.ts";
 import { isLongSuite } from "../../../support/cases.ts";
 import { planSetups } from "../../../support/drills.ts";
 import { captureRunFrame } from "../../../support/narrationChecker.ts";

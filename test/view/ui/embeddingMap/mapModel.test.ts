@@ -9,10 +9,10 @@ import {
   REPLICA_ITEM_STATES,
   type ReplicaItemState,
 } from "../../../../src/model/protocol/replicaContents.ts";
-import { describeItemState, describeReplicaGaps } from "../../../../src/view/ui/embeddingMap/itemStateText.ts";
-import { MapModel } from "../../../../src/view/ui/embeddingMap/mapModel.ts";
-import { sampledRows } from "../../../../src/view/ui/embeddingMap/runPca.ts";
-import { listVisibleItems } from "../../../../src/view/ui/embeddingMap/visibleItems.ts";
+import { describeItemState, describeReplicaGaps } from "../../../../src/view/ui/views/map/itemStateText.ts";
+import { MapModel } from "../../../../src/view/ui/views/map/mapModel.ts";
+import { sampledRows } from "../../../../src/view/ui/views/map/runPca.ts";
+import { listVisibleItems } from "../../../../src/view/ui/views/map/visibleItems.ts";
 import { computePlaneSync } from "../../../support/computePlaneSync.ts";
 import { r1, r2 } from "../../../support/frameBuilders.ts";
 

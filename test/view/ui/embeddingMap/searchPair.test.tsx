@@ -11,10 +11,10 @@ import { PHONE_SEARCHES } from "../../../../src/data/classroom/phoneSearches.ts"
 import { createTextQuery, setTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
 import { getStopTime } from "../../../../src/view/store/lessonProgress.ts";
 import { EMPTY_QUERY } from "../../../../src/view/store/uiState.ts";
-import EmbeddingMap from "../../../../src/view/ui/embeddingMap/EmbeddingMap.tsx";
-import { MAX_TARGET_POINTS, samplePositions } from "../../../../src/view/ui/embeddingMap/targetPoints.ts";
-import { AppContext } from "../../../../src/view/ui/hooks/appContext.ts";
-import { PairOffer } from "../../../../src/view/ui/panels/search/PairOffer.tsx";
+import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
+import { PairOffer } from "../../../../src/view/ui/shell/panels/search/PairOffer.tsx";
+import EmbeddingMap from "../../../../src/view/ui/views/map/EmbeddingMap.tsx";
+import { MAX_TARGET_POINTS, samplePositions } from "../../../../src/view/ui/views/map/targetPoints.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { compileInputs } from "../../../support/compileInputs.ts";
 import { r1, r2, r3 } from "../../../support/frameBuilders.ts";

@@ -1,6 +1,6 @@
 // Tests throttling, including the trailing call.
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { throttled } from "../../../../src/view/ui/embeddingMap/throttle.ts";
+import { throttled } from "../../../../src/view/ui/views/map/throttle.ts";
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());

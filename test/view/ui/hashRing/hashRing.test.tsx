@@ -8,14 +8,14 @@ import type { Command } from "../../../../src/model/protocol/commands.ts";
 import type { Placement } from "../../../../src/model/protocol/shards.ts";
 import { shardedGauges } from "../../../../src/model/shards/shardedGauges.ts";
 import { createLessonProgress, type LessonPhase } from "../../../../src/view/store/lessonProgress.ts";
-import { buildHashRing, layOutRing, type RingArc } from "../../../../src/view/ui/diagrams/hashRing/hashRing.ts";
-import { spreadLabels } from "../../../../src/view/ui/diagrams/hashRing/spreadLabels.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { buildHashRing, layOutRing, type RingArc } from "../../../../src/view/ui/views/ring/hashRing.ts";
+import { spreadLabels } from "../../../../src/view/ui/views/ring/spreadLabels.ts";
 import { mockDesktopViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 import { captureShardedFrame, createMonitoredShardedRun } from "../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
-import "../../../../src/view/ui/diagrams/hashRing/HashRingDiagram.tsx";
+import "../../../../src/view/ui/views/ring/HashRingDiagram.tsx";
 
 const lesson = loadBuiltInLesson("hash-ring");
 if ("problem" in lesson) throw new Error(lesson.problem);

@@ -4,9 +4,9 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import { isDatasetInMemory, registerLoadedTable, unloadAllBut } from "../../../../src/data/loadedDatasets.ts";
 import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
-import { storeVectors } from "../../../../src/view/ui/importVectors/storedVectors.ts";
-import { openSavedRun } from "../../../../src/view/ui/share/openSavedRun.ts";
-import { RunSaver } from "../../../../src/view/ui/share/runSaver.ts";
+import { storeVectors } from "../../../../src/view/ui/files/importVectors/storedVectors.ts";
+import { openSavedRun } from "../../../../src/view/ui/shell/share/openSavedRun.ts";
+import { RunSaver } from "../../../../src/view/ui/shell/share/runSaver.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { readVectorTable, sampleJsonLines, sampleNumpyFile } from "../../../support/sampleVectorFiles.ts";
 

@@ -10,7 +10,7 @@ import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
-import { UNLOAD_DELAY_MS, withVectors } from "../../../../src/view/ui/importVectors/vectorsInUse.ts";
+import { UNLOAD_DELAY_MS, withVectors } from "../../../../src/view/ui/files/importVectors/vectorsInUse.ts";
 import { FakeSession } from "../../../support/fakeSession.ts";
 import { inlineServices } from "../../../support/inlineServices.ts";
 import { readVectorTable, sampleJsonLines } from "../../../support/sampleVectorFiles.ts";

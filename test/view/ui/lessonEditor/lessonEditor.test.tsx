@@ -8,8 +8,8 @@ import { parseScenarioText } from "../../../../src/data/scenarios/scenarioText.t
 import type { PlanScenes } from "../../../../src/model/protocol/lessonScenes.ts";
 import { loadStoredLessons } from "../../../../src/view/storage/lessonStorage.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
-import "../../../../src/view/ui/lessonEditor/LessonEditorDialog.tsx";
-import "../../../../src/view/ui/catalog/UserLessonList.tsx";
+import "../../../../src/view/ui/teaching/lessonEditor/LessonEditorDialog.tsx";
+import "../../../../src/view/ui/teaching/catalog/UserLessonList.tsx";
 import { isLongSuite } from "../../../support/cases.ts";
 import { chooseFromMainMenu } from "../../../support/menus.ts";
 

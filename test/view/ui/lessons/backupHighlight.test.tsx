@@ -1,7 +1,7 @@
 import { act, render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import { CompactCluster } from "../../../../src/view/ui/compactCluster/CompactCluster.tsx";
-import { AppContext } from "../../../../src/view/ui/hooks/appContext.ts";
+import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
+import { CompactCluster } from "../../../../src/view/ui/views/parts/compactCluster/CompactCluster.tsx";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { lessonNamed, lessonStops } from "../../../support/lessonStops.ts";
 

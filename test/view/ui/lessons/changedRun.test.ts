@@ -11,15 +11,15 @@ import {
   getStopTime,
   selectLessonProgress,
 } from "../../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { describeLessonStep } from "../../../../src/view/ui/lessons/LessonNarration.tsx";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { describeLessonStep } from "../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
   playLesson,
   restoreLessonRun,
   syncLessonWithRun,
-} from "../../../../src/view/ui/lessons/lessonPlayback.ts";
+} from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { isLongSuite } from "../../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
 

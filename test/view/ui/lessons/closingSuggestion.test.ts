@@ -6,8 +6,12 @@ import { lessonNames } from "../../../../src/data/lessons/catalog.ts";
 import { getLatestState } from "../../../../src/view/controllers/dispatchCommand.ts";
 import { selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
 import { isShardOverview } from "../../../../src/view/store/shardSelection.ts";
-import { playLesson, syncLessonWithRun } from "../../../../src/view/ui/lessons/lessonPlayback.ts";
-import { getFaultTarget, SANDBOX_ACTIONS, tryLessonSuggestion } from "../../../../src/view/ui/lessons/sandbox.ts";
+import { playLesson, syncLessonWithRun } from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import {
+  getFaultTarget,
+  SANDBOX_ACTIONS,
+  tryLessonSuggestion,
+} from "../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { isLongSuite } from "../../../support/cases.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { initialLessonProgress, lessonNamed } from "../../../support/lessonStops.ts";

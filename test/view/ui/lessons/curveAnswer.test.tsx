@@ -9,9 +9,9 @@ import {
   selectLessonProgress,
   submitGuess,
 } from "../../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { getHandleValue } from "../../../../src/view/ui/lessons/drawnCurve.ts";
-import "../../../../src/view/ui/lessons/LessonPlayer.tsx";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { getHandleValue } from "../../../../src/view/ui/teaching/lessons/drawnCurve.ts";
+import "../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { renderApp } from "../../../support/renderApp.tsx";
 
 /** Opens the lag lesson at its question. Between 6 s and 14 s, r3's lag rises to 6 s and then falls from 12 s. */

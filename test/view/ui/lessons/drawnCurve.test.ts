@@ -9,7 +9,7 @@ import {
   moveCurveHandle,
   moveNearestHandle,
   resampleCurve,
-} from "../../../../src/view/ui/lessons/drawnCurve.ts";
+} from "../../../../src/view/ui/teaching/lessons/drawnCurve.ts";
 
 const HIGHEST = 8;
 const anyCurve = fc.array(fc.double({ min: 0, max: HIGHEST, noNaN: true }), { minLength: 2, maxLength: 40 });

@@ -1,8 +1,8 @@
 // An unfinished lesson must be playable without showing the author's to-do notes.
 import { expect, it } from "vitest";
 import { createLessonProgress, LESSON_PHASES } from "../../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { describeLessonStep } from "../../../../src/view/ui/lessons/LessonNarration.tsx";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { describeLessonStep } from "../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
 
 it("shows fallback text at every step of a lesson that has no text", () => {
   const lesson = loadBuiltInLesson("who-leads");

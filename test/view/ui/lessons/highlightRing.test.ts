@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import { computeFullLayout } from "../../../../src/view/layout/fullLayout.ts";
 import { distanceToBox } from "../../../../src/view/layout/geometry.ts";
-import { getHighlightRadius } from "../../../../src/view/ui/lessons/LessonMarkers.tsx";
+import { getHighlightRadius } from "../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
 
 it.each([
   ["a phone", 390, 386],

@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { restoreSavedLesson } from "../../../../src/view/ui/lessons/savedProgress.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { restoreSavedLesson } from "../../../../src/view/ui/teaching/lessons/savedProgress.ts";
 
 const wordsIn = (commands: readonly TimedCommand[] = []) =>
   commands.flatMap(({ command }) => (command.kind === "search" ? [command.text] : []));

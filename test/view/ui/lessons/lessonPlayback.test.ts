@@ -9,16 +9,16 @@ import {
   type LessonPhase,
   selectLessonProgress,
 } from "../../../../src/view/store/lessonProgress.ts";
-import { actionById } from "../../../../src/view/ui/actions/actions.ts";
-import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
+import { actionById } from "../../../../src/view/ui/shared/actions/actions.ts";
+import { performAction } from "../../../../src/view/ui/shared/actions/performAction.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
   goToPreviousLessonStep,
   playLesson,
   syncLessonWithRun,
-} from "../../../../src/view/ui/lessons/lessonPlayback.ts";
+} from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../support/headlessPage.ts";
 
 async function begun(): Promise<HeadlessPage> {

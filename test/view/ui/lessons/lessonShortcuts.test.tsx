@@ -3,7 +3,7 @@ import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../src/base/units.ts";
 import { createLessonProgress, selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
-import "../../../../src/view/ui/lessons/LessonPlayer.tsx";
+import "../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { lessonNamed } from "../../../support/lessonStops.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 

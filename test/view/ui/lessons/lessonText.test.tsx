@@ -4,9 +4,9 @@ import { expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { buildWhatIfInputs } from "../../../../src/data/scenarios/whatIfRuns.ts";
-import { getSceneSentence } from "../../../../src/view/ui/lessons/LessonNarration.tsx";
-import "../../../../src/view/ui/lessons/LessonPlayer.tsx";
-import { LessonSearchResults } from "../../../../src/view/ui/lessons/LessonSearchResults.tsx";
+import { getSceneSentence } from "../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
+import "../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import { LessonSearchResults } from "../../../../src/view/ui/teaching/lessons/LessonSearchResults.tsx";
 import { lessonNamed, lessonStops } from "../../../support/lessonStops.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 

@@ -1,15 +1,15 @@
 // After a wrong guess, a student can try the same question on another run and then resume the lesson.
 import { expect, it, onTestFinished, vi } from "vitest";
 import { getSceneAnswer, getSceneQuestion, selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { askAboutAnotherRun } from "../../../../src/view/ui/lessons/lessonNavigation.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { askAboutAnotherRun } from "../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
   playLesson,
   syncLessonWithRun,
-} from "../../../../src/view/ui/lessons/lessonPlayback.ts";
-import { tryGuess } from "../../../../src/view/ui/lessons/sandbox.ts";
+} from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { tryGuess } from "../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 
 it("asks about another run, then resumes the lesson at its next scene", async () => {

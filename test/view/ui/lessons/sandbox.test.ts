@@ -6,16 +6,16 @@ import { getLessonNameAfter } from "../../../../src/data/lessons/suggestedLectur
 import { inputsDigest } from "../../../../src/data/scenarios/exportScenario.ts";
 import { planPlaybackToStop, selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { describeLessonStep } from "../../../../src/view/ui/lessons/LessonNarration.tsx";
-import { getNextLessonName } from "../../../../src/view/ui/lessons/lessonNavigation.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { describeLessonStep } from "../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
+import { getNextLessonName } from "../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
   playLesson,
   syncLessonWithRun,
-} from "../../../../src/view/ui/lessons/lessonPlayback.ts";
-import { getVisibleMetric } from "../../../../src/view/ui/lessons/SceneMetricDisplay.tsx";
+} from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { getVisibleMetric } from "../../../../src/view/ui/teaching/lessons/SceneMetricDisplay.tsx";
 import {
   areClientsIdle,
   findMentionedPanel,
@@ -27,7 +27,7 @@ import {
   startClientWrites,
   tryGuess,
   tryLessonSuggestion,
-} from "../../../../src/view/ui/lessons/sandbox.ts";
+} from "../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { isLongSuite } from "../../../support/cases.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../support/headlessPage.ts";
 import { initialLessonProgress, lessonNamed } from "../../../support/lessonStops.ts";

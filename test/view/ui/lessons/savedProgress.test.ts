@@ -4,17 +4,17 @@ import { createPausedRunContent } from "../../../../src/data/link/runContent.ts"
 import { parseRunDocument, serializeRunDocument } from "../../../../src/data/link/runDocument.ts";
 import { tryCommand } from "../../../../src/view/controllers/tryCommand.ts";
 import { createLessonProgress, getStopTime, selectLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { askAboutAnotherRun } from "../../../../src/view/ui/lessons/lessonNavigation.ts";
+import { captureOpenRun, openRunContent } from "../../../../src/view/ui/shell/share/runContent.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { askAboutAnotherRun } from "../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
   playLesson,
   syncLessonWithRun,
-} from "../../../../src/view/ui/lessons/lessonPlayback.ts";
-import { getOpenSandbox, leaveSandbox, tryLessonSuggestion } from "../../../../src/view/ui/lessons/sandbox.ts";
-import { attachLessonProgress } from "../../../../src/view/ui/lessons/savedProgress.ts";
-import { captureOpenRun, openRunContent } from "../../../../src/view/ui/share/runContent.ts";
+} from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { getOpenSandbox, leaveSandbox, tryLessonSuggestion } from "../../../../src/view/ui/teaching/lessons/sandbox.ts";
+import { attachLessonProgress } from "../../../../src/view/ui/teaching/lessons/savedProgress.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
 
 async function waitForStep(page: HeadlessPage, expected: object): Promise<void> {

@@ -2,8 +2,8 @@
 import { act } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { createLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import "../../../../src/view/ui/lessons/LessonPlayer.tsx";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import "../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { renderApp } from "../../../support/renderApp.tsx";
 
 it("shows the stage again when the next lesson needs it", async () => {

@@ -4,8 +4,8 @@ import { clientId } from "../../../../src/base/ids.ts";
 import { datasetByName } from "../../../../src/data/dataset.ts";
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";
 import { createLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { findStepSearch } from "../../../../src/view/ui/lessons/searchReveal.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { findStepSearch } from "../../../../src/view/ui/teaching/lessons/searchReveal.ts";
 import { initialLessonProgress, lessonNamed } from "../../../support/lessonStops.ts";
 
 it("names the product that a client wrote but cannot find, then shows the other client's search", async () => {

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { logIndex, replicaId, term } from "../../../../src/base/ids.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
-import { buildLogTable, describeLogRow, MAX_LOG_COLUMNS } from "../../../../src/view/ui/diagrams/logs/logTable.ts";
+import { buildLogTable, describeLogRow, MAX_LOG_COLUMNS } from "../../../../src/view/ui/views/logs/logTable.ts";
 import { aFrame, aReplica } from "../../../support/frameBuilders.ts";
 import { lessonNamed, lessonStops } from "../../../support/lessonStops.ts";
 

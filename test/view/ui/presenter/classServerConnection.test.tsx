@@ -6,7 +6,7 @@ import {
   getLecturerToken,
   importLecturerTokenFromUrl,
 } from "../../../../src/view/storage/lecturerToken.ts";
-import { ClassServerConnection } from "../../../../src/view/ui/presenter/classServerConnection.ts";
+import { ClassServerConnection } from "../../../../src/view/ui/teaching/presenter/classServerConnection.ts";
 
 it("resends its state when the tab gains the focus, in case another tab hosted meanwhile", async () => {
   const key = "a".repeat(32);

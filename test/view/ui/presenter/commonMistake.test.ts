@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { isLectureId, resolvePresenterAction, type VoteCounts } from "../../../../src/view/store/lectureState.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
-import { buildLectureView } from "../../../../src/view/ui/presenter/lectureView.ts";
-import { handlePresenterInput } from "../../../../src/view/ui/presenter/presenterActions.ts";
+import { buildLectureView } from "../../../../src/view/ui/teaching/presenter/lectureView.ts";
+import { handlePresenterInput } from "../../../../src/view/ui/teaching/presenter/presenterActions.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { initialLessonProgress, lessonNamed } from "../../../support/lessonStops.ts";
 

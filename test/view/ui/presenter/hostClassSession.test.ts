@@ -2,12 +2,12 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { isLectureId } from "../../../../src/view/store/lectureState.ts";
-import { playLesson } from "../../../../src/view/ui/lessons/lessonPlayback.ts";
-import { leaveSandbox, openSandbox } from "../../../../src/view/ui/lessons/sandbox.ts";
-import { getProjectedExercise } from "../../../../src/view/ui/presenter/classExercise.ts";
-import { ClassServerConnection } from "../../../../src/view/ui/presenter/classServerConnection.ts";
-import { hostClassSession } from "../../../../src/view/ui/presenter/hostClassSession.ts";
-import { handlePresenterInput } from "../../../../src/view/ui/presenter/presenterActions.ts";
+import { playLesson } from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { leaveSandbox, openSandbox } from "../../../../src/view/ui/teaching/lessons/sandbox.ts";
+import { getProjectedExercise } from "../../../../src/view/ui/teaching/presenter/classExercise.ts";
+import { ClassServerConnection } from "../../../../src/view/ui/teaching/presenter/classServerConnection.ts";
+import { hostClassSession } from "../../../../src/view/ui/teaching/presenter/hostClassSession.ts";
+import { handlePresenterInput } from "../../../../src/view/ui/teaching/presenter/presenterActions.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { lessonNamed } from "../../../support/lessonStops.ts";
 

@@ -7,7 +7,7 @@ import {
   assignTermLanes,
   findLongestLeaderGap,
   layoutTermSegments,
-} from "../../../../src/view/ui/presenter/LeaderTimeline.tsx";
+} from "../../../../src/view/ui/teaching/presenter/LeaderTimeline.tsx";
 import { aLeadership, r1, r3 } from "../../../support/frameBuilders.ts";
 
 it("uses the past tense for a former leader and the present for the current one", () => {

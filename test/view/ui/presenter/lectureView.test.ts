@@ -4,8 +4,8 @@ import { ZERO } from "../../../../src/base/units.ts";
 import { isLectureId, questionKey } from "../../../../src/view/store/lectureState.ts";
 import { createLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
-import { loadBuiltInLessons } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { buildLectureView } from "../../../../src/view/ui/presenter/lectureView.ts";
+import { loadBuiltInLessons } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { buildLectureView } from "../../../../src/view/ui/teaching/presenter/lectureView.ts";
 
 const lecture = "lecture-1";
 if (!isLectureId(lecture)) throw new Error("That should be an id.");

@@ -1,7 +1,7 @@
 // Checks that lecturer notes mention only documented shortcuts, and no controls that a presentation hides.
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { loadBuiltInLessons } from "../../../../src/view/ui/lessons/builtInLessons.ts";
+import { loadBuiltInLessons } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 
 const manual = readFileSync(new URL("../../../../docs/reference/shortcuts.md", import.meta.url), "utf8");
 const [, inFront = ""] = manual.split("## While presenting");

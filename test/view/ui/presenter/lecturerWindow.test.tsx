@@ -1,7 +1,7 @@
 // Browsers allow a popup only during the user gesture that requests it.
 import { afterEach, expect, it, vi } from "vitest";
 import { isLectureId } from "../../../../src/view/store/lectureState.ts";
-import { openLecturerWindow } from "../../../../src/view/ui/presenter/presentationLifecycle.ts";
+import { openLecturerWindow } from "../../../../src/view/ui/teaching/presenter/presentationLifecycle.ts";
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -1,10 +1,10 @@
 // While a lesson loads, presenter input must not advance the previous run or show its text.
 import { expect, it } from "vitest";
 import { isLectureId } from "../../../../src/view/store/lectureState.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { playLesson } from "../../../../src/view/ui/lessons/lessonPlayback.ts";
-import { buildLectureView } from "../../../../src/view/ui/presenter/lectureView.ts";
-import { handlePresenterInput } from "../../../../src/view/ui/presenter/presenterActions.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { playLesson } from "../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { buildLectureView } from "../../../../src/view/ui/teaching/presenter/lectureView.ts";
+import { handlePresenterInput } from "../../../../src/view/ui/teaching/presenter/presenterActions.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 
 it("names the lesson that is loading until it is ready", async () => {

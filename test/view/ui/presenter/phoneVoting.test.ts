@@ -16,9 +16,9 @@ import { createLessonProgress, type LessonPhase } from "../../../../src/view/sto
 import { hasLecturerMarkedResults } from "../../../../src/view/store/staleMarks.ts";
 import type { LoadedScenario } from "../../../../src/view/store/uiState.ts";
 import { createViewStore, type ViewState } from "../../../../src/view/store/viewStore.ts";
-import { loadBuiltInLessons } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { buildLectureView } from "../../../../src/view/ui/presenter/lectureView.ts";
-import { buildPhoneQuestion } from "../../../../src/view/ui/presenter/phoneQuestion.ts";
+import { loadBuiltInLessons } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { buildLectureView } from "../../../../src/view/ui/teaching/presenter/lectureView.ts";
+import { buildPhoneQuestion } from "../../../../src/view/ui/teaching/presenter/phoneQuestion.ts";
 
 const lecture = "lecture-1";
 if (!isLectureId(lecture)) throw new Error("That should be an id.");

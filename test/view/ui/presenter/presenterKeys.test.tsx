@@ -2,7 +2,7 @@
 import { act, screen } from "@testing-library/react";
 import { expect, it, onTestFinished } from "vitest";
 import type { PresenterButton } from "../../../../src/view/store/lectureState.ts";
-import { installPresenterKeys } from "../../../../src/view/ui/presenter/presenterKeys.ts";
+import { installPresenterKeys } from "../../../../src/view/ui/teaching/presenter/presenterKeys.ts";
 import { healthyTrio } from "../../../support/frames.ts";
 import { renderStage } from "../../../support/renderApp.tsx";
 

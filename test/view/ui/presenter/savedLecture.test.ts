@@ -16,13 +16,13 @@ import {
   type LoadedLesson,
   loadBuiltInLesson,
   loadBuiltInLessons,
-} from "../../../../src/view/ui/lessons/builtInLessons.ts";
+} from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import {
   parseSavedLecture,
   restoreLectureLesson,
   restoreVotes,
   serializeLecture,
-} from "../../../../src/view/ui/presenter/savedLecture.ts";
+} from "../../../../src/view/ui/teaching/presenter/savedLecture.ts";
 import { caseCount } from "../../../support/cases.ts";
 
 const lessons = loadBuiltInLessons();

@@ -5,14 +5,14 @@ import { suggestedLectures } from "../../../../src/data/lessons/suggestedLecture
 import { isLectureId } from "../../../../src/view/store/lectureState.ts";
 import { createLessonProgress } from "../../../../src/view/store/lessonProgress.ts";
 import { createViewStore, type ViewState } from "../../../../src/view/store/viewStore.ts";
-import { getNextLessonName } from "../../../../src/view/ui/lessons/lessonNavigation.ts";
+import { parseUrlQuery } from "../../../../src/view/ui/shell/share/urlQuery.ts";
+import { getNextLessonName } from "../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
 import {
   getSavedLectureName,
   parseSavedLecture,
   serializeLecture,
-} from "../../../../src/view/ui/presenter/savedLecture.ts";
-import { getLectureTiming, startLectureClocks } from "../../../../src/view/ui/presenter/timetable.ts";
-import { parseUrlQuery } from "../../../../src/view/ui/share/urlQuery.ts";
+} from "../../../../src/view/ui/teaching/presenter/savedLecture.ts";
+import { getLectureTiming, startLectureClocks } from "../../../../src/view/ui/teaching/presenter/timetable.ts";
 import { lessonNamed } from "../../../support/lessonStops.ts";
 
 const id = "lecture-1";

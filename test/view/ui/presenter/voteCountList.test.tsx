@@ -1,8 +1,8 @@
 // Checks the scale of the vote bars. After a vote, a full bar means that everyone chose that answer.
 import { render, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { VoteCountList } from "../../../../src/view/ui/presenter/VoteCountList.tsx";
-import type { LectureView } from "../../../../src/view/ui/presenter/windowChannel.ts";
+import { VoteCountList } from "../../../../src/view/ui/teaching/presenter/VoteCountList.tsx";
+import type { LectureView } from "../../../../src/view/ui/teaching/presenter/windowChannel.ts";
 
 /** A question with a row for each pair of counts, of the first vote and of the second. */
 function asked(counts: readonly (readonly [first: number | null, second: number | null])[], isVoting = false) {

@@ -12,18 +12,26 @@ import { type Command, createKillCommand } from "../../../../src/model/protocol/
 import { dispatchCommand } from "../../../../src/view/controllers/dispatchCommand.ts";
 import { setReplicationMode } from "../../../../src/view/controllers/replicationMode.ts";
 import { endScript, startLesson, undoRun } from "../../../../src/view/controllers/runLifecycle.ts";
-import { actionById } from "../../../../src/view/ui/actions/actions.ts";
-import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
-import { attachLessonProgress } from "../../../../src/view/ui/lessons/savedProgress.ts";
-import { type PuzzleAttempt, takeBackMove, watchPuzzleAttempts } from "../../../../src/view/ui/puzzle/attempts.ts";
-import { explainPuzzleFailure } from "../../../../src/view/ui/puzzle/explainFailure.ts";
-import { formatGoalMetric, getPuzzleStage } from "../../../../src/view/ui/puzzle/puzzleText.ts";
-import { isLoadedPuzzle } from "../../../../src/view/ui/share/loadedPuzzle.ts";
-import { openFile } from "../../../../src/view/ui/share/openFile.ts";
-import { buildPuzzleLink, deserializePuzzle, loadBuiltInPuzzle } from "../../../../src/view/ui/share/puzzleLoading.ts";
-import { captureOpenRun, openRunContent } from "../../../../src/view/ui/share/runContent.ts";
-import { parseScenarioRun } from "../../../../src/view/ui/share/scenarioFiles.ts";
-import { parseUrlQuery } from "../../../../src/view/ui/share/urlQuery.ts";
+import { isLoadedPuzzle } from "../../../../src/view/ui/files/scenarios/loadedPuzzle.ts";
+import { parseScenarioRun } from "../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
+import { actionById } from "../../../../src/view/ui/shared/actions/actions.ts";
+import { performAction } from "../../../../src/view/ui/shared/actions/performAction.ts";
+import { openFile } from "../../../../src/view/ui/shell/share/openFile.ts";
+import { captureOpenRun, openRunContent } from "../../../../src/view/ui/shell/share/runContent.ts";
+import { parseUrlQuery } from "../../../../src/view/ui/shell/share/urlQuery.ts";
+import { attachLessonProgress } from "../../../../src/view/ui/teaching/lessons/savedProgress.ts";
+import {
+  type PuzzleAttempt,
+  takeBackMove,
+  watchPuzzleAttempts,
+} from "../../../../src/view/ui/teaching/puzzle/attempts.ts";
+import { explainPuzzleFailure } from "../../../../src/view/ui/teaching/puzzle/explainFailure.ts";
+import {
+  buildPuzzleLink,
+  deserializePuzzle,
+  loadBuiltInPuzzle,
+} from "../../../../src/view/ui/teaching/puzzle/puzzleLoading.ts";
+import { formatGoalMetric, getPuzzleStage } from "../../../../src/view/ui/teaching/puzzle/puzzleText.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
 

@@ -9,7 +9,7 @@ import { linkFragment } from "../../../../src/data/link/link.ts";
 import { markAllScripted } from "../../../../src/data/scenarios/scriptedCommands.ts";
 import { firstPageRun, MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
 import { DEFAULT_SHARDS } from "../../../../src/model/protocol/shards.ts";
-import { stripContentParams } from "../../../../src/view/ui/browser/pageUrl.ts";
+import { stripContentParams } from "../../../../src/view/ui/shared/browser/pageUrl.ts";
 import {
   getInitialRunInputs,
   type InitialRun,
@@ -17,9 +17,9 @@ import {
   openRequestedContent,
   resolveInitialRun,
   startAutosaveAndNavigation,
-} from "../../../../src/view/ui/share/initialRun.ts";
-import { pauseAndCaptureRun } from "../../../../src/view/ui/share/runContent.ts";
-import { createBrowserPlatform, getRunSaver, RunSaver } from "../../../../src/view/ui/share/runSaver.ts";
+} from "../../../../src/view/ui/shell/share/initialRun.ts";
+import { pauseAndCaptureRun } from "../../../../src/view/ui/shell/share/runContent.ts";
+import { createBrowserPlatform, getRunSaver, RunSaver } from "../../../../src/view/ui/shell/share/runSaver.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
 import { lessonNamed } from "../../../support/lessonStops.ts";

@@ -8,8 +8,12 @@ import { linkFragment, readLink } from "../../../../src/data/link/link.ts";
 import type { RunContent } from "../../../../src/data/link/runContent.ts";
 import { defaultInputs } from "../../../../src/host/firstRun.ts";
 import { MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
-import { describeSharedRun, openRunContent, pauseAndCaptureRun } from "../../../../src/view/ui/share/runContent.ts";
-import { parseScenarioRun, runToScenarioText } from "../../../../src/view/ui/share/scenarioFiles.ts";
+import { parseScenarioRun, runToScenarioText } from "../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
+import {
+  describeSharedRun,
+  openRunContent,
+  pauseAndCaptureRun,
+} from "../../../../src/view/ui/shell/share/runContent.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { createHeadlessPage as aPage, type HeadlessPage as Page } from "../../../support/headlessPage.ts";
 

@@ -7,8 +7,8 @@ import { loadBuiltInScenario } from "../../../../src/data/scenarios/loadBuiltIn.
 import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
 import { builtInToLoadedScenario } from "../../../../src/view/controllers/builtInScenario.ts";
 import { leaveLessons, startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
-import { openRunContent, pauseAndCaptureRun } from "../../../../src/view/ui/share/runContent.ts";
-import { AUTOSAVE_INTERVAL_MS, RunSaver, type RunSaverPlatform } from "../../../../src/view/ui/share/runSaver.ts";
+import { openRunContent, pauseAndCaptureRun } from "../../../../src/view/ui/shell/share/runContent.ts";
+import { AUTOSAVE_INTERVAL_MS, RunSaver, type RunSaverPlatform } from "../../../../src/view/ui/shell/share/runSaver.ts";
 import { aDrillResult } from "../../../support/drillResults.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
 

@@ -5,10 +5,14 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import { readLink } from "../../../../src/data/link/link.ts";
 import type { LoadedScenario } from "../../../../src/view/store/uiState.ts";
-import { isReachableByOthers } from "../../../../src/view/ui/browser/pageUrl.ts";
-import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
-import { buildEmbedHtml } from "../../../../src/view/ui/share/ShareDialog.tsx";
-import { buildBuiltInQuery, chooseShareTarget, parsePublicUrl } from "../../../../src/view/ui/share/shareTarget.ts";
+import { isReachableByOthers } from "../../../../src/view/ui/shared/browser/pageUrl.ts";
+import { buildEmbedHtml } from "../../../../src/view/ui/shell/share/ShareDialog.tsx";
+import {
+  buildBuiltInQuery,
+  chooseShareTarget,
+  parsePublicUrl,
+} from "../../../../src/view/ui/shell/share/shareTarget.ts";
+import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { aFrame } from "../../../support/frames.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 

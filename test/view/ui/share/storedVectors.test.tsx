@@ -3,8 +3,8 @@ import "fake-indexeddb/auto";
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import { listStoredVectors, storeVectors } from "../../../../src/view/ui/importVectors/storedVectors.ts";
-import { StoredVectorsList } from "../../../../src/view/ui/share/StoredVectorsList.tsx";
+import { listStoredVectors, storeVectors } from "../../../../src/view/ui/files/importVectors/storedVectors.ts";
+import { StoredVectorsList } from "../../../../src/view/ui/shell/share/StoredVectorsList.tsx";
 import { readVectorTable, sampleNumpyFile } from "../../../support/sampleVectorFiles.ts";
 
 it("lists saved vectors, and deletes them after confirmation", async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { transformPath } from "../../../../src/view/ui/imageExport/straightPaths.ts";
+import { transformPath } from "../../../../src/view/ui/files/imageExport/straightPaths.ts";
 
 it.each([
   ["M1,2 3,4", "M12.0 6.0L16.0 12.0"],

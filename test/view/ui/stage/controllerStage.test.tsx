@@ -9,7 +9,7 @@ import { applyPreset } from "../../../../src/data/scenarios/presetConfig.ts";
 import { type ControllerFrame, DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import { initialMembers } from "../../../../src/model/protocol/membership.ts";
-import { describeCountdown, formatReplicaRanges } from "../../../../src/view/ui/draw/controllerText.ts";
+import { describeCountdown, formatReplicaRanges } from "../../../../src/view/ui/drawing/figures/controllerText.ts";
 import { aConfig, aFlight, aReplica, healthyTrio, r1, r2, r3, r4, r6, r7 } from "../../../support/frames.ts";
 import { chooseMenuItem } from "../../../support/menus.ts";
 import { renderStage } from "../../../support/renderApp.tsx";

@@ -1,7 +1,7 @@
 // Tests the caption on the vote that decides an election.
 import { describe, expect, it } from "vitest";
 import { term } from "../../../../src/base/ids.ts";
-import { decidingVoteCaption } from "../../../../src/view/ui/draw/decidingVote.ts";
+import { decidingVoteCaption } from "../../../../src/view/ui/drawing/figures/decidingVote.ts";
 import { aFlight, aLostFlight, electionOfFive, healthyTrio, r1, r2, r3 } from "../../../support/frames.ts";
 
 const now = electionOfFive.virtualNow;

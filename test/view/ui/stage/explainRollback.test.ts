@@ -5,7 +5,10 @@ import { logIndex, term } from "../../../../src/base/ids.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../../src/view/store/frameCollector.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
-import { buildRollbackQuery, explainRollbackEntries } from "../../../../src/view/ui/stage/explainRollback.ts";
+import {
+  buildRollbackQuery,
+  explainRollbackEntries,
+} from "../../../../src/view/ui/views/cluster/stage/explainRollback.ts";
 import { aFrame, aReplica, aStrip, indicesFrom, leading, r1, r2, r3 } from "../../../support/frameBuilders.ts";
 import { lost } from "../../store/eventFixtures.ts";
 

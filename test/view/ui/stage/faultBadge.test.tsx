@@ -4,8 +4,8 @@ import { present } from "../../../../src/base/assert.ts";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import { computeFullLayout } from "../../../../src/view/layout/fullLayout.ts";
 import { centreOf, distance, distanceToBox, overlapArea } from "../../../../src/view/layout/geometry.ts";
-import { createReplicaElement } from "../../../../src/view/ui/draw/replicaElement.ts";
-import { placePins } from "../../../../src/view/ui/lessons/LessonMarkers.tsx";
+import { createReplicaElement } from "../../../../src/view/ui/drawing/figures/replicaElement.ts";
+import { placePins } from "../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
 import { buildLayoutInput } from "../../../support/layoutChecks.ts";
 
 it.each([

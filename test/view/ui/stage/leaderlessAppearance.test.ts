@@ -1,8 +1,8 @@
 // Tests the item cell shapes and coordinator colours of leaderless clusters.
 import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { coordinatorHue } from "../../../../src/view/ui/draw/coordinatorHues.ts";
-import { type ItemCellState, itemCellPaths } from "../../../../src/view/ui/draw/itemShapes.ts";
+import { coordinatorHue } from "../../../../src/view/ui/drawing/figures/coordinatorHues.ts";
+import { type ItemCellState, itemCellPaths } from "../../../../src/view/ui/drawing/figures/itemShapes.ts";
 import { aConfig, r1, r2, r7, r8 } from "../../../support/frames.ts";
 
 const LOOKS: readonly ItemCellState[] = ["everywhere", "taken", "newest", "conflict", "outdated", "missing"];

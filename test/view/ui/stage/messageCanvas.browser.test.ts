@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import { micros } from "../../../../src/base/units.ts";
 import { computeFullLayout } from "../../../../src/view/layout/fullLayout.ts";
-import { MessageCanvas } from "../../../../src/view/ui/draw/messageCanvas.ts";
-import { readPalette } from "../../../../src/view/ui/draw/palette.ts";
+import { MessageCanvas } from "../../../../src/view/ui/drawing/figures/messageCanvas.ts";
+import { readPalette } from "../../../../src/view/ui/drawing/figures/palette.ts";
 import { aFlight, aFrame, aLostFlight, r1, r2 } from "../../../support/frames.ts";
 
 it("moves a lost message's burst with its link while paused", () => {

@@ -1,8 +1,11 @@
 // Tests the text about lost and queued writes on a replica's card.
 import { expect, it } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
-import { detailedCardText, simpleCardText } from "../../../../src/view/ui/draw/replicaCardText.ts";
-import { buildClusterContext, buildReplicaViewModel } from "../../../../src/view/ui/draw/replicaViewModel.ts";
+import { detailedCardText, simpleCardText } from "../../../../src/view/ui/drawing/figures/replicaCardText.ts";
+import {
+  buildClusterContext,
+  buildReplicaViewModel,
+} from "../../../../src/view/ui/drawing/figures/replicaViewModel.ts";
 import { aFrame, aReplica, aStrip, calmCounters, leading, r1, r2 } from "../../../support/frameBuilders.ts";
 
 function cardTexts(

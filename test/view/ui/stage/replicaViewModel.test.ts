@@ -2,7 +2,10 @@
 import { expect, it } from "vitest";
 import { logIndex, replicaId } from "../../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../src/base/units.ts";
-import { buildClusterContext, buildReplicaViewModel } from "../../../../src/view/ui/draw/replicaViewModel.ts";
+import {
+  buildClusterContext,
+  buildReplicaViewModel,
+} from "../../../../src/view/ui/drawing/figures/replicaViewModel.ts";
 import { aFrame, aReplica, leading } from "../../../support/frames.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];

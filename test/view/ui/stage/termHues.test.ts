@@ -10,8 +10,8 @@ import {
   listGreyTerms,
   stableTermHues,
   stageHues,
-} from "../../../../src/view/ui/draw/termHues.ts";
-import { buildLegendContent } from "../../../../src/view/ui/stage/legendContent.ts";
+} from "../../../../src/view/ui/drawing/figures/termHues.ts";
+import { buildLegendContent } from "../../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import { aFrame, aReplica, r1, r2 } from "../../../support/frames.ts";
 import { lessonNamed, lessonStops } from "../../../support/lessonStops.ts";
 

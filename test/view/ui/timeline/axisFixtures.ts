@@ -13,8 +13,8 @@ import {
   timeToX,
   zoomTimeView,
 } from "../../../../src/view/layout/timeWindow.ts";
-import type { Palette } from "../../../../src/view/ui/draw/palette.ts";
-import type { AxisPaintData } from "../../../../src/view/ui/timeline/axisPaintData.ts";
+import type { Palette } from "../../../../src/view/ui/drawing/figures/palette.ts";
+import type { AxisPaintData } from "../../../../src/view/ui/shell/timeline/axisPaintData.ts";
 import { aLeadership, r1, r2 } from "../../../support/frameBuilders.ts";
 
 /** The state that steps change and paint data is built from. */

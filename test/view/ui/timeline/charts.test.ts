@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { DEFAULT_LANES, fullRows } from "../../../../src/view/layout/timelineRows.ts";
-import { findPeaks } from "../../../../src/view/ui/timeline/chartFrame.ts";
+import { findPeaks } from "../../../../src/view/ui/shell/timeline/chartFrame.ts";
 
 describe("the heights of the charts", () => {
   it("are at least 40 px, also beside the recall lane", () => {

@@ -4,7 +4,7 @@ import { seconds } from "../../../../src/base/units.ts";
 import { compactRows } from "../../../../src/view/layout/timelineRows.ts";
 import { createEmptyRunState } from "../../../../src/view/store/runState.ts";
 import { selectVisibleMetrics } from "../../../../src/view/store/toolbarMetrics.ts";
-import { describeLongestLag } from "../../../../src/view/ui/timeline/compactLagLane.ts";
+import { describeLongestLag } from "../../../../src/view/ui/shell/timeline/compactLagLane.ts";
 
 const samples = [0, 0.4, 1.4, 2.4, 0].map((lag, at) => ({
   at: seconds(at),

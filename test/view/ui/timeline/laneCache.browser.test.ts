@@ -4,8 +4,8 @@ import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { fullRows } from "../../../../src/view/layout/timelineRows.ts";
-import { LaneCache } from "../../../../src/view/ui/timeline/laneCache.ts";
-import { paintAxis } from "../../../../src/view/ui/timeline/paintAxis.ts";
+import { LaneCache } from "../../../../src/view/ui/shell/timeline/laneCache.ts";
+import { paintAxis } from "../../../../src/view/ui/shell/timeline/paintAxis.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { anyStep, buildPaintData, longHistory, NO_HISTORY, TEST_PALETTE, WIDTH } from "./axisFixtures.ts";
 

@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { millis } from "../../../../src/base/units.ts";
-import type { AxisPaintData, LaneContext } from "../../../../src/view/ui/timeline/axisPaintData.ts";
-import type { CachedLane } from "../../../../src/view/ui/timeline/cachedLane.ts";
-import { type LaneRepaint, planLaneRepaint } from "../../../../src/view/ui/timeline/laneInvalidation.ts";
-import { buildCachedLanes } from "../../../../src/view/ui/timeline/paintAxis.ts";
+import type { AxisPaintData, LaneContext } from "../../../../src/view/ui/shell/timeline/axisPaintData.ts";
+import type { CachedLane } from "../../../../src/view/ui/shell/timeline/cachedLane.ts";
+import { type LaneRepaint, planLaneRepaint } from "../../../../src/view/ui/shell/timeline/laneInvalidation.ts";
+import { buildCachedLanes } from "../../../../src/view/ui/shell/timeline/paintAxis.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { type AxisHistory, type AxisStep, anyStep, buildPaintData, longHistory, WIDTH } from "./axisFixtures.ts";
 

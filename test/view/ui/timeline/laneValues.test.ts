@@ -8,8 +8,12 @@ import { attachMonitor } from "../../../../src/model/observers/monitor.ts";
 import { sampleLeaderlessLag } from "../../../../src/model/observers/replicationLag.ts";
 import { DEFAULT_LANES, fullRows } from "../../../../src/view/layout/timelineRows.ts";
 import { EMPTY_LANES } from "../../../../src/view/store/timeSeries.ts";
-import { AXIS_KINDS } from "../../../../src/view/ui/timeline/axisKinds.ts";
-import { describeLaneValues, formatLaneValues, readLanesAt } from "../../../../src/view/ui/timeline/laneValues.ts";
+import { AXIS_KINDS } from "../../../../src/view/ui/drawing/timeAxis/axisKinds.ts";
+import {
+  describeLaneValues,
+  formatLaneValues,
+  readLanesAt,
+} from "../../../../src/view/ui/drawing/timeAxis/laneValues.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leaderlessRuns.ts";
 

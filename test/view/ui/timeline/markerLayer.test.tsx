@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { millis } from "../../../../src/base/units.ts";
 import type { LaneMark } from "../../../../src/view/store/runState.ts";
-import { MarkerLayer } from "../../../../src/view/ui/timeline/markerLayer.ts";
+import { MarkerLayer } from "../../../../src/view/ui/shell/timeline/markerLayer.ts";
 import { r1 } from "../../../support/frames.ts";
 
 const at = millis(1_000);

@@ -10,7 +10,7 @@ import {
   describeOutagesAt,
   listOutageLabels,
   selectVisibleOutages,
-} from "../../../../src/view/ui/timeline/outageBars.ts";
+} from "../../../../src/view/ui/drawing/timeAxis/outageBars.ts";
 import { compileInputs } from "../../../support/compileInputs.ts";
 import { r2 } from "../../../support/frames.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
-import { layoutEndLabels } from "../../../../src/view/ui/timeline/replicaLines.ts";
+import { layoutEndLabels } from "../../../../src/view/ui/shell/timeline/replicaLines.ts";
 
 describe("names at the ends of lines", () => {
   it("are placed where the lines end", () => {

@@ -5,7 +5,7 @@ import { logIndex, type ReplicaId, term } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
-import { TimePanel } from "../../../../src/view/ui/timeline/TimePanel.tsx";
+import { TimePanel } from "../../../../src/view/ui/shell/timeline/TimePanel.tsx";
 import { aFrame, aLeadership, aReplica, leading, r1, r2, r3 } from "../../../support/frames.ts";
 import { mockDesktopViewport, mockPhoneViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";

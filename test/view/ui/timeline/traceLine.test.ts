@@ -1,7 +1,7 @@
 // Tests that skipping redundant points does not change a lane's line.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type LineShape, traceLine } from "../../../../src/view/ui/timeline/traceLine.ts";
+import { type LineShape, traceLine } from "../../../../src/view/ui/shell/timeline/traceLine.ts";
 
 type Step = readonly ["move" | "line", number, number];
 

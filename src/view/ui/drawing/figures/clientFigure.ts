@@ -1,0 +1,171 @@
+/** A client on the stage: a box with its open requests, and the result of the last request. */
+
+import { type Micros, micros } from "../../../../base/units.ts";
+import type { ClientFrame, OperationFrame } from "../../../../model/protocol/frame.ts";
+import type { ClientLayout } from "../../../layout/stageLayout.ts";
+import { CLIENT_NAME_WIDTHS, type StageSizes } from "../../../layout/stageSizes.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatClientName } from "../../../narration/storyPhrases.ts";
+import { describeDuration } from "../../../store/format.ts";
+import {
+  appendHtml,
+  appendSvg,
+  setVisible,
+  writeAttribute,
+  writeAttributes,
+  writeBox,
+  writeStyle,
+  writeText,
+} from "./domUpdates.ts";
+import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
+
+/** SVG path data for each state of the last request. */
+const STATUS_ICONS = {
+  none: "",
+  open: "M-3.5 0h.1M0 0h.1M3.5 0h.1",
+  good: "M-3.6 .2L-1.1 2.8L3.6-2.6",
+  empty: "M-3 3L3-3",
+  unknown: "M-2.2-1.6A2.3 2.3 0 1 1 .8 .6Q0 1 0 1.9M0 4.2v.1",
+  redirected: "M-4 3V-1.5H4M1.4-4L4-1.5L1.4 1",
+  failed: "M-3.5 0H3.5",
+} as const;
+
+interface Outcome {
+  readonly words: string;
+  readonly sign: keyof typeof STATUS_ICONS;
+}
+
+/** The text and the sign that the stage shows for a client. */
+interface ClientSummary extends Outcome {
+  readonly what: string;
+  readonly accessibleName: string;
+}
+
+/**
+ * Picks the request to show: the pending write, unless another write finished after it began, or else the last request.
+ */
+function mainRequest({ last, openWrite }: ClientFrame): OperationFrame | undefined {
+  const isWrite = last?.what === "put" || last?.what === "delete";
+  const isNews = isWrite && openWrite !== undefined && (last.endedAt ?? 0) >= openWrite.askedAt;
+  return isNews ? last : (openWrite ?? last);
+}
+
+/**
+ * Describes a client's most relevant request. A read-your-writes violation takes priority. `redirectedBy` names a
+ * replica that is currently redirecting the client.
+ */
+export function summariseClient(
+  client: ClientFrame,
+  redirectedBy: string | undefined,
+  clientTimeout: Micros,
+): ClientSummary {
+  const { clientId, open } = client;
+  const missed = describeMissedWrite(client);
+  const last = missed === undefined ? mainRequest(client) : client.last;
+  const named = `${formatClientName(clientId)}, ${open} active`;
+  if (last === undefined) return { what: "", words: "", sign: "none", accessibleName: named };
+  const what = last.id === "" || last.what === "search" ? last.what : `${last.what} ${last.id}`;
+  const told = missed ?? outcome(last, redirectedBy, clientTimeout);
+  return { what, ...told, accessibleName: `${named}, ${what}: ${told.words}` };
+}
+
+/** Describes a response that does not reflect the client's own acknowledged write. */
+function describeMissedWrite({ last, missed }: ClientFrame): Outcome | undefined {
+  const isAnswer = last?.outcome === "answered" || last?.outcome === "empty";
+  if (missed === undefined || !isAnswer) return undefined;
+  const found = missed.deleted ? "missed its delete" : "missed its write";
+  return { words: `${found} from ${describeDuration(missed.age)} ago`, sign: "empty" };
+}
+
+function outcome(
+  { outcome: kind, target, askedAt, endedAt }: OperationFrame,
+  redirectedBy: string | undefined,
+  timeout: Micros,
+): Outcome {
+  const by = shownName(target);
+  const took = endedAt === undefined ? "" : ` in ${describeDuration(micros(Math.max(0, endedAt - askedAt)))}`;
+  switch (kind) {
+    case "open":
+      if (redirectedBy !== undefined) return { words: `redirected by ${redirectedBy}`, sign: "redirected" };
+      return { words: `waiting for ${by}`, sign: "open" };
+    case "acknowledged":
+      return { words: `acknowledged${took}`, sign: "good" };
+    case "answered":
+      return { words: `${by} answered${took}`, sign: "good" };
+    case "empty":
+      return { words: `${by} found nothing`, sign: "empty" };
+    case "unknown":
+      return { words: `no reply in ${describeDuration(timeout)}: unknown`, sign: "unknown" };
+    case "failed":
+      return { words: "rejected, nothing written", sign: "failed" };
+  }
+}
+
+interface ClientView {
+  readonly client: ClientFrame;
+  readonly story: ClientSummary;
+  readonly isSelected: boolean;
+  readonly isFocusStop: boolean;
+  readonly realNow: number;
+  readonly isUnhurried: boolean;
+}
+
+/** The heights needed for two lines of text, a normal-size name and a small name. */
+const MIN_HEIGHTS = { open: 40, name: 24, smallName: 15 };
+
+/** Throttles text changes so that they can be read. */
+const TEXT_UPDATE_INTERVAL_MS = 700;
+
+/** Appends an element that shows a client's name, last request and status icon. */
+export function createClientFigure(parent: Element, clientId: ClientFrame["clientId"]) {
+  const element = appendHtml(parent, "div", "stage-client", { ...MENU_BUTTON_ATTRIBUTES, "data-client": clientId });
+  // The client's accessible name already has the same information.
+  const seen = { "aria-hidden": "true" };
+  const name = appendHtml(element, "span", "bold", seen);
+  const open = appendHtml(element, "span", "quiet small", seen);
+  const words = appendHtml(element, "span", "stage-client-words small", seen);
+  const what = appendHtml(words, "span", "faint");
+  const outcome = appendHtml(words, "span", "");
+  const sign = appendSvg(element, "svg", "stage-sign", { ...seen, viewBox: "-9 -9 18 18", "stroke-linecap": "round" });
+  const signPath = appendSvg(sign, "path", "", { "stroke-width": 1.8 });
+  let isPlaced = false;
+  let wordedAt = Number.NEGATIVE_INFINITY;
+
+  const place = ({ pill, label, align, touch }: ClientLayout, sizes: StageSizes) => {
+    isPlaced = true;
+    // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
+    // its home.
+    writeStyle(element, "transform", `translate(${Math.round(pill.x)}px, ${Math.round(pill.y)}px)`);
+    writeStyle(element, "--touch", `${touch}px`);
+    writeBox(element, { width: pill.width, height: pill.height });
+    const isPlain = sizes.detail === "plain";
+    const hasFullName = pill.width >= CLIENT_NAME_WIDTHS.small;
+    const isSmall = pill.height < MIN_HEIGHTS.name || (hasFullName && pill.width < CLIENT_NAME_WIDTHS.normal);
+    writeAttributes(element, {
+      // If the text does not fit next to the client, show it on hover.
+      "data-words": label === undefined ? "asked" : "always",
+      "data-align": align,
+      "data-small": isSmall ? "" : undefined,
+    });
+    writeBox(words, { x: label && label.x - pill.x, y: label && label.y - pill.y, width: label?.width });
+    setVisible(name, pill.height >= MIN_HEIGHTS.smallName);
+    setVisible(open, !isPlain && pill.height >= MIN_HEIGHTS.open);
+    writeText(name, hasFullName ? formatClientName(clientId) : shownName(clientId));
+  };
+
+  const draw = ({ client, story, isSelected, isFocusStop, realNow, isUnhurried }: ClientView) => {
+    if (!isPlaced) return;
+    writeAttribute(element, "data-selected", isSelected ? "" : undefined);
+    writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
+    if (!isUnhurried && realNow - wordedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= wordedAt) return;
+    wordedAt = realNow;
+    writeText(open, `${client.open} active`);
+    writeAttribute(element, "aria-label", story.accessibleName);
+    writeText(what, story.what);
+    writeText(outcome, story.words);
+    setVisible(sign, story.sign !== "none");
+    writeAttribute(signPath, "d", STATUS_ICONS[story.sign]);
+  };
+
+  return { place, draw, remove: () => element.remove() };
+}

@@ -1,0 +1,344 @@
+/**
+ * Renders the stage in three layers: SVG for links and partitions, HTML for labels, clients and replicas, and a canvas
+ * for messages. `draw` runs every frame and updates only what changed. The layout is cached until its inputs change.
+ */
+
+import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
+import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
+import type { Point } from "../../../layout/geometry.ts";
+import { type LinkLayout, selectReadableRates } from "../../../layout/linkLabels.ts";
+import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/linkState.ts";
+import { isInFlight, locateMessage } from "../../../layout/messagePositions.ts";
+import type { ReplicaDrag } from "../../../layout/replicaDistances.ts";
+import { buildStageInput, layoutKey, type ReservedPlaces } from "../../../layout/stageInput.ts";
+import {
+  type ClientLayout,
+  computeStageLayout,
+  type StageLayout,
+  undirectedLinkKey,
+} from "../../../layout/stageLayout.ts";
+import type { StageScope, StageSize } from "../../../layout/stageSizes.ts";
+import { TrafficEstimator } from "../../../layout/trafficEstimator.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import type { StoryTrace } from "../../../narration/selectStory.ts";
+import type { Withheld } from "../../../store/indexState.ts";
+import { filterVoters, isVotingMember, withCurrentMembers } from "../../../store/membershipView.ts";
+import type { Selection } from "../../../store/viewStore.ts";
+import { createClientFigure, summariseClient } from "./clientFigure.ts";
+import type { createControllerFigure } from "./controllerFigure.ts";
+import type { ControllerAlias } from "./controllerText.ts";
+import { appendHtml, appendSvg, writeAttribute } from "./domUpdates.ts";
+import { FigureSet } from "./figureSet.ts";
+import { createLinkFigure } from "./linkFigure.ts";
+import { listMachineFaults } from "./machineFaults.ts";
+import { MessageCanvas } from "./messageCanvas.ts";
+import type { Palette } from "./palette.ts";
+import type { createPartitionFigure } from "./partitionFigure.ts";
+import type { createQuorumArcFigure } from "./quorumArcFigure.ts";
+import type { createRegionFigure } from "./regionFigure.ts";
+import { ReplicaFigures } from "./replicaFigures.ts";
+import { findLiveLeader } from "./replicaViewModel.ts";
+import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
+import { stageHues } from "./termHues.ts";
+
+/** UI state that affects the stage but is not part of the run. */
+export interface StageUiState {
+  readonly selection: Selection | undefined;
+  readonly hovered: ReplicaId | undefined;
+  /** Id of the message under the pointer, in this or another picture. */
+  readonly message: number | undefined;
+  readonly focusStops: TabStops;
+  /** Keys of the links that the partition line being drawn would block. */
+  readonly threatened: ReadonlySet<string>;
+  readonly scope: StageScope;
+  /** True while the narration refers to the logs, whose cells then show their terms. */
+  readonly readsLogs: boolean;
+  /** Past events that the narration still mentions, such as a healed partition. */
+  readonly trace?: StoryTrace | undefined;
+  /** The client whose results window is open. */
+  readonly watched?: ClientId | undefined;
+  readonly reserved?: ReservedPlaces | undefined;
+  readonly controllerAlias?: ControllerAlias | undefined;
+  readonly pull?: ReplicaDrag | undefined;
+  /** What the index indicators must not reveal. */
+  readonly withheld?: Withheld;
+}
+
+/** The roving tab stop of each group: a replica id, a link key and a client id. */
+export interface TabStops {
+  readonly replica: number;
+  readonly link: string;
+  readonly client: number;
+}
+
+/** Size, colours and other conditions with which the stage is drawn. */
+interface StageView {
+  readonly size: StageSize;
+  readonly palette: Palette;
+  readonly resolution: number;
+  readonly isStill: boolean;
+  readonly isTouch: boolean;
+  readonly realNow: number;
+}
+
+/** Playback speed up to which even very short states are shown. At higher speeds they must last for some time. */
+const MAX_SLOW_RATE = 0.12;
+
+/** Draws the whole stage, frame by frame. */
+export class ClusterFigure {
+  readonly #surface: HTMLElement;
+  readonly #svg: SVGSVGElement;
+  readonly #regions: ReturnType<typeof createRegionFigure> | undefined;
+  readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
+  readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
+  readonly #wall: ReturnType<typeof createPartitionFigure> | undefined;
+  readonly #healed: ReturnType<typeof createPartitionFigure> | undefined;
+  readonly #flights: MessageCanvas;
+  readonly #traffic = new TrafficEstimator();
+  readonly #links: FigureSet<LinkLayout, ReturnType<typeof createLinkFigure>>;
+  readonly #clients: FigureSet<ClientLayout, ReturnType<typeof createClientFigure>>;
+  readonly #replicas: ReplicaFigures;
+  readonly #changing: typeof LAZY_STAGE_FEATURES | undefined;
+  readonly #movement: InstanceType<typeof LAZY_STAGE_FEATURES.RingMovement> | undefined;
+  #layoutKey = "";
+  #layout: StageLayout | undefined;
+  #last: { runId: number; virtualNow: number; realNow: number } | undefined;
+
+  /**
+   * Replaces the content of `surface`. Without the lazily loaded `changing`, only a leader-based cluster can
+   * be drawn, and without its controller, non-voters, regions, partitions and quorum arc.
+   */
+  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, changing?: typeof LAZY_STAGE_FEATURES) {
+    surface.replaceChildren();
+    const svg = appendSvg(surface, "svg", "stage-drawing");
+    const nodes = appendHtml(surface, "div", "stage-nodes");
+    const group = (label: string) => appendHtml(nodes, "div", "", { role: "group", "aria-label": label });
+    // The SVG elements of links and regions already have accessible names.
+    const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
+    this.#surface = surface;
+    this.#svg = svg;
+    this.#regions = changing?.createRegionFigure(svg, labels);
+    this.#controller = changing?.createControllerFigure(svg, labels, nodes);
+    this.#wait = changing?.createQuorumArcFigure(svg);
+    const links = appendSvg(svg, "g", "", { role: "group", "aria-label": "Links" });
+    this.#links = new FigureSet(
+      ({ from, to }) => undirectedLinkKey(from, to),
+      ({ from, to }) => createLinkFigure(links, labels, from, to),
+    );
+    this.#healed = changing?.createPartitionFigure(svg, true);
+    this.#wall = changing?.createPartitionFigure(svg);
+    const clients = group("Clients");
+    this.#clients = new FigureSet(
+      ({ clientId }) => clientId,
+      ({ clientId }) => createClientFigure(clients, clientId),
+    );
+    const replicas = group("Replicas");
+    this.#replicas = new ReplicaFigures(replicas, changing);
+    this.#changing = changing;
+    this.#movement = changing && new changing.RingMovement(surface, replicas, [svg, labels, canvas]);
+    this.#flights = new MessageCanvas(canvas);
+  }
+
+  /** The layout of the last frame that was drawn. */
+  get layout(): StageLayout | undefined {
+    return this.#layout;
+  }
+
+  /** True while links show numbers instead of single messages. */
+  get tooQuick(): boolean {
+    return this.#last !== undefined && this.#traffic.tooQuick;
+  }
+
+  /** The message nearest to `at`, within `reach` CSS pixels. Undefined while links show numbers instead of messages. */
+  flightAt(frame: Frame, at: Point, reach: number): MessageFrame | undefined {
+    const layout = this.#layout;
+    if (layout === undefined || (frame.playing && this.#traffic.tooQuick)) return undefined;
+    let nearest: MessageFrame | undefined;
+    let least = reach;
+    for (const flight of frame.flights) {
+      const path = isInFlight(flight, frame.virtualNow) ? layout.pathBetween(flight.from, flight.to) : undefined;
+      if (path === undefined) continue;
+      const place = locateMessage(path, flight, frame.virtualNow);
+      const distance = Math.hypot(place.x - at.x, place.y - at.y);
+      if (distance <= least) [nearest, least] = [flight, distance];
+    }
+    return nearest;
+  }
+
+  draw(whole: Frame, view: StageView, interest: StageUiState): void {
+    const frame = withCurrentMembers(whole);
+    const layout = this.#layoutFor(frame, view, interest);
+    const underWay = frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
+    this.#observe(frame, underWay, view.realNow);
+    const isUnhurried = !frame.playing || frame.playbackRate <= MAX_SLOW_RATE;
+    const tooQuick = frame.playing && this.#traffic.tooQuick;
+    this.#controller?.draw(frame, layout, interest.selection?.kind === "controller", interest.controllerAlias);
+    this.#wait?.draw(layout, frame);
+    this.#drawLinks(frame, underWay, layout, interest, tooQuick);
+    this.#drawClients(frame, interest, view.realNow, isUnhurried);
+    this.#drawReplicas(frame, layout, interest, view, isUnhurried);
+    this.#movement?.start();
+    const selected = interest.selection?.kind === "message" ? interest.selection.flight : undefined;
+    this.#flights.draw(frame, layout, {
+      ...view,
+      tooQuick,
+      hues: stageHues(frame),
+      chosen: interest.message ?? selected,
+    });
+  }
+
+  #layoutFor(
+    frame: Frame,
+    view: StageView,
+    { scope, watched, trace, readsLogs, pull, reserved }: StageUiState,
+  ): StageLayout {
+    const faulty = frame.replicas.flatMap((replica) =>
+      listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
+    );
+    const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
+    const shown = buildStageInput(frame, scope, watched);
+    const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
+    const controller = this.#controller?.buildInput(frame, view.size, reserved?.total ?? members.ring.length);
+    const cast = {
+      ...members,
+      ...controller,
+      ...told,
+      feeder: members.outside?.length ? findLiveLeader(frame) : undefined,
+    };
+    const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
+    if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
+    const layout = (this.#changing?.wholeLayout ?? computeStageLayout)(view.size, cast);
+    const isSameRun = this.#last?.runId === frame.runId;
+    this.#movement?.prepare(cast, isSameRun && !view.isStill);
+    this.#layoutKey = key;
+    this.#layout = layout;
+    writeAttribute(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
+    writeAttribute(this.#surface, "data-crowd", layout.isCrowd ? "" : undefined);
+    this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
+    this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout.sizes));
+    this.#regions?.draw(layout.regions);
+    this.#wall?.draw(layout.wall);
+    this.#healed?.draw(layout.healed);
+    return layout;
+  }
+
+  #observe(frame: Frame, underWay: readonly MessageFrame[], realNow: number): void {
+    const last = this.#last;
+    if (last === undefined || last.runId !== frame.runId || frame.virtualNow < last.virtualNow) this.#traffic.forget();
+    const elapsed = last === undefined ? 0 : (realNow - last.realNow) / 1000;
+    this.#traffic.observe(underWay, elapsed, frame.playbackRate, frame.playing);
+    this.#last = { runId: frame.runId, virtualNow: frame.virtualNow, realNow };
+  }
+
+  #drawLinks(
+    frame: Frame,
+    underWay: readonly MessageFrame[],
+    layout: StageLayout,
+    { selection, focusStops, threatened }: StageUiState,
+    tooQuick: boolean,
+  ): void {
+    const busy = new Set(underWay.map(({ from, to }) => undirectedLinkKey(from, to)));
+    const cuts = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
+    const isCut = (from: Address, to: Address) => cuts.has(`${from}-${to}`);
+    const selected = selection?.kind === "link" ? undirectedLinkKey(selection.from, selection.to) : "";
+    const links = layout.links.map((link) => {
+      const { from, to, gap, extra } = link;
+      const key = undirectedLinkKey(from, to);
+      const perSecond = tooQuick ? this.#traffic.rateOf(key) : 0;
+      return { ...link, key, perSecond, state: linkState(frame, isCut, from, to, gap, extra) };
+    });
+    const readable = tooQuick ? linksShowingRate(links, findLiveLeader(frame)) : undefined;
+    const isWhole = createSolidLinkTest(links);
+    for (const link of links) {
+      const { key, state, perSecond } = link;
+      this.#links.of(key)?.draw({
+        state,
+        isWhole: isWhole(link),
+        carries: tooQuick ? perSecond > 0 : busy.has(key),
+        perSecond,
+        tellsRate: readable?.has(link) === true,
+        isSelected: key === selected,
+        isFocusStop: key === focusStops.link,
+        isThreatened: threatened.has(key),
+      });
+    }
+  }
+
+  #drawClients(frame: Frame, { selection, focusStops }: StageUiState, realNow: number, isUnhurried: boolean): void {
+    const selected = selection?.kind === "client" ? selection.clientId : 0;
+    for (const client of frame.clients) {
+      const { clientId } = client;
+      this.#clients.of(clientId)?.draw({
+        client,
+        story: summariseClient(client, redirectorOf(frame.flights, clientId), frame.config.workload.clientTimeout),
+        isSelected: clientId === selected,
+        isFocusStop: clientId === focusStops.client,
+        realNow,
+        isUnhurried,
+      });
+    }
+  }
+
+  #drawReplicas(
+    frame: Frame,
+    layout: StageLayout,
+    { selection, hovered, focusStops, trace, withheld }: StageUiState,
+    { isStill, realNow }: StageView,
+    isUnhurried: boolean,
+  ): void {
+    const selected = selection?.kind === "replica" ? selection.replicaId : 0;
+    const attentionOf = (replicaId: ReplicaId) => ({
+      isSelected: replicaId === selected,
+      isOpen: replicaId === selected || hovered === replicaId,
+      isFocusStop: replicaId === focusStops.replica,
+      gone: trace?.gone?.from === replicaId ? trace.gone.count : 0,
+      glides: isUnhurried && !isStill,
+      realNow,
+      isUnhurried,
+      isStill: !frame.playing,
+    });
+    this.#replicas.draw(frame, layout, attentionOf, withheld);
+  }
+}
+
+/** A link with its state and its messages per virtual second. */
+interface DrawnLink extends LinkLayout {
+  readonly state: LinkState;
+  readonly perSecond: number;
+}
+
+/** Selects the links whose rate label fits, the leader's first. Fault and distance labels take priority. */
+function linksShowingRate(links: readonly DrawnLink[], leader: ReplicaId | undefined): ReadonlySet<DrawnLink> {
+  const isOfLeader = ({ from, to }: DrawnLink) => !isClient(from) && (from === leader || to === leader);
+  const isTold = ({ state, tellsGap }: DrawnLink) => tellsGap === true || linkLabel(state) !== "";
+  // Pings can be seconds apart, which is too rare to estimate a rate.
+  const busy = links.filter((link) => link.perSecond > 0 && link.to !== CONTROLLER && !isTold(link));
+  const inTurn = [...busy.filter(isOfLeader), ...busy.filter((link) => !isOfLeader(link))];
+  return selectReadableRates(inTurn, links.filter(isTold));
+}
+
+function redirectorOf(flights: readonly MessageFrame[], client: Address): string | undefined {
+  const redirect = flights.find((flight) => flight.shape === "redirect" && flight.to === client);
+  return redirect === undefined || isClient(redirect.from) ? undefined : shownName(redirect.from);
+}
+
+/** Keeps each tab stop in `known` that is still on the stage, and otherwise uses the first element of its group. */
+export function resolveTabStops(frame: Frame, known?: TabStops): TabStops {
+  const voters = filterVoters(frame.replicas).map(({ replicaId }) => replicaId);
+  const clients = frame.clients.map(({ clientId }) => clientId);
+  const linked = frame.controller ? [...voters, CONTROLLER] : voters;
+  const [a, b] = linked;
+  const first = { replica: a ?? 0, link: a && b ? undirectedLinkKey(a, b) : "", client: clients[0] ?? 0 };
+  if (known === undefined) return first;
+  const there = new Set<number>(
+    frame.replicas.flatMap((one) =>
+      isVotingMember(one) || (one.alive && one.membership !== "left") ? [one.replicaId] : [],
+    ),
+  );
+  const drawn = new Set<number>([...linked, ...clients]);
+  return {
+    replica: there.has(known.replica) ? known.replica : first.replica,
+    link: known.link.split("-").every((end) => drawn.has(Number(end))) ? known.link : first.link,
+    client: clients.some((id) => id === known.client) ? known.client : first.client,
+  };
+}

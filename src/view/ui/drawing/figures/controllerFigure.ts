@@ -1,0 +1,92 @@
+/** Draws the controller with what it believes, the in-sync set and the countdowns. */
+
+import type { ControllerFrame } from "../../../../model/protocol/controller.ts";
+import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { CountdownBox } from "../../../layout/controllerOverlays.ts";
+import { placeController } from "../../../layout/controllerPlacement.ts";
+import type { ControllerBox, StageInput } from "../../../layout/stageInput.ts";
+import type { StageLayout } from "../../../layout/stageLayout.ts";
+import type { StageSize } from "../../../layout/stageSizes.ts";
+import { createMemberBadges, createMemberRow } from "./controllerMembersFigure.ts";
+import { buildControllerLines, CONTROLLER_LINES, type ControllerAlias, describeController } from "./controllerText.ts";
+import { createCountdownFigure } from "./countdownFigure.ts";
+import { appendHtml, writeAttributes, writeBox, writeText } from "./domUpdates.ts";
+import { FigureSet, MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
+import { createInSyncFigure } from "./inSyncFigure.ts";
+import { stageHues } from "./termHues.ts";
+
+function createControllerBox(parent: Element) {
+  const element = appendHtml(parent, "div", "stage-controller", { ...MENU_BUTTON_ATTRIBUTES, tabindex: 0 });
+  const lines = CONTROLLER_LINES.map(
+    (line) => [line, appendHtml(element, "span", "", { "data-line": line, "aria-hidden": "true" })] as const,
+  );
+  const drawMembers = createMemberRow(
+    appendHtml(element, "span", "", { "data-line": "members", "aria-hidden": "true" }),
+  );
+  const draw = (
+    box: ControllerBox,
+    frame: Frame,
+    controller: ControllerFrame,
+    alias: ControllerAlias | undefined,
+    isSelected: boolean,
+  ) => {
+    const text = buildControllerLines(controller, alias, box, frame.virtualNow);
+    const isSharded = frame.sharded !== undefined;
+    drawMembers(controller.group, box, isSharded);
+    for (const [line, span] of lines) writeText(span, text[line]);
+    writeAttributes(element, {
+      "aria-label": describeController(controller, alias, isSharded),
+      "data-status": conditionOf(controller),
+      "data-hue": stageHues(frame)(controller.assignment.term),
+      "data-large": box.isLarge ? "" : undefined,
+      "data-selected": isSelected ? "" : undefined,
+    });
+  };
+  return { element, draw, remove: () => element.remove() };
+}
+
+const BOX_KEY = "controller";
+const countdownKey = ({ kind, replicas }: CountdownBox) => `${kind} ${replicas}`;
+
+/** Adds the in-sync set to `drawing` and `labels`, and the rest to `nodes`. Without a controller, it draws nothing. */
+export function createControllerFigure(drawing: Element, labels: Element, nodes: Element) {
+  const inSync = createInSyncFigure(drawing, labels);
+  const parent = appendHtml(nodes, "div", "");
+  const boxes = new FigureSet(
+    (_: ControllerBox) => BOX_KEY,
+    () => createControllerBox(parent),
+  );
+  const bars = new FigureSet(countdownKey, () => createCountdownFigure(parent));
+  const drawBadges = createMemberBadges(parent);
+  let placed: StageLayout | undefined;
+
+  /** The controller's part of the layout's input. */
+  const buildInput = (
+    frame: Frame,
+    size: StageSize,
+    replicaCount: number,
+  ): Pick<StageInput, "controller" | "inSync" | "countdowns"> | undefined =>
+    frame.controller && {
+      controller: placeController(size, replicaCount, frame.controller.group !== undefined),
+      inSync: frame.controller.assignment.inSync,
+      countdowns: frame.controller.countdowns.map(({ kind, replicaId }) => ({ kind, replicaId })),
+    };
+
+  const draw = (frame: Frame, layout: StageLayout, isSelected: boolean, alias: ControllerAlias | undefined) => {
+    const { controller: box, countdowns = [] } = layout;
+    if (layout !== placed) {
+      placed = layout;
+      inSync.draw(layout.inSync);
+      boxes.placeAll(box ? [box] : [], ({ element }, at) => writeBox(element, at));
+      bars.placeAll(countdowns, (bar, at) => bar.place(at));
+    }
+    drawBadges(frame, layout, box);
+    const { controller, virtualNow } = frame;
+    if (controller === undefined || box === undefined) return;
+    boxes.of(BOX_KEY)?.draw(box, frame, controller, alias, isSelected);
+    for (const at of countdowns) bars.of(countdownKey(at))?.draw(at, controller.countdowns, virtualNow);
+  };
+
+  return { buildInput, draw };
+}

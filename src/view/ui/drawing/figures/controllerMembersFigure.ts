@@ -1,0 +1,91 @@
+/** Draws the controller's members: a mark on each replica whose machine runs one, and a row in the controller's box. */
+
+import type { Address } from "../../../../base/ids.ts";
+import type { ControllerGroupView } from "../../../../model/protocol/controller.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import { centreOf } from "../../../layout/geometry.ts";
+import type { ControllerBox } from "../../../layout/stageInput.ts";
+import type { ReplicaLayout, StageLayout } from "../../../layout/stageLayout.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import {
+  findMemberRoleBeside,
+  labelMember,
+  MEMBER_ROLE_LABELS,
+  roleOfMember,
+} from "../../../store/controllerStatusText.ts";
+import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
+import { FigureSet } from "./figureSet.ts";
+import { createMemberMark } from "./memberMark.ts";
+
+/** The width in pixels that a member needs in the row, if its name is to be shown. */
+const NAMED_MEMBER_WIDTH = 44;
+
+function createRowEntry(parent: Element) {
+  const element = appendHtml(parent, "span", "");
+  return {
+    element,
+    drawMark: createMemberMark(element),
+    name: appendHtml(element, "span", ""),
+    remove: () => element.remove(),
+  };
+}
+
+export function createMemberRow(parent: Element) {
+  const entries = new FigureSet(
+    (address: Address) => address,
+    () => createRowEntry(parent),
+  );
+  let placed = "";
+  return (group: ControllerGroupView | undefined, { width, rows }: ControllerBox, isSharded: boolean) => {
+    const members = rows === 1 ? [] : (group?.members ?? []);
+    const addresses = members.map(({ address }) => address);
+    if (placed !== `${addresses}`)
+      entries.placeAll(addresses, ({ element }, address) => writeStyle(element, "order", `${address}`));
+    placed = `${addresses}`;
+    for (const member of members) {
+      const entry = entries.of(member.address);
+      if (entry === undefined || group === undefined) continue;
+      entry.drawMark(roleOfMember(group, member));
+      writeText(entry.name, members.length * NAMED_MEMBER_WIDTH < width ? labelMember(member.address, isSharded) : "");
+    }
+  };
+}
+
+function createBadge(parent: Element) {
+  const element = appendHtml(parent, "div", "stage-member", { role: "img" });
+  return { element, drawMark: createMemberMark(element), remove: () => element.remove() };
+}
+
+/** A mark sits where the replica's link to the controller begins, which the layout keeps free. */
+export function createMemberBadges(parent: Element) {
+  const badges = new FigureSet(
+    ({ replicaId }: ReplicaLayout) => replicaId,
+    () => createBadge(parent),
+  );
+  let placed: StageLayout | undefined;
+  return (frame: Frame, layout: StageLayout, box: ControllerBox | undefined) => {
+    const wanted = frame.controller?.group && box && layout;
+    if (wanted !== placed)
+      badges.placeAll(wanted?.replicas ?? [], ({ element }, { x, y, own }) => {
+        const { disc, reach } = own ?? layout.sizes;
+        const target = box === undefined ? { x, y } : centreOf(box);
+        const size = Math.round(Math.max(16, 0.55 * disc));
+        const share = (reach + size / 4) / Math.hypot(target.x - x, target.y - y);
+        writeBox(element, {
+          x: x + share * (target.x - x) - size / 2,
+          y: y + share * (target.y - y) - size / 2,
+          width: size,
+          height: size,
+        });
+      });
+    placed = wanted;
+    for (const { replicaId } of wanted?.replicas ?? []) {
+      const [badge, role] = [badges.of(replicaId), findMemberRoleBeside(frame, replicaId)];
+      if (badge === undefined) continue;
+      setVisible(badge.element, role !== undefined);
+      if (role === undefined) continue;
+      badge.drawMark(role);
+      writeAttribute(badge.element, "aria-label", `${shownName(replicaId)}’s machine: ${MEMBER_ROLE_LABELS[role]}`);
+    }
+  };
+}

@@ -1,0 +1,32 @@
+/**
+ * In a leaderless cluster, a write has the colour of its coordinator. Beyond six replicas, each region shares one
+ * colour, because more would be hard to tell apart.
+ */
+import { type ReplicaId, slotOf } from "../../../../base/ids.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { MessageFrame } from "../../../../model/protocol/frame.ts";
+import type { DisplayedClusterConfig } from "../../../store/membershipView.ts";
+import { defaultTermHue, HUE_COUNT, nextFreeHue, type TermHues } from "./termHues.ts";
+
+/** The first hue, from the replica's default on, that was free when it joined. It therefore never changes. */
+function ownHue(writer: ReplicaId, elders: DisplayedClusterConfig["elders"] = []): number {
+  const hues: number[] = [];
+  for (const met of elders.slice(0, writer)) {
+    const taken = met.map((id) => hues[slotOf(id)] ?? 0);
+    const wanted = defaultTermHue(hues.length + 1);
+    hues.push(new Set(taken).size < HUE_COUNT ? nextFreeHue(wanted, taken) : wanted);
+  }
+  return hues[slotOf(writer)] ?? defaultTermHue(writer);
+}
+
+/** Returns the hue, from 1 to 6, of writes coordinated by `writer`. */
+export function coordinatorHue(writer: ReplicaId, { replicaCount, regions, elders }: DisplayedClusterConfig): number {
+  if (replicaCount <= HUE_COUNT) return writer <= HUE_COUNT ? writer : ownHue(writer, elders);
+  const region = regions.findIndex(({ replicas }) => replicas.includes(writer));
+  return ((region < 0 ? regions.length : region) % HUE_COUNT) + 1;
+}
+
+/** A message has the hue of the write it carries, or else of its term. */
+export function messageHue({ writer, term }: MessageFrame, cluster: ClusterConfig, hues: TermHues): number {
+  return writer === undefined ? hues(term) : coordinatorHue(writer, cluster);
+}

@@ -1,0 +1,29 @@
+/** A labelled bar for a timeout that will run out unless something is repaired. */
+import type { Micros } from "../../../../base/units.ts";
+import type { Countdown } from "../../../../model/protocol/controller.ts";
+import type { CountdownBox } from "../../../layout/controllerOverlays.ts";
+import { describeCountdown } from "./controllerText.ts";
+import { appendHtml, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
+
+export function createCountdownFigure(parent: Element) {
+  const element = appendHtml(parent, "div", "stage-timeout", { role: "timer" });
+  const [subject, time] = [appendHtml(element, "span", ""), appendHtml(element, "span", "")];
+  const bar = appendHtml(appendHtml(element, "div", "stage-timeout-bar"), "div", "");
+
+  const place = (box: CountdownBox) => {
+    writeBox(element, box);
+    writeAttribute(element, "data-large", box.isLarge ? "" : undefined);
+  };
+
+  /** Shows the soonest of the countdowns that belong to `box`. */
+  const draw = ({ kind, replicas }: CountdownBox, countdowns: readonly Countdown[], now: Micros) => {
+    const soonest = countdowns.find((one) => one.kind === kind && replicas.includes(one.replicaId));
+    if (soonest === undefined) return;
+    const text = describeCountdown(soonest, now, replicas.length - 1);
+    writeText(subject, `${text.subject} `);
+    writeText(time, text.time);
+    writeStyle(bar, "width", `${Math.round(200 * text.share) / 2}%`);
+  };
+
+  return { place, draw, remove: () => element.remove() };
+}

@@ -1,0 +1,29 @@
+/** Captions the in-flight vote that will give a candidate its majority. No other message has a caption. */
+
+import { isReplica } from "../../../../base/ids.ts";
+import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
+import { isMajorityOf, voterSetsOf } from "../../../../model/protocol/membership.ts";
+import { isInFlight } from "../../../layout/messagePositions.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { membersKnownTo } from "../../../store/membershipView.ts";
+
+const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
+
+/** The message with a caption in this frame; undefined if no message has one. */
+export function decidingVoteCaption(frame: Frame): { readonly flightId: number; readonly text: string } | undefined {
+  const candidateOf = ({ to }: MessageFrame) => frame.replicas.find(({ replicaId }) => replicaId === to);
+  const isDeciding = (flight: MessageFrame): boolean => {
+    if (flight.shape !== "voteGranted" || flight.lostAt !== undefined || !isInFlight(flight, frame.virtualNow))
+      return false;
+    const candidate = candidateOf(flight);
+    if (candidate?.alive !== true || candidate.status.role !== "candidate") return false;
+    const { currentTerm, votes } = candidate.status;
+    const electorates = voterSetsOf(membersKnownTo(candidate, frame));
+    const decides = isReplica(flight.from) && isMajorityOf(electorates, [...votes, flight.from]);
+    return currentTerm === flight.term && decides && !isMajorityOf(electorates, votes);
+  };
+  const [first] = frame.flights.filter(isDeciding).sort((one, other) => one.deliverAt - other.deliverAt);
+  if (first === undefined) return undefined;
+  const held = candidateOf(first)?.status.votes.length ?? 0;
+  return { flightId: first.id, text: `${shownName(first.from)} casts the ${ORDINALS[held] ?? "last"} vote` };
+}

@@ -1,0 +1,53 @@
+/** Draws the index indicator: a bar, and a line that compares what a replica stores with what its searches see. */
+import { describeIndexState, formatIndexState, type IndexState } from "../../../store/indexState.ts";
+import { appendHtml, appendSvg, setVisible, writeAttribute, writeStyle, writeText } from "./domUpdates.ts";
+import { HOURGLASS_PATH } from "./indexShapes.ts";
+import { repeatPath } from "./textLine.ts";
+import "./indexFigure.css";
+
+/** The hatching is a path instead of a CSS gradient, so that exported images have it. It is longer than any bar. */
+const HATCHING = repeatPath((x) => `M${x} 8l8-8`, 6, -1, 60);
+
+export function createIndexFigure(parent: Element) {
+  const element = appendHtml(parent, "span", "index-figure digits");
+  const fill = appendHtml(appendHtml(element, "span", "index-bar"), "span", "index-fill");
+  appendSvg(appendSvg(fill, "svg", "", { width: 352, height: 8, "aria-hidden": "true" }), "path", "", { d: HATCHING });
+  const words = appendHtml(element, "span", "index-words");
+  const stored = appendHtml(words, "span", "index-stored");
+  words.append(" ");
+  const rest = appendHtml(words, "span", "index-rest");
+  appendSvg(appendSvg(rest, "svg", "", { viewBox: "-5 -7 10 14", "aria-hidden": "true" }), "path", "", {
+    d: HOURGLASS_PATH,
+  });
+  const searchable = appendHtml(rest, "span", "index-searchable");
+  const brief = appendHtml(rest, "span", "index-brief", { "aria-hidden": "true" });
+
+  const draw = (state: IndexState | undefined, isNarrow = false): void => {
+    setVisible(element, state !== undefined);
+    if (state === undefined) return;
+    writeAttribute(element, "data-state", state.kind);
+    writeAttribute(element, "data-withheld", state.share === undefined ? "" : undefined);
+    writeStyle(fill, "width", `${Math.round(200 * (state.share ?? 1)) / 2}%`);
+    writeText(stored, `${state.stored},`);
+    writeText(searchable, state.searchable);
+    writeText(brief, isNarrow ? state.word : state.brief);
+  };
+
+  return { draw, remove: () => element.remove() };
+}
+
+/** The width of a card, in stage units, below which only one word fits. */
+const MIN_BRIEF_WIDTH = 108;
+
+const figures = new WeakMap<Element, ReturnType<typeof createIndexFigure>>();
+
+/** Adds the figure to a replica's card when the card first needs it. */
+function drawOnCard(card: Element, width: number, state: IndexState | undefined): void {
+  const figure = figures.get(card) ?? (state && createIndexFigure(card));
+  if (figure === undefined) return;
+  figures.set(card, figure);
+  figure.draw(state, width < MIN_BRIEF_WIDTH);
+}
+
+/** The part of the indicator that the stage loads lazily. */
+export const STAGE_INDEX_INDICATOR = { describe: describeIndexState, format: formatIndexState, drawOnCard };

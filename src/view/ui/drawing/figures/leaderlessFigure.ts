@@ -1,0 +1,60 @@
+/** Draws a leaderless replica. Its glyph shows how much it is missing, and its card shows recently written items. */
+import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
+import type { StageSizes } from "../../../layout/stageSizes.ts";
+import { FlickerFilter } from "./flickerFilter.ts";
+import { detailedLeaderlessCardText, simpleLeaderlessCardText } from "./leaderlessCardText.ts";
+import { createLeaderlessGlyph } from "./leaderlessGlyph.ts";
+import type { LeaderlessViewModel } from "./leaderlessViewModel.ts";
+import { createRecentItemsRow } from "./recentItemsRow.ts";
+import { createReplicaCard } from "./replicaCard.ts";
+import { createReplicaElement, type ReplicaUiState } from "./replicaElement.ts";
+import { glyphTextMetrics } from "./replicaGlyph.ts";
+
+export function createLeaderlessFigure(parent: Element, replicaId: number) {
+  const body = createReplicaElement(parent, replicaId, createLeaderlessGlyph);
+  const card = createReplicaCard(body.element, createRecentItemsRow);
+  const gapDwell = new FlickerFilter();
+  const writeDwell = new FlickerFilter();
+  let sizes: StageSizes | undefined;
+
+  const place = (replica: ReplicaLayout, next: StageSizes) => {
+    sizes = next;
+    body.place(replica, next);
+    card.place(replica.card, next);
+  };
+
+  /** Draws the replica. `marked` is the id of the item that has a frame on every replica. */
+  const draw = (story: LeaderlessViewModel, marked: string | undefined, attention: ReplicaUiState) => {
+    if (sizes === undefined) return;
+    const { realNow, isUnhurried, glides, isOpen } = attention;
+    const isBehind = gapDwell.isSettled(story.lacks > 0, realNow, isUnhurried);
+    const isUnsettled = writeDwell.isSettled(
+      story.unsettledHue !== undefined || story.copies !== undefined,
+      realNow,
+      isUnhurried,
+    );
+    const words = story.state === "" && isUnhurried ? story.lastTask : story.state;
+    body.glyph.draw({
+      name: story.name,
+      isDown: story.isDown,
+      lacks: isBehind ? story.lacks : 0,
+      ranges: isBehind ? story.ranges : story.ranges.map(() => true),
+      hue: isUnsettled ? story.unsettledHue : undefined,
+    });
+    card.cells.draw(story.cells, marked, glides);
+    const copies = isUnsettled ? story.copies : undefined;
+    if (!body.wordsWait(`${words} ${copies?.held}`, attention)) {
+      card.widen(story.cells.length * sizes.cellWidth);
+      const { detail, isTerse, hasNote } = sizes;
+      const isFull = detail === "full";
+      // A disc that is too small for the word leaves the count to the card.
+      const stale = isBehind && !story.isDown && !glyphTextMetrics(sizes.disc).hasWord ? story.lacks : 0;
+      const hasLower = isFull || (detail === "short" && isOpen);
+      if (detail === "plain") card.say(simpleLeaderlessCardText(story, stale), false);
+      else card.say(detailedLeaderlessCardText(story, { words, stale, copies, isTerse, isFull, hasNote }), hasLower);
+    }
+    body.draw(story, attention);
+  };
+
+  return { place, draw, card: card.element, remove: body.remove };
+}

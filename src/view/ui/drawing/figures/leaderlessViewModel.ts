@@ -1,0 +1,215 @@
+/** Derives what the stage shows for a leaderless replica: stale items, partly replicated writes and stored hints. */
+
+import { plural } from "../../../../base/formatText.ts";
+import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import { leaderlessConfigOf } from "../../../../model/protocol/effectiveConfig.ts";
+import type {
+  Frame,
+  ItemStatus,
+  LeaderlessFrame,
+  ReplicaFrame,
+  WrittenItem,
+} from "../../../../model/protocol/frame.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatCount, formatNames } from "../../../store/format.ts";
+import { filterVoters } from "../../../store/membershipView.ts";
+import { coordinatorHue } from "./coordinatorHues.ts";
+import type { ItemCellState } from "./itemShapes.ts";
+import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
+import { describeNonVoter, type NonVoterStatus } from "./membershipIndicators.ts";
+import type { RecentItemCell } from "./recentItemsRow.ts";
+
+/** How many replicas have stored a write that is not yet fully replicated. */
+export interface ReplicationProgress {
+  readonly held: number;
+  readonly all: number;
+  /** The write quorum. Undefined if only replicas in one region count towards it. */
+  readonly needed: number | undefined;
+}
+
+export interface LeaderlessViewModel {
+  readonly name: string;
+  readonly isDown: boolean;
+  readonly lacks: number;
+  /** For each hash range, whether this replica matches the merged data of all replicas. */
+  readonly ranges: readonly boolean[];
+  /** Colour number of the replica. */
+  readonly hue: number;
+  /** The colour of the disc. See {@link findUnsettledHue}. */
+  readonly unsettledHue: number | undefined;
+  /** A short status such as "down". Empty for a healthy member. */
+  readonly state: string;
+  /** Describes the last write that the replica coordinated, or the client waiting for its response. */
+  readonly lastTask: string;
+  readonly copies: ReplicationProgress | undefined;
+  /** Hinted writes held for other replicas, if any. */
+  readonly hints: { readonly count: number; readonly whose: string } | undefined;
+  readonly note: string;
+  readonly cells: readonly RecentItemCell[];
+  readonly faults: readonly MachineFault[];
+  /** Defined only for a replica that is joining or removed. */
+  readonly apart: NonVoterStatus | undefined;
+  readonly accessibleName: string;
+}
+
+/** Facts about the whole cluster, computed once for each frame. */
+interface LeaderlessContext {
+  readonly cluster: ClusterConfig;
+  readonly written: readonly WrittenItem[];
+  readonly replicaCount: number;
+  readonly needed: number | undefined;
+  /** The last write that some replica still lacks. Its item has a frame on every replica. */
+  readonly newest: WrittenItem | undefined;
+  /** Replicas that are isolated from all others. */
+  readonly cutOff: ReadonlySet<ReplicaId>;
+  /** For each replica that was asked, the name of the client that waits for its answer. */
+  readonly asking: ReadonlyMap<ReplicaId, string>;
+}
+
+/** Limit of characters for an id in a title. Longer ids are omitted. */
+const MAX_ID_LENGTH = 10;
+
+export function buildLeaderlessContext(frame: Frame): LeaderlessContext {
+  const { cluster } = frame.config;
+  const { written = [] } = frame;
+  const replicas = filterVoters(frame.replicas);
+  const asking = new Map<ReplicaId, string>();
+  for (const { clientId, last } of frame.clients) {
+    if (last?.outcome === "open" && (last.what === "get" || last.what === "search"))
+      asking.set(last.target, shownName(clientId));
+  }
+  return {
+    cluster,
+    written,
+    replicaCount: replicas.length,
+    needed: leaderlessConfigOf(cluster).quorumOf === "all" ? cluster.writeQuorum : undefined,
+    newest: newestOf(written.filter(({ copies }) => copies < replicas.length)),
+    cutOff: isolatedReplicas(frame),
+    asking,
+  };
+}
+
+function newestOf(items: readonly WrittenItem[]): WrittenItem | undefined {
+  const stampOf = ({ version }: WrittenItem) => version.stamp?.at ?? 0;
+  return items.reduce<WrittenItem | undefined>(
+    (newest, item) => (newest === undefined || stampOf(item) >= stampOf(newest) ? item : newest),
+    undefined,
+  );
+}
+
+/** The colour of the newest write that a replica has and another lacks, so replicas with the same data look alike. */
+export function findUnsettledHue(
+  { standings }: LeaderlessFrame,
+  written: readonly WrittenItem[],
+  cluster: ClusterConfig,
+): number | undefined {
+  const writer = newestOf(written.filter((_, at) => standings[at] === "newest"))?.version.stamp?.coordinator;
+  return writer === undefined ? undefined : coordinatorHue(writer, cluster);
+}
+
+function isolatedReplicas({ cuts, replicas }: Frame): ReadonlySet<ReplicaId> {
+  const ends = new Map<ReplicaId, number>();
+  for (const { from, to } of cuts) {
+    if (!isReplica(from) || !isReplica(to)) continue;
+    for (const end of [from, to]) ends.set(end, (ends.get(end) ?? 0) + 1);
+  }
+  const all = 2 * (replicas.length - 1);
+  return new Set([...ends].flatMap(([id, cut]) => (cut >= all ? [id] : [])));
+}
+
+export function buildLeaderlessViewModel(
+  replica: ReplicaFrame,
+  peer: LeaderlessFrame,
+  context: LeaderlessContext,
+): LeaderlessViewModel {
+  const { replicaId, alive } = replica;
+  const name = shownName(replicaId);
+  const { written, replicaCount, cluster } = context;
+  const own = newestOf(
+    written.filter(({ version, copies }) => version.stamp?.coordinator === replicaId && copies < replicaCount),
+  );
+  const hintCount = peer.hints.reduce((sum, hint) => sum + hint.count, 0);
+  const isCutOff = context.cutOff.has(replicaId);
+  const apart = describeNonVoter(replica, []);
+  const story = {
+    apart,
+    name,
+    isDown: !alive,
+    lacks: peer.lacks,
+    ranges: peer.ranges,
+    hue: coordinatorHue(replicaId, cluster),
+    unsettledHue: findUnsettledHue(peer, written, cluster),
+    state: !alive ? "down" : isCutOff ? "isolated" : apart === undefined ? "" : apart.isRemoved ? "removed" : "joining",
+    lastTask: lastTaskOf(replicaId, own, context),
+    copies: own === undefined ? undefined : { held: own.copies, all: replicaCount, needed: context.needed },
+    hints: hintCount === 0 ? undefined : { count: hintCount, whose: receiversOf(peer) },
+    note: alive ? plural(replica.status.vectorCount, "vector") : `${formatCount(peer.lacks)} missing on disk`,
+    cells: written.map((item, at) => cellOf(item, peer.standings[at] ?? "missing", name, context)),
+    faults: listMachineFaults(replica),
+  };
+  return { ...story, accessibleName: accessibleName(story, isCutOff, own, peer, context) };
+}
+
+function lastTaskOf(replicaId: ReplicaId, own: WrittenItem | undefined, context: LeaderlessContext): string {
+  if (own !== undefined) return own.id.length > MAX_ID_LENGTH ? "coordinator" : `wrote ${own.id}`;
+  const client = context.asking.get(replicaId);
+  return client === undefined ? "" : `serving ${client}`;
+}
+
+/** Names the recipients of hints, or counts them if there are more than two: "for r4", "for 3 replicas". */
+function receiversOf({ hints }: LeaderlessFrame): string {
+  const receivers = hints.filter(({ count: waiting }) => waiting > 0).map(({ to }) => shownName(to));
+  return `for ${receivers.length > 2 ? `${receivers.length} replicas` : receivers.join(", ")}`;
+}
+
+const STATE_DESCRIPTIONS: Readonly<Record<ItemStatus, string>> = {
+  everywhere: "every replica has the newest version",
+  newest: "has the newest version, but some replicas do not",
+  conflict: "has conflicting versions",
+  outdated: "has a stale version",
+  missing: "does not have it",
+};
+
+function cellOf(item: WrittenItem, standing: ItemStatus, name: string, context: LeaderlessContext): RecentItemCell {
+  const { id, version, copies, isDeleted, isOverwritten } = item;
+  const writer = version.stamp?.coordinator;
+  const isTaken = standing === "newest" && context.needed !== undefined && copies < context.needed;
+  const look: ItemCellState = isTaken ? "taken" : standing;
+  const standingWords =
+    standing === "everywhere" ? STATE_DESCRIPTIONS.everywhere : `${name} ${STATE_DESCRIPTIONS[standing]}`;
+  const called = item.name === id ? id : `${item.name} (${id})`;
+  return {
+    id,
+    look,
+    hue: writer === undefined ? 0 : coordinatorHue(writer, context.cluster),
+    isDeleted,
+    isOverwritten,
+    title: `${called}${isDeleted ? ", deleted" : ""}: ${standingWords}${isOverwritten ? "; an acknowledged write to it was lost" : ""}`,
+  };
+}
+
+function accessibleName(
+  story: Omit<LeaderlessViewModel, "accessibleName">,
+  isCutOff: boolean,
+  own: WrittenItem | undefined,
+  { ranges, standings, hints }: LeaderlessFrame,
+  context: LeaderlessContext,
+): string {
+  const parts = [`replica ${story.name}`];
+  if (story.isDown) parts.push("down");
+  if (isCutOff) parts.push("isolated");
+  parts.push(story.lacks === 0 ? "up to date" : `missing the newest version of ${plural(story.lacks, "item")}`);
+  const differing = ranges.filter((agrees) => !agrees).length;
+  if (differing > 0) parts.push(`differs in ${differing} of ${ranges.length} hash ranges`);
+  if (own !== undefined)
+    parts.push(`coordinated the write of ${own.id}, now on ${own.copies} of ${context.replicaCount} replicas`);
+  const conflicts = standings.filter((standing) => standing === "conflict").length;
+  if (conflicts > 0) parts.push(`has conflicting versions of ${plural(conflicts, "item")}`);
+  if (story.hints !== undefined) {
+    const receivers = hints.filter(({ count: waiting }) => waiting > 0).map(({ to }) => to);
+    parts.push(`holds ${plural(story.hints.count, "hint")} for ${formatNames(receivers)}`);
+  }
+  parts.push(...story.faults.map(({ spoken }) => spoken));
+  return parts.join(", ");
+}

@@ -1,0 +1,189 @@
+/**
+ * One link: a thin line that becomes darker while it carries a message, with dots, dashes, bars and an arrow for its
+ * faults. When messages are too quick to follow, the line is wider and has a number.
+ */
+
+import { type Address, isClient } from "../../../../base/ids.ts";
+import { micros } from "../../../../base/units.ts";
+import { direction, movePoint, type Point } from "../../../layout/geometry.ts";
+import type { LinkLayout } from "../../../layout/linkLabels.ts";
+import { headingOnPath, type LinkPath, pointOnPath, reversePath } from "../../../layout/linkPaths.ts";
+import { describeLinkState, type LinkState, linkDashes, linkLabel, linkStyle } from "../../../layout/linkState.ts";
+import { trafficWidth } from "../../../layout/trafficEstimator.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatLatency } from "../../../store/format.ts";
+import {
+  appendHtml,
+  appendSvg,
+  setVisible,
+  writeAttribute,
+  writeAttributes,
+  writeBox,
+  writeStyle,
+  writeText,
+} from "./domUpdates.ts";
+import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
+
+/** The displayed state of a link. */
+interface LinkView {
+  readonly state: LinkState;
+  /** Draws the link solid even if it is slow. */
+  readonly isWhole: boolean;
+  readonly carries: boolean;
+  /** Messages per virtual second; 0 when there are none, or while single messages are drawn. */
+  readonly perSecond: number;
+  /** Whether there is space to show the message rate. */
+  readonly tellsRate: boolean;
+  readonly isSelected: boolean;
+  readonly isFocusStop: boolean;
+  /** Whether the partition line being drawn would block this link. */
+  readonly isThreatened: boolean;
+}
+
+/** Offset of each direction from the centre line when only one direction is blocked. */
+const LANE_OFFSET_PX = 5;
+const BAR = { half: 8, apart: 4 };
+const DOTS = "1.5 5";
+
+/** Adds the link between two replicas, or between a client and a replica: its lines to `parent`, its label to `labels`. */
+export function createLinkFigure(parent: Element, labels: Element, from: Address, to: Address) {
+  const ends = { "data-from": from, "data-to": to, "data-of-client": isClient(from) ? "" : undefined };
+  const element = appendSvg(parent, "g", "stage-link", { ...MENU_BUTTON_ATTRIBUTES, ...ends });
+  const hit = appendSvg(element, "path", "stage-link-hit");
+  const focus = appendSvg(element, "path", "stage-focus");
+  const parts = {
+    line: appendSvg(element, "path", "stage-link-line"),
+    cutLine: appendSvg(element, "path", "stage-link-line", { "stroke-dasharray": DOTS }),
+    bars: appendSvg(element, "path", "", { "stroke-width": 3.5 }),
+    arrow: appendSvg(element, "path", "faint", { "stroke-width": 2 }),
+  };
+  const label = appendHtml(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...ends });
+  const [one, other] = [shownName(from), shownName(to)];
+  let at: LinkLayout | undefined;
+  let distance = "";
+  let drawn = "";
+
+  const place = (next: LinkLayout, isTouch: boolean) => {
+    at = next;
+    distance = next.gap === undefined ? "" : formatLatency(micros(next.gap / 2));
+    drawn = "";
+    writeAttributes(hit, { d: pathData(next.path), "stroke-width": isTouch ? 30 : 18 });
+    writeAttribute(focus, "d", pathData(next.path));
+    writeBox(label, next.labelAt);
+  };
+
+  const draw = (view: LinkView) => {
+    // Few links change per frame, and comparing a key is faster than reading DOM attributes.
+    const key = keyOf(view);
+    if (at === undefined || key === drawn) return;
+    drawn = key;
+    const { state, perSecond } = view;
+    const style = linkStyle(state);
+    const far = distance === "" ? "" : `${distance} one way, `;
+    writeAttributes(element, {
+      "data-style": style,
+      "data-carries": view.carries ? "" : undefined,
+      "data-selected": view.isSelected ? "" : undefined,
+      "data-threatened": view.isThreatened ? "" : undefined,
+      tabindex: view.isFocusStop ? 0 : -1,
+      "aria-label": `link ${one} to ${other}, ${far}${describeLinkState(state, one, other)}`,
+    });
+    drawLines(at, style, view, parts);
+    const wrong = at.tellsFar === false && style !== "lossy" ? "" : linkLabel(state);
+    // On a blocked link, a rate would suggest that messages are getting through.
+    const isClosed = style === "walled" || style === "cutBoth";
+    const rate = view.tellsRate && !isClosed ? `${Math.round(perSecond)}/s` : "";
+    // Only one label fits. Prefer the fault, then the distance, then the rate.
+    const text = wrong || (at.tellsGap === true ? distance : "") || rate;
+    setVisible(label, text !== "");
+    writeAttribute(label, "data-kind", wrong === "" ? "count" : "state");
+    writeText(label, text);
+  };
+
+  const remove = () => {
+    element.remove();
+    label.remove();
+  };
+
+  return { place, draw, remove };
+}
+
+/** A key that changes whenever the link must be redrawn. */
+function keyOf(view: LinkView): string {
+  const { state, isWhole, carries, perSecond, tellsRate, isSelected, isFocusStop, isThreatened } = view;
+  const { forth, back, walled } = state;
+  const rate = perSecond > 0 ? `${Math.round(perSecond)} ${trafficWidth(perSecond).toFixed(1)}` : "";
+  const flags = [walled, isWhole, carries, tellsRate, isSelected, isFocusStop, isThreatened, forth.cut, back.cut]
+    .map(Number)
+    .join("");
+  return `${flags} ${rate} ${forth.slowness} ${forth.loss} ${back.slowness} ${back.loss}`;
+}
+
+type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathElement>>;
+
+function drawLines({ path }: LinkLayout, style: ReturnType<typeof linkStyle>, view: LinkView, parts: LineParts): void {
+  const { line, cutLine, bars, arrow } = parts;
+  const oneWay = style === "cutForth" || style === "cutBack";
+  const isClosed = style === "walled" || style === "cutBoth";
+  // The direction that still works is on its own side of the link, like the messages.
+  const flowing = shifted(style === "cutForth" ? reversePath(path) : path, oneWay ? LANE_OFFSET_PX : 0);
+  writeAttribute(line, "d", pathData(flowing));
+  const dashes = style === "slow" && view.isWhole ? "" : linkDashes(view.state);
+  writeAttribute(line, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
+  writeStyle(line, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
+  setVisible(cutLine, oneWay);
+  setVisible(arrow, oneWay);
+  setVisible(bars, oneWay || style === "cutBoth");
+  if (style === "cutBoth") writeAttribute(bars, "d", barsAt(path, [-BAR.apart, BAR.apart]));
+  if (!oneWay) return;
+  const stopped = shifted(reversePath(flowing), 2 * LANE_OFFSET_PX);
+  writeAttribute(cutLine, "d", pathData(stopped));
+  writeAttribute(bars, "d", barsAt(stopped, [0]));
+  writeAttribute(arrow, "d", arrowAt(flowing.b, headingOnPath(flowing, 1)));
+}
+
+function perpendicular({ x, y }: Point): Point {
+  return { x: -y, y: x };
+}
+
+function lineThrough(...points: readonly Point[]): string {
+  return `M${points.map(({ x, y }) => `${round1(x)} ${round1(y)}`).join("L")}`;
+}
+
+/** Short lines across a path, at these distances in CSS pixels from its middle. */
+function barsAt(path: LinkPath, offsets: readonly number[]): string {
+  const heading = headingOnPath(path, 0.5);
+  const across = perpendicular(heading);
+  const bars = offsets.map((offset) => {
+    const at = movePoint(pointOnPath(path, 0.5), heading, offset);
+    return lineThrough(movePoint(at, across, BAR.half), movePoint(at, across, -BAR.half));
+  });
+  return bars.join("");
+}
+
+function arrowAt(tip: Point, heading: Point): string {
+  const across = perpendicular(heading);
+  const back = movePoint(tip, heading, -9);
+  return lineThrough(movePoint(back, across, 6), tip, movePoint(back, across, -6));
+}
+
+function shifted(path: LinkPath, by: number): LinkPath {
+  const across = perpendicular(direction(path.a, path.b));
+  const { a, b, control } = path;
+  return {
+    ...path,
+    a: movePoint(a, across, by),
+    b: movePoint(b, across, by),
+    control: control === undefined ? undefined : movePoint(control, across, by),
+  };
+}
+
+/** A path as SVG path data. */
+function pathData({ a, b, control }: LinkPath): string {
+  const middle = control === undefined ? "L" : `Q${round1(control.x)} ${round1(control.y)} `;
+  return `M${round1(a.x)} ${round1(a.y)}${middle}${round1(b.x)} ${round1(b.y)}`;
+}
+
+function round1(value: number): number {
+  return Math.round(value * 10) / 10;
+}

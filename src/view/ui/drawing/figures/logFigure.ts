@@ -1,0 +1,200 @@
+/**
+ * Draws ten log entries, at the same indices on every replica, with a zigzag where indices are skipped.
+ *
+ * A cell is filled if committed, hollow if only appended, dotted if only another replica has it, grey if it is in the
+ * snapshot, and crossed out if it was acknowledged but will be lost. A membership change is round, shows the voter
+ * count, and is dashed until committed. The detailed view adds a bar at the commit index, a triangle at the last
+ * applied entry and a digit at the start of each term.
+ */
+import type { LogIndex } from "../../../../base/ids.ts";
+import type { LogCell } from "../../../../model/protocol/frame.ts";
+import { entryCentreX, entryEndX, type LogCellLayout, layoutLogCells } from "../../../layout/logCells.ts";
+import { MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
+import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
+import type { TermHues } from "./termHues.ts";
+
+/** The log of one replica, as it is drawn. */
+export interface LogFigureView {
+  readonly cells: readonly LogCell[];
+  /** The log index of each cell. */
+  readonly indices: readonly LogIndex[];
+  readonly commitIndex: number;
+  readonly lastApplied: number;
+  /** Cells up to this index that have no term are in the snapshot. */
+  readonly lastLogIndex: number;
+  /** For each cell, the highest term that some replica has at this index; 0 if none has an entry there. */
+  readonly terms: readonly number[];
+  readonly hues: TermHues;
+}
+
+type CellFigure = ReturnType<typeof createCell>;
+
+/** Limit of cells by which the drawing moves smoothly. Beyond it, the drawing jumps. */
+const MAX_SLIDE_CELLS = 3;
+const GLIDE = { duration: 180, easing: "cubic-bezier(.2, 0, 0, 1)" };
+
+/** Adds the drawing of a log to `parent`, with its upper left corner at the origin. */
+export function createLogFigure(parent: Element) {
+  const element = appendSvg(parent, "g", "stage-strip");
+  const row = appendSvg(element, "g");
+  const marks = {
+    fold: appendSvg(element, "path", "quiet"),
+    rule: appendSvg(element, "path", "lost", { "stroke-width": 4 }),
+    commit: appendSvg(element, "path", "", { "stroke-width": 3.5 }),
+    applied: appendSvg(element, "path", "filled"),
+  };
+  const cells: CellFigure[] = [];
+  let sizes: StageSizes | undefined;
+  let placed: LogCellLayout | undefined;
+  let lastStart: number | undefined;
+  let drawn: { readonly view: LogFigureView; readonly hues: readonly number[] } | undefined;
+
+  const resize = (next: StageSizes) => {
+    sizes = next;
+    placed = undefined;
+    drawn = undefined;
+  };
+
+  /** Draws the log. With `glides`, its cells move to their new positions in 180 ms. */
+  const draw = (view: LogFigureView, glides: boolean) => {
+    if (sizes === undefined) return;
+    // A log changes in few frames, and comparing its data is much faster than reading its DOM attributes.
+    const hues = view.cells.map(({ term }) => view.hues(term));
+    if (drawn !== undefined && isSameLog(drawn.view, view) && isSameList(drawn.hues, hues)) return;
+    drawn = { view, hues };
+    while (cells.length < view.cells.length) cells.push(createCell(row));
+    const places = layoutLogCells(view.indices, sizes.cellWidth);
+    if (placed?.folded.join() !== places.folded.join()) {
+      for (const [at, cell] of cells.entries()) placeCell(cell, places.lefts[at] ?? 0, places.cellWidth, sizes);
+      placed = places;
+    }
+    let opened = 0;
+    for (const [at, cell] of cells.entries()) {
+      const { term = 0, doomed = false, voters } = view.cells[at] ?? {};
+      drawCell(cell, view, at, places.cellWidth, sizes);
+      const hasDigit = voters === undefined ? term !== opened && sizes.cellDigits : sizes.cellWidth >= MIN_DIGIT_WIDTH;
+      setVisible(cell.digit, term > 0 && hasDigit && !doomed);
+      writeText(cell.digit, String(voters ?? term));
+      if (term > 0 && voters === undefined) opened = term;
+    }
+    drawMarks(view, places, sizes, marks);
+    // If indices are omitted, some cells stay while others change, so the drawing does not move as a whole.
+    const start = places.folded.length === 0 ? view.indices[0] : undefined;
+    if (glides && lastStart !== undefined && start !== undefined) slideCells(row, start - lastStart, sizes.cellWidth);
+    lastStart = start;
+  };
+
+  return { element, resize, draw };
+}
+
+function isSameList(one: readonly number[], other: readonly number[]): boolean {
+  return one.length === other.length && one.every((value, at) => value === other[at]);
+}
+
+/** True if the logs have the same entries and positions. Their colours are not compared. */
+function isSameLog(one: LogFigureView, other: LogFigureView): boolean {
+  const isSameCell = ({ term, doomed, voters }: LogCell, at: number) => {
+    const cell = other.cells[at];
+    return cell?.term === term && cell.doomed === doomed && cell.voters === voters;
+  };
+  return (
+    one.commitIndex === other.commitIndex &&
+    one.lastApplied === other.lastApplied &&
+    one.lastLogIndex === other.lastLogIndex &&
+    isSameList(one.indices, other.indices) &&
+    isSameList(one.terms, other.terms) &&
+    one.cells.length === other.cells.length &&
+    one.cells.every(isSameCell)
+  );
+}
+
+function createCell(row: SVGGElement) {
+  const group = appendSvg(row, "g", "stage-cell");
+  const box = appendSvg(group, "rect");
+  const digit = appendSvg(group, "text", "stage-cell-digit centred");
+  const strike = appendSvg(group, "path", "stage-cell-strike", { "stroke-width": 2.2 });
+  /** Free space in CSS pixels at each side of the box; -1 until the box is drawn. */
+  const space = -1;
+  return { group, box, digit, strike, space, left: 0 };
+}
+
+function placeCell(cell: CellFigure, left: number, width: number, { cellHeight: height }: StageSizes): void {
+  const { box, digit, strike } = cell;
+  cell.space = -1;
+  // A transform on each cell would be simpler, but the browser then tracks every cell separately in every repaint.
+  cell.left = Math.round(left);
+  writeAttributes(box, { y: 0.5, height: height - 1 });
+  writeAttributes(digit, { x: cell.left + width / 2, y: height / 2 });
+  const inset = Math.min(4, width * 0.24);
+  const [start, end, top, bottom] = [cell.left + inset, cell.left + width - inset, inset + 1, height - inset - 1];
+  writeAttribute(strike, "d", `M${start} ${top}L${end} ${bottom}M${end} ${top}L${start} ${bottom}`);
+}
+
+/** Whether this is the no-op entry that a leader appends at the start of its term. */
+function isTermStart({ cells, indices, terms }: LogFigureView, at: number): boolean {
+  const index = indices[at] ?? 0;
+  const termAt = (slot: number) => cells[slot]?.term || terms[slot] || 0;
+  return index === 1 || (indices[at - 1] === index - 1 && termAt(at) > termAt(at - 1));
+}
+
+function drawCell(
+  cell: CellFigure,
+  view: LogFigureView,
+  at: number,
+  width: number,
+  { detail, cellDigits }: StageSizes,
+): void {
+  const { term = 0, doomed = false, voters } = view.cells[at] ?? {};
+  const isPlain = detail === "plain";
+  writeAttribute(cell.box, "rx", voters === undefined ? undefined : width);
+  writeAttribute(cell.group, "data-members", voters === undefined ? undefined : "");
+  const isCommitted = (view.indices[at] ?? 0) <= view.commitIndex;
+  const isElsewhere = (view.terms[at] ?? 0) > 0;
+  const absent = (view.indices[at] ?? 0) <= view.lastLogIndex ? "covered" : isElsewhere ? "elsewhere" : "empty";
+  const state = term > 0 ? (isCommitted ? "committed" : "appended") : absent;
+  writeAttribute(cell.group, "data-state", state);
+  writeAttribute(cell.group, "data-hue", term > 0 ? view.hues(term) : undefined);
+  setVisible(cell.strike, doomed);
+  // In the simple view users count cells as writes, so draw a no-op as a thin bar. Other cells get a small gap to keep
+  // dark colours apart.
+  const space = isPlain && !cellDigits && voters === undefined && isTermStart(view, at) ? width * 0.36 : 1;
+  if (space === cell.space) return;
+  cell.space = space;
+  writeAttributes(cell.box, { x: cell.left + space, width: width - 2 * space });
+}
+
+type Marks = Readonly<Record<"fold" | "rule" | "commit" | "applied", SVGPathElement>>;
+
+/** SVG path data of the jagged line where indices are omitted. */
+function foldPath(x: number, height: number): string {
+  const step = height / 4;
+  return `M${x - 1.5} 0l3 ${step}l-3 ${step}l3 ${step}l-3 ${step}`;
+}
+
+function drawMarks(
+  view: LogFigureView,
+  cells: LogCellLayout,
+  { cellHeight, isTerse, detail }: StageSizes,
+  marks: Marks,
+): void {
+  writeAttribute(marks.fold, "d", cells.folds.map((x) => foldPath(x, cellHeight)).join(""));
+  const isPlain = detail === "plain";
+  const committed = isPlain ? undefined : entryEndX(view.indices, cells, view.commitIndex);
+  const overhang = isTerse ? 2 : 4;
+  writeAttribute(
+    marks.commit,
+    "d",
+    committed === undefined ? "" : `M${committed} ${-overhang}V${cellHeight + overhang}`,
+  );
+  const applied = isPlain || isTerse ? undefined : entryCentreX(view.indices, cells, view.lastApplied);
+  writeAttribute(marks.applied, "d", applied === undefined ? "" : `M${applied} ${cellHeight + 4}l6 8h-12Z`);
+  const doomed = view.cells.flatMap((cell, at) => (cell.doomed ? [cells.lefts[at] ?? 0] : []));
+  const [first, last = 0] = [doomed[0], doomed.at(-1)];
+  writeAttribute(marks.rule, "d", first === undefined ? "" : `M${first} ${cellHeight + 2}H${last + cells.cellWidth}`);
+}
+
+/** Slides a row in from `cells` cells to the right. `width` is one cell's width in CSS pixels. */
+export function slideCells(row: SVGGElement, cells: number, width: number): void {
+  if (cells <= 0 || cells > MAX_SLIDE_CELLS || typeof row.animate !== "function") return;
+  row.animate([{ transform: `translateX(${cells * width}px)` }, { transform: "none" }], GLIDE);
+}

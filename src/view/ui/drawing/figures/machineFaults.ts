@@ -1,0 +1,63 @@
+/** Labels and icons for the faults of a replica's machine, used by the stage, menus and screen readers. */
+import { type Micros, micros, ZERO } from "../../../../base/units.ts";
+import type { ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import { describeDuration, formatPercent } from "../../../store/format.ts";
+
+export interface MachineFault {
+  readonly kind: "paused" | "quarantined" | "slow" | "refuses" | "lying" | "slowDisk" | "damaged" | "clock";
+  /** A text of two or three words for the stage. */
+  readonly words: string;
+  /** The text for screen readers. */
+  readonly spoken: string;
+}
+
+function fault(isThere: boolean, kind: MachineFault["kind"], words: string, spoken = words): readonly MachineFault[] {
+  return isThere ? [{ kind, words, spoken }] : [];
+}
+
+/** All faults of a replica, the most important first. */
+export function listMachineFaults({
+  alive,
+  status: { conditions, quarantined },
+  disk,
+}: Pick<ReplicaFrame, "alive" | "status" | "disk">): readonly MachineFault[] {
+  const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync } = conditions;
+  const clock = describeClockFault(clockOffset, clockDrift);
+  return [
+    ...fault(paused && alive, "paused", "paused"),
+    ...fault(quarantined && alive, "quarantined", "quarantined", "quarantined: its log is corrupt"),
+    // Clock skew ranks above the remaining faults because elections and timestamps depend on the clock.
+    ...fault(clock !== "", "clock", clock),
+    ...fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
+    ...fault(slowFactor !== 1, "slow", `slow ×${slowFactor}`, `${slowFactor} times slower`),
+    ...fault(disk.lies, "lying", "unsafe sync", "its disk reports syncs too early"),
+    ...fault(
+      extraDiskSync > 0,
+      "slowDisk",
+      "slow disk",
+      `its disk takes ${describeDuration(extraDiskSync)} longer to sync`,
+    ),
+    ...fault(disk.damaged, "damaged", "corrupt record", "a record on its disk is corrupt"),
+  ];
+}
+
+/** The fault of a clock in words: "clock 1.0 s ahead", "clock 20% fast", "clock twice as fast". */
+function describeClockFault(offset: Micros, drift: number): string {
+  const parts: string[] = [];
+  if (offset !== ZERO) parts.push(`${describeDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`);
+  if (drift === 1) parts.push("twice as fast");
+  else if (drift !== 0) parts.push(`${formatPercent(Math.abs(drift))} ${drift > 0 ? "fast" : "slow"}`);
+  return parts.length === 0 ? "" : `clock ${parts.join(", ")}`;
+}
+
+/** The sign of each fault as SVG path data, centred in a square of 16 pixels, for lines of 2 pixels. */
+export const FAULT_ICONS: Readonly<Record<MachineFault["kind"], string>> = {
+  paused: "M-3-6V6M3-6V6",
+  quarantined: "M0-7V2M0 5.5V6.5",
+  refuses: "M-6 0a6 6 0 1 0 12 0a6 6 0 1 0-12 0M-3 0H3",
+  slow: "M-5-6H5L-5 6H5Z",
+  lying: "M-6-4a6 2.5 0 1 0 12 0a6 2.5 0 1 0-12 0V4a6 2.5 0 0 0 12 0V-4M-7 7L7-7",
+  slowDisk: "M-6-4a6 2.5 0 1 0 12 0a6 2.5 0 1 0-12 0V4a6 2.5 0 0 0 12 0V-4",
+  damaged: "M1-7L-3-1L3 1L-1 7",
+  clock: "M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0M0-4V0L3 2",
+};

@@ -1,0 +1,105 @@
+/** Derives the stage's membership indicators: a learner's catch-up progress, and which voters respond to a leader. */
+
+import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import { majorityQuorumOf } from "../../../../model/protocol/quorumRules.ts";
+import type { FollowerStatus } from "../../../../model/protocol/step.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatCount } from "../../../store/format.ts";
+import { isVotingMember, membersKnownTo } from "../../../store/membershipView.ts";
+import { type InlineIcons, repeatPath } from "./textLine.ts";
+
+/** The state of a replica that has no vote. */
+export interface NonVoterStatus {
+  readonly isRemoved: boolean;
+  /** A short label. `spoken` is the version for screen readers. */
+  readonly words: string;
+  readonly spoken: string;
+  /** The progress of its snapshot, such as "64 of 200". */
+  readonly received?: string;
+  /** How much of the data a joining replica has received, from 0 to 1. */
+  readonly share: number;
+}
+
+/** The state of a replica that has no vote; undefined for a voter. `progress` is what leaders know of their followers. */
+export function describeNonVoter(
+  replica: ReplicaFrame,
+  progress: readonly FollowerStatus[],
+): NonVoterStatus | undefined {
+  const { replicaId, membership, alive, status } = replica;
+  if (isVotingMember(replica)) return undefined;
+  if (membership === "removed" && replica.joinUndone) {
+    const words = alive ? "not a member" : `${shownName(replicaId)} is down`;
+    return { isRemoved: true, words, spoken: "not a member, because its addition was rolled back", share: 0 };
+  }
+  if (membership === "removed") {
+    return {
+      isRemoved: true,
+      words: `${shownName(replicaId)} removed`,
+      spoken: alive ? "unaware of its removal" : "removed",
+      share: 0,
+    };
+  }
+  const sending = progress.find((peer) => peer.replicaId === replicaId && peer.state === "snapshot");
+  const { snapshotSent: sent = 0, snapshotTotal: total = 0 } = sending ?? {};
+  const state = membership === "learner" ? "learner" : "joining";
+  if (total === 0)
+    return {
+      isRemoved: false,
+      words: state,
+      spoken: state,
+      share: status.fetched?.share ?? Math.sign(status.vectorCount),
+    };
+  const received = `${formatCount(sent)} of ${formatCount(total)}`;
+  return { isRemoved: false, words: state, received, spoken: `${state}, has ${received} items`, share: sent / total };
+}
+
+/**
+ * The count for one set of voters: `held` have responded and `needed` form a majority. Joint consensus has two sets.
+ */
+export interface QuorumTally {
+  readonly voters: number;
+  readonly held: number;
+  readonly needed: number;
+}
+
+/** Counts `ids` in each voter set of the membership that this replica knows. */
+export function tallyVoters(replica: ReplicaFrame, frame: Frame, ids: readonly number[]): readonly QuorumTally[] {
+  return majorityQuorumOf(membersKnownTo(replica, frame)).map(({ among, needed }) => ({
+    voters: among.length,
+    held: among.filter((id) => ids.includes(id)).length,
+    needed,
+  }));
+}
+
+/**
+ * Counts the live voters that a leader heard from within an election timeout. Empty for other roles, with a
+ * controller, and before the first membership request.
+ */
+export function tallyResponsiveVoters(replica: ReplicaFrame, frame: Frame): readonly QuorumTally[] {
+  const { replicaId, alive, status } = replica;
+  if (frame.group === undefined || frame.controller || !alive || status.role !== "leader") return [];
+  const since = frame.virtualNow - frame.config.cluster.electionTimeout.max;
+  const isUp = (id: number) => frame.replicas.some((one) => one.replicaId === id && one.alive);
+  const heard = status.progress.filter((peer) => (peer.heardAt ?? -Infinity) >= since && isUp(peer.replicaId));
+  return tallyVoters(replica, frame, [replicaId, ...heard.map((peer) => peer.replicaId)]);
+}
+
+/** Space for the divider that marks the majority. */
+const DIVIDER_WIDTH = 5;
+
+/** One square for each voter, filled if it answers, and a line after the majority; at most `width` by `height` large. */
+export function buildQuorumIcons(rows: readonly QuorumTally[], width: number, height: number): InlineIcons {
+  const most = Math.max(...rows.map(({ voters }) => voters));
+  const tall = height / rows.length;
+  const step = Math.min(rows.length === 1 ? tall - 2 : tall, (width - DIVIDER_WIDTH) / most);
+  const side = step - 3;
+  const drawn = rows.map(({ voters, held, needed }, row) => {
+    const top = row * tall;
+    const square = (x: number) =>
+      `M${x + 1 + (x < (needed - 0.5) * step ? 0 : DIVIDER_WIDTH)} ${top + (tall - side) / 2}h${side}v${side}h${-side}z`;
+    const line = `M${needed * step + 1.25} ${top + 0.5}h1.5v${tall - 1}h-1.5z`;
+    return { filled: repeatPath(square, step, 0, held) + line, hollow: repeatPath(square, step, held, voters - held) };
+  });
+  const [filled, hollow] = [drawn.map((row) => row.filled).join(""), drawn.map((row) => row.hollow).join("")];
+  return { kind: "voters", width: most * step + DIVIDER_WIDTH, height, filled, hollow };
+}

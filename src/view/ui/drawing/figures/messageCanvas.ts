@@ -1,0 +1,312 @@
+/**
+ * Draws in-flight messages on a canvas, each with its shape, term colour and a tail towards its sender. A lost message
+ * bursts where it was dropped. The canvas is only repainted when something changes, and in slow motion not before a
+ * message has moved by a pixel.
+ */
+import { isClient } from "../../../../base/ids.ts";
+import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
+import type { Point } from "../../../layout/geometry.ts";
+import { type LinkPath, linkPathLength } from "../../../layout/linkPaths.ts";
+import { burstProgress, isInFlight, locateMessage, type MessagePosition } from "../../../layout/messagePositions.ts";
+import { type StageLayout, undirectedLinkKey } from "../../../layout/stageLayout.ts";
+import type { StageSizes } from "../../../layout/stageSizes.ts";
+import { canvasPath, fitCanvas } from "./canvasSurface.ts";
+import { messageHue } from "./coordinatorHues.ts";
+import { decidingVoteCaption } from "./decidingVote.ts";
+import { burstPath, countLabelThreshold } from "./messageShapes.ts";
+import { type ColouredMessage, MessageSprites, messageRadius, strokeTail, TAIL } from "./messageSprites.ts";
+import type { Palette } from "./palette.ts";
+import { defaultTermHue, type TermHues } from "./termHues.ts";
+
+/** The picture in which messages move: the stage, or the row of one shard. */
+export interface MessageArea extends Pick<StageLayout, "size" | "isCrowd" | "links" | "wall" | "pathBetween"> {
+  readonly sizes: Pick<StageSizes, "isTerse" | "messageScale">;
+}
+
+interface DrawOptions {
+  readonly palette: Palette;
+  /** The colours of the terms. Absent: the usual ones. */
+  readonly hues?: TermHues;
+  /** True when messages are too quick to follow. Links then show numbers, and this canvas stays empty. */
+  readonly tooQuick: boolean;
+  /** True for reduced motion, where a burst is a static mark. */
+  readonly isStill: boolean;
+  /** Id of the selected message, which gets a ring. */
+  readonly chosen: number | undefined;
+  /** Pixels of the screen for each CSS pixel, including the zoom. */
+  readonly resolution: number;
+}
+
+interface PlacedMessage extends ColouredMessage {
+  readonly place: MessagePosition;
+  readonly path: LinkPath;
+}
+
+/** How much longer a burst stays visible with reduced motion. */
+const STILL_FACTOR = 4;
+/** The animation progress at which a static burst is drawn. */
+const STILL_SHARE = 0.55;
+const MAX_BURSTS = 200;
+const RING_RADIUS = 17;
+const BURST_STEPS = 12;
+/** Distance in CSS pixels around a message with entries, within which no heartbeat of its link is drawn. */
+const CLEARANCE = 28;
+/** The longest real time in milliseconds by which a playing canvas may trail the run, which is two frames at 60 Hz. */
+const MAX_REPAINT_DELAY_MS = 40;
+
+/** What was last painted. `topSpeed` is its fastest message's speed, in CSS pixels per virtual microsecond. */
+interface Painting {
+  readonly at: number;
+  readonly layout: MessageArea;
+  readonly chosen: number | undefined;
+  readonly topSpeed: number;
+}
+
+export class MessageCanvas {
+  readonly #canvas: HTMLCanvasElement;
+  readonly #context: CanvasRenderingContext2D | null;
+  /** Lost messages, which are kept while their bursts are visible. */
+  readonly #bursts = new Map<number, PlacedMessage>();
+  readonly #sprites: MessageSprites;
+  #isBlank = true;
+  #drawn = "";
+  #painting: Painting | undefined;
+  #palette: Palette | undefined;
+  #hues: TermHues = defaultTermHue;
+  #runId = 0;
+
+  constructor(canvas: HTMLCanvasElement) {
+    this.#canvas = canvas;
+    this.#context = canvas.getContext("2d");
+    this.#sprites = new MessageSprites(canvas.ownerDocument);
+  }
+
+  /** Draws the messages of a frame, unless the picture would stay the same. */
+  draw(frame: Frame, layout: MessageArea, options: DrawOptions): void {
+    const context = this.#context;
+    if (context === null) return;
+    if (frame.runId !== this.#runId) this.#bursts.clear();
+    if (frame.runId !== this.#runId || options.palette !== this.#palette) this.#painting = undefined;
+    this.#runId = frame.runId;
+    const { tooQuick, palette, resolution, chosen } = options;
+    const resized = fitCanvas(this.#canvas, layout.size, resolution);
+    if (palette !== this.#palette) this.#drawn = "";
+    this.#palette = palette;
+    this.#hues = options.hues ?? defaultTermHue;
+    const moved = this.#moveBursts(frame, layout);
+    const flights = tooQuick ? [] : frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
+    this.#collectBursts(frame, layout, options);
+    const isEmpty = flights.length === 0 && this.#bursts.size === 0;
+    const state = [frame.virtualNow, flights.length, this.#bursts.size, !layout.wall, chosen].join();
+    if (!resized && !moved && (isEmpty ? this.#isBlank : state === this.#drawn)) return;
+    const isMerelyMoving = !resized && !moved && !isEmpty && !this.#isBlank && this.#bursts.size === 0;
+    if (isMerelyMoving && this.#isWithinPixel(frame, flights, layout, options)) return;
+    this.#painting = { at: frame.virtualNow, layout, chosen, topSpeed: findTopSpeed(flights, layout) };
+    this.#drawn = state;
+    this.#isBlank = isEmpty;
+    context.setTransform(resolution, 0, 0, resolution, 0, 0);
+    context.clearRect(0, 0, layout.size.width, layout.size.height);
+    context.lineCap = "round";
+    context.lineJoin = "round";
+    this.#drawFlights(context, flights, frame, layout, options);
+    for (const burst of this.#bursts.values()) this.#drawBurst(context, burst, frame, layout, options);
+  }
+
+  /** True during playback if no message has moved by a whole device pixel since the last painting. */
+  #isWithinPixel(frame: Frame, flights: readonly MessageFrame[], layout: MessageArea, options: DrawOptions): boolean {
+    const painting = this.#painting;
+    if (!frame.playing || painting?.layout !== layout || painting.chosen !== options.chosen) return false;
+    const elapsed = frame.virtualNow - painting.at;
+    if (elapsed <= 0 || elapsed / 1_000 / frame.playbackRate > MAX_REPAINT_DELAY_MS) return false;
+    const sentSince = flights.filter(({ sentAt }) => sentAt > painting.at);
+    return Math.max(painting.topSpeed, findTopSpeed(sentSince, layout)) * elapsed * options.resolution < 1;
+  }
+
+  /** Moves bursts with their links, and returns whether any moved. A burst stays put when its partition heals. */
+  #moveBursts(frame: Frame, layout: MessageArea): boolean {
+    let hasMoved = false;
+    for (const [id, { flight, path: before }] of this.#bursts) {
+      const path = layout.pathBetween(flight.from, flight.to);
+      if (path !== undefined && isSamePoint(path.a, before.a) && isSamePoint(path.b, before.b)) continue;
+      if (path === undefined) this.#bursts.delete(id);
+      else this.#bursts.set(id, placed(flight, path, frame, this.#hues));
+      hasMoved = true;
+    }
+    return hasMoved;
+  }
+
+  #collectBursts(frame: Frame, layout: MessageArea, { tooQuick, isStill }: DrawOptions): void {
+    const longest = isStill ? STILL_FACTOR : 1;
+    const isVisible = ({ lostAt }: MessageFrame) => {
+      const share = lostAt === undefined ? -1 : burstProgress(lostAt, frame.virtualNow, frame.playbackRate);
+      return share >= 0 && share < longest;
+    };
+    for (const [id, { flight }] of this.#bursts) if (!isVisible(flight)) this.#bursts.delete(id);
+    for (const flight of tooQuick ? [] : frame.flights) {
+      if (this.#bursts.size >= MAX_BURSTS || this.#bursts.has(flight.id) || !isVisible(flight)) continue;
+      const path = layout.pathBetween(flight.from, flight.to);
+      if (path !== undefined) this.#bursts.set(flight.id, placed(flight, path, frame, this.#hues));
+    }
+  }
+
+  #drawFlights(
+    context: CanvasRenderingContext2D,
+    flights: readonly MessageFrame[],
+    frame: Frame,
+    layout: MessageArea,
+    options: DrawOptions,
+  ): void {
+    const { palette } = options;
+    const drawnWays = new Set(layout.links.map((link) => undirectedLinkKey(link.from, link.to)));
+    const all: PlacedMessage[] = [];
+    for (const flight of flights) {
+      const { from, to } = flight;
+      const path = layout.pathBetween(from, to);
+      if (path === undefined) continue;
+      all.push(placed(flight, path, frame, this.#hues));
+      if (layout.isCrowd || !(isClient(from) || isClient(to))) continue;
+      const key = undirectedLinkKey(from, to);
+      if (drawnWays.has(key)) continue;
+      // When a client talks to a replica that is not beside it, the line between them is drawn only during the message.
+      drawnWays.add(key);
+      drawTemporaryLink(context, path, palette);
+    }
+    const { resolution } = options;
+    context.setTransform(1, 0, 0, 1, 0, 0);
+    for (const one of omitOverlappingHeartbeats(all, layout.sizes.messageScale))
+      this.#drawFlight(context, one, layout, options);
+    context.setTransform(resolution, 0, 0, resolution, 0, 0);
+    const chosen = all.find(({ flight }) => flight.id === options.chosen);
+    if (chosen !== undefined) drawRing(context, chosen.place, palette.ink);
+    const caption = decidingVoteCaption(frame);
+    const captioned = all.find(({ flight }) => flight.id === caption?.flightId);
+    if (caption === undefined || captioned === undefined) return;
+    const { x, y, heading } = captioned.place;
+    const { sentAt, deliverAt } = captioned.flight;
+    // The text is on the longer part of the path; over the nearer replica it would be unreadable.
+    const isLate = frame.virtualNow - sentAt > (deliverAt - sentAt) / 2;
+    const isLeft = layout.sizes.isTerse ? x > layout.size.width / 2 + 40 : isLate === heading.x > 0;
+    context.textAlign = isLeft ? "right" : "left";
+    drawLabel(context, caption.text, x + (isLeft ? -18 : 18), y, palette);
+  }
+
+  /**
+   * Draws a message's sprite, snapped to device pixels, and the visible part of its tail. The context must have no
+   * transform, and is left without one.
+   */
+  #drawFlight(
+    context: CanvasRenderingContext2D,
+    one: PlacedMessage,
+    { sizes: { messageScale: scale } }: MessageArea,
+    { palette, resolution }: DrawOptions,
+  ): void {
+    const { flight, place } = one;
+    const half = messageRadius(flight, scale);
+    const room = place.room - half;
+    const hasWholeTail = room >= TAIL.length * scale;
+    if (!hasWholeTail && room > 2) {
+      context.setTransform(resolution, 0, 0, resolution, place.x * resolution, place.y * resolution);
+      strokeTail(context, place.heading, half, room, one, palette);
+      context.setTransform(1, 0, 0, 1, 0, 0);
+    }
+    const sprite = this.#sprites.of(one, place.heading, hasWholeTail, { palette, scale, resolution });
+    if (sprite !== undefined) {
+      const left = Math.round(place.x * resolution) - sprite.centre.x;
+      context.drawImage(sprite.image, left, Math.round(place.y * resolution) - sprite.centre.y);
+    }
+    if (flight.entries <= countLabelThreshold(flight.shape)) return;
+    context.setTransform(resolution, 0, 0, resolution, 0, 0);
+    context.textAlign = "center";
+    drawLabel(context, `×${flight.entries}`, place.x, place.y - 17, palette);
+    context.setTransform(1, 0, 0, 1, 0, 0);
+  }
+
+  #drawBurst(
+    context: CanvasRenderingContext2D,
+    { flight, hue, place: { x, y, heading } }: PlacedMessage,
+    frame: Frame,
+    { sizes: { messageScale } }: MessageArea,
+    { palette, isStill }: DrawOptions,
+  ): void {
+    const share = burstProgress(flight.lostAt ?? 0, frame.virtualNow, frame.playbackRate);
+    const isMark = isStill || !frame.playing;
+    const opened = isMark ? STILL_SHARE : Math.round(share * BURST_STEPS) / BURST_STEPS;
+    context.save();
+    context.translate(x, y);
+    context.scale(messageScale, messageScale);
+    context.strokeStyle = palette.edge[hue] ?? palette.ink;
+    context.lineWidth = TAIL.width;
+    context.globalAlpha = isMark ? 1 : Math.max(0.25, 1 - opened * 0.75);
+    context.stroke(canvasPath(burstPath(opened)));
+    context.beginPath();
+    context.moveTo(-heading.x * 13, -heading.y * 13);
+    context.lineTo(-heading.x * (13 + TAIL.length), -heading.y * (13 + TAIL.length));
+    context.stroke();
+    context.restore();
+  }
+}
+
+function placed(flight: MessageFrame, path: LinkPath, { virtualNow, config }: Frame, hues: TermHues): PlacedMessage {
+  return {
+    flight,
+    path,
+    hue: messageHue(flight, config.cluster, hues),
+    place: locateMessage(path, flight, virtualNow),
+  };
+}
+
+/** The speed of the fastest message, in CSS pixels per virtual microsecond. */
+function findTopSpeed(flights: readonly MessageFrame[], layout: MessageArea): number {
+  let top = 0;
+  for (const { from, to, sentAt, deliverAt } of flights) {
+    const path = layout.pathBetween(from, to);
+    if (path === undefined) continue;
+    // A message reaches a partition line after half of its time, so it is up to twice as fast on one side.
+    const length = linkPathLength(path) * (path.wallAt === undefined ? 1 : 2);
+    top = Math.max(top, length / Math.max(1, deliverAt - sentAt));
+  }
+  return top;
+}
+
+/** Drops heartbeats that would cover a message carrying entries on the same link. */
+function omitOverlappingHeartbeats(all: readonly PlacedMessage[], scale: number): readonly PlacedMessage[] {
+  const entries = all.filter(({ flight }) => flight.shape === "entries");
+  const covers = ({ flight, place }: PlacedMessage, other: PlacedMessage) =>
+    other.flight.to === flight.to &&
+    other.flight.from === flight.from &&
+    Math.hypot(place.x - other.place.x, place.y - other.place.y) < CLEARANCE * scale;
+  return all.filter((one) => one.flight.shape !== "heartbeat" || !entries.some((other) => covers(one, other)));
+}
+
+function isSamePoint(one: Point, other: Point): boolean {
+  return one.x === other.x && one.y === other.y;
+}
+
+function drawTemporaryLink(context: CanvasRenderingContext2D, { a, b, control }: LinkPath, palette: Palette): void {
+  context.strokeStyle = palette.lineStrong;
+  context.lineWidth = 1;
+  context.beginPath();
+  context.moveTo(a.x, a.y);
+  if (control === undefined) context.lineTo(b.x, b.y);
+  else context.quadraticCurveTo(control.x, control.y, b.x, b.y);
+  context.stroke();
+}
+
+function drawRing(context: CanvasRenderingContext2D, { x, y }: MessagePosition, ink: string): void {
+  context.strokeStyle = ink;
+  context.lineWidth = 2;
+  context.beginPath();
+  context.arc(x, y, RING_RADIUS, 0, 2 * Math.PI);
+  context.stroke();
+}
+
+/** Draws a text beside a message so that it is readable over a link. */
+function drawLabel(context: CanvasRenderingContext2D, text: string, x: number, y: number, palette: Palette): void {
+  context.font = `600 13px ${palette.font}`;
+  context.textBaseline = "middle";
+  context.lineWidth = 5;
+  context.strokeStyle = palette.surface;
+  context.strokeText(text, x, y);
+  context.fillStyle = palette.ink;
+  context.fillText(text, x, y);
+}

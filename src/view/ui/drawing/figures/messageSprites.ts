@@ -1,0 +1,177 @@
+/**
+ * Caches a sprite for each message appearance. Without a GPU, redrawing 200 message shapes takes a quarter of a frame,
+ * while copying sprites takes a fraction of that.
+ */
+import type { MessageFrame } from "../../../../model/protocol/frame.ts";
+import type { Point } from "../../../layout/geometry.ts";
+import { canvasPath } from "./canvasSurface.ts";
+import { entriesHalfWidth, entryParts, MAX_ENTRY_SQUARES, MESSAGE_GLYPHS } from "./messageShapes.ts";
+import type { Palette } from "./palette.ts";
+
+/** Length and width in CSS pixels of the line from a message back towards its sender. */
+export const TAIL = { length: 24, width: 2.5 };
+const LINE_WIDTH = 2.2;
+/**
+ * Number of directions for which there are separate pictures. At the end of a tail, two neighbouring directions differ
+ * by half a pixel.
+ */
+const HEADING_STEPS = 128;
+/** The cache is cleared at this size. Nine replicas in one term need about 300 sprites. */
+const MAX_SPRITES = 800;
+
+/** Colours and sizes on which all pictures depend. */
+interface SpriteStyle {
+  readonly palette: Palette;
+  /** Factor for the size of a shape, relative to its path data. */
+  readonly scale: number;
+  /** Pixels of the screen for each CSS pixel. */
+  readonly resolution: number;
+}
+
+/** A picture, and the place of the message's centre in it, in pixels of the screen. */
+interface MessageSprite {
+  readonly image: HTMLCanvasElement | ImageBitmap;
+  readonly centre: Point;
+}
+
+/** Distance in CSS pixels from the centre of a message to the start of its tail. */
+export function messageRadius(flight: MessageFrame, scale: number): number {
+  return (flight.shape === "entries" ? entriesHalfWidth(flight.entries) : MESSAGE_GLYPHS[flight.shape].half) * scale;
+}
+
+/** A message with its colour number. */
+export interface ColouredMessage {
+  readonly flight: MessageFrame;
+  readonly hue: number;
+}
+
+function tailColour({ flight, hue }: ColouredMessage, palette: Palette): string {
+  return MESSAGE_GLYPHS[flight.shape].neutral ? palette.ink2 : (palette.edge[hue] ?? palette.ink);
+}
+
+const SHAPE_NUMBERS = new Map(Object.keys(MESSAGE_GLYPHS).map((shape, number) => [shape, number]));
+
+/** Packs what distinguishes two sprites into a number, which is much faster to look up than a string. */
+function spriteKey({ flight, hue }: ColouredMessage, turned: number, withTail: boolean): number {
+  const squares = flight.shape === "entries" ? Math.min(flight.entries, MAX_ENTRY_SQUARES) : 0;
+  const shape = (hue * SHAPE_NUMBERS.size + (SHAPE_NUMBERS.get(flight.shape) ?? 0)) * (MAX_ENTRY_SQUARES + 1) + squares;
+  return (shape * (HEADING_STEPS + 1) + turned + HEADING_STEPS / 2) * 2 + Number(withTail);
+}
+
+export class MessageSprites {
+  readonly #sprites = new Map<number, MessageSprite>();
+  readonly #owner: Document;
+  #style: SpriteStyle | undefined;
+
+  constructor(owner: Document) {
+    this.#owner = owner;
+  }
+
+  /** The picture of a message with or without its tail; undefined when the browser cannot draw one. */
+  of(hued: ColouredMessage, heading: Point, withTail: boolean, style: SpriteStyle): MessageSprite | undefined {
+    const { flight } = hued;
+    this.#setStyle(style);
+    const angle = Math.round((Math.atan2(heading.y, heading.x) / (2 * Math.PI)) * HEADING_STEPS);
+    const turned = withTail || MESSAGE_GLYPHS[flight.shape].turns ? angle : 0;
+    const key = spriteKey(hued, turned, withTail);
+    const known = this.#sprites.get(key);
+    if (known !== undefined) return known;
+    if (this.#sprites.size >= MAX_SPRITES) this.#sprites.clear();
+    const made = this.#make(hued, (turned / HEADING_STEPS) * 2 * Math.PI, withTail, style);
+    if (made === undefined) return undefined;
+    this.#sprites.set(key, made);
+    this.#convertToBitmap(key, made);
+    return made;
+  }
+
+  /** Swaps a sprite's canvas for a bitmap, because the browser takes a snapshot of a canvas each time it is drawn. */
+  #convertToBitmap(key: number, sprite: MessageSprite): void {
+    if (typeof createImageBitmap === "undefined") return;
+    createImageBitmap(sprite.image).then(
+      (image) => this.#sprites.get(key) === sprite && this.#sprites.set(key, { image, centre: sprite.centre }),
+      // The canvas shows the same picture, so it stays in use.
+      () => undefined,
+    );
+  }
+
+  #setStyle(style: SpriteStyle): void {
+    const worn = this.#style;
+    const isSame =
+      worn?.palette === style.palette && worn.scale === style.scale && worn.resolution === style.resolution;
+    if (!isSame) this.#sprites.clear();
+    this.#style = style;
+  }
+
+  #make(hued: ColouredMessage, angle: number, withTail: boolean, style: SpriteStyle): MessageSprite | undefined {
+    const { palette, scale, resolution } = style;
+    const half = messageRadius(hued.flight, scale);
+    const tail = withTail ? TAIL.length * scale : 0;
+    // The corners of a shape extend beyond its nominal size by a third at most, and by the width of its outline.
+    const body = half * 1.35 + LINE_WIDTH * scale + 1;
+    const heading = { x: Math.cos(angle), y: Math.sin(angle) };
+    // Empty pixels take time to copy too, so the picture is longer only on the side of the tail.
+    const reach = (behind: number) => Math.ceil(Math.max(body, behind * (half + tail) + TAIL.width) * resolution);
+    const centre = { x: reach(heading.x), y: reach(heading.y) };
+    const image = this.#owner.createElement("canvas");
+    image.width = centre.x + reach(-heading.x);
+    image.height = centre.y + reach(-heading.y);
+    const context = image.getContext("2d");
+    if (context === null) return undefined;
+    context.setTransform(resolution, 0, 0, resolution, centre.x, centre.y);
+    context.lineCap = "round";
+    context.lineJoin = "round";
+    if (withTail) strokeTail(context, heading, half, tail, hued, palette);
+    drawShape(context, hued, angle, style);
+    return { image, centre };
+  }
+}
+
+function drawShape(
+  context: CanvasRenderingContext2D,
+  { flight, hue }: ColouredMessage,
+  angle: number,
+  style: SpriteStyle,
+): void {
+  const { palette, scale } = style;
+  const figure = MESSAGE_GLYPHS[flight.shape];
+  const worn = figure.neutral ? 0 : hue;
+  const fills = { solid: palette.hue[worn] ?? palette.ink, paper: palette.surface };
+  context.save();
+  context.scale(scale, scale);
+  if (figure.turns) context.rotate(angle);
+  for (const { d, paint } of flight.shape === "entries" ? entryParts(flight.entries) : figure.parts) {
+    if (paint === "solid" || paint === "paper") {
+      context.fillStyle = fills[paint];
+      context.fill(canvasPath(d));
+    }
+    context.strokeStyle =
+      paint === "mark" ? (palette.on[worn] ?? palette.surface) : (palette.edge[worn] ?? palette.ink);
+    context.lineWidth = paint === "solid" ? 1 : LINE_WIDTH;
+    context.stroke(canvasPath(d));
+  }
+  context.restore();
+  if (figure.letter === undefined) return;
+  // Text is never smaller than the smallest type size of the page.
+  context.font = `700 13px ${palette.font}`;
+  context.textAlign = "center";
+  context.textBaseline = "middle";
+  context.fillStyle = palette.ink;
+  context.fillText(figure.letter, 0, 1);
+}
+
+/** Draws `length` CSS pixels of the tail behind a message that moves in the direction `heading`. */
+export function strokeTail(
+  context: CanvasRenderingContext2D,
+  heading: Point,
+  half: number,
+  length: number,
+  hued: ColouredMessage,
+  palette: Palette,
+): void {
+  context.strokeStyle = tailColour(hued, palette);
+  context.lineWidth = TAIL.width;
+  context.beginPath();
+  context.moveTo(-heading.x * half, -heading.y * half);
+  context.lineTo(-heading.x * (half + length), -heading.y * (half + length));
+  context.stroke();
+}

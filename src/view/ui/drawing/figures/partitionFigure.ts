@@ -1,0 +1,42 @@
+/** Draws a partition as a hatched band, or as short marks if the groups are interleaved. */
+
+import type { PartitionBoundary } from "../../../layout/partitionBoundary.ts";
+import { PARTITION_EDGE_WIDTH } from "../../../layout/stageSizes.ts";
+import { appendSvg, setVisible, writeAttributes, writeStyle } from "./domUpdates.ts";
+
+/** Gives each hatch pattern a unique id. */
+let patternCount = 0;
+
+/** A healed partition is drawn faintly. */
+export function createPartitionFigure(parent: Element, isHealed = false) {
+  patternCount += 1;
+  const hatchId = `stage-hatch-${patternCount}`;
+  const pattern = appendSvg(appendSvg(parent, "defs"), "pattern", "", {
+    id: hatchId,
+    patternUnits: "userSpaceOnUse",
+    patternTransform: "rotate(45)",
+    width: 6,
+    height: 6,
+  });
+  appendSvg(pattern, "rect", "", { width: 2.2, height: 6 });
+  const element = appendSvg(parent, "g", "stage-partition", { opacity: isHealed ? 0.3 : undefined });
+  const solid = isHealed
+    ? []
+    : [appendSvg(element, "path", "stage-partition-edge"), appendSvg(element, "path", "stage-partition-ground")];
+  const hatch = appendSvg(element, "path", "", { "stroke-opacity": 0.5 });
+  writeStyle(hatch, "stroke", `url(#${hatchId})`);
+
+  const draw = (wall: PartitionBoundary | undefined) => {
+    setVisible(element, wall !== undefined);
+    if (wall === undefined) return;
+    const { lines, marks, width } = wall;
+    const paths = [...lines, ...marks].map((line) =>
+      line.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L"),
+    );
+    const d = paths.map((path) => `M${path}`).join("");
+    for (const [at, part] of [...solid, hatch].entries())
+      writeAttributes(part, { d, "stroke-width": at === 0 && !isHealed ? width + PARTITION_EDGE_WIDTH : width });
+  };
+
+  return { draw };
+}

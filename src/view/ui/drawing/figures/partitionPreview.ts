@@ -1,0 +1,57 @@
+/** Previews a partition during the drag: a solid line, dashed extensions to the edges, and the resulting groups. */
+import { clampBetween, direction, type Point, rayToEdge } from "../../../layout/geometry.ts";
+import type { DrawnPartition } from "../../../layout/partitionFromLine.ts";
+import type { StageSize } from "../../../layout/stageSizes.ts";
+import {
+  appendHtml,
+  appendSvg,
+  setVisible,
+  writeAttribute,
+  writeAttributes,
+  writeBox,
+  writeStyle,
+  writeText,
+} from "./domUpdates.ts";
+
+/** The line that the user is drawing. */
+export interface LineDraft {
+  readonly a: Point;
+  readonly b: Point;
+  /** The groups that the line would separate; undefined while all replicas and clients are on one side. */
+  readonly cut: DrawnPartition | undefined;
+}
+
+/** Appends a label that follows a drag. It starts hidden. */
+export function createDragLabel(surface: HTMLElement) {
+  const nodes = appendHtml(surface, "div", "stage-nodes", { "aria-hidden": "true" });
+  const element = appendHtml(nodes, "span", "stage-label stage-draft-words strong medium", { hidden: "" });
+  const say = (text: string, at: Point, { width }: StageSize) => {
+    writeText(element, text);
+    writeBox(element, at);
+    // Shift the label in proportion to its position, which keeps it on the stage without measuring the text.
+    writeStyle(element, "translate", `${-100 * clampBetween(0, at.x / width, 1)}% -50%`);
+  };
+  return { element, say };
+}
+
+/** Appends the preview and returns a function that updates it. */
+export function createPartitionPreview(surface: HTMLElement) {
+  const element = appendSvg(surface, "svg", "stage-drawing stage-draft", { "aria-hidden": "true", display: "none" });
+  const rest = appendSvg(element, "path", "faint", { "stroke-width": 3, "stroke-dasharray": "2 6" });
+  const line = appendSvg(element, "path");
+  const words = createDragLabel(surface);
+
+  return (draft: LineDraft | undefined, size: StageSize) => {
+    for (const part of [element, words.element]) setVisible(part, draft !== undefined);
+    if (draft === undefined) return;
+    writeAttribute(element, "viewBox", `0 0 ${size.width} ${size.height}`);
+    const { a, b, cut } = draft;
+    const stage = { x: 0, y: 0, ...size };
+    const before = rayToEdge(a, direction(b, a), stage);
+    const behind = rayToEdge(b, direction(a, b), stage);
+    writeAttributes(line, { d: `M${a.x} ${a.y}L${b.x} ${b.y}`, "stroke-width": cut === undefined ? 3 : 5 });
+    writeAttribute(rest, "d", `M${before.x} ${before.y}L${a.x} ${a.y}M${b.x} ${b.y}L${behind.x} ${behind.y}`);
+    const at = { x: clampBetween(0, b.x, size.width), y: b.y > 70 ? b.y - 30 : b.y + 34 };
+    words.say(cut?.words ?? "drag across a link", at, size);
+  };
+}

@@ -1,0 +1,60 @@
+/** Draws a replica of a leader-based cluster. Its glyph shows the role and term, and its card shows the log. */
+import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
+import type { StageSizes } from "../../../layout/stageSizes.ts";
+import { appendSvg, setVisible, writeAttributes } from "./domUpdates.ts";
+import { FlickerFilter } from "./flickerFilter.ts";
+import { createLogFigure, type LogFigureView } from "./logFigure.ts";
+import { createReplicaCard } from "./replicaCard.ts";
+import { detailedCardText, simpleCardText } from "./replicaCardText.ts";
+import { createReplicaElement, type ReplicaUiState } from "./replicaElement.ts";
+import { createReplicaGlyph } from "./replicaGlyph.ts";
+import type { ReplicaViewModel } from "./replicaViewModel.ts";
+
+export function createRaftReplicaFigure(parent: Element, replicaId: number) {
+  const body = createReplicaElement(parent, replicaId, createReplicaGlyph);
+  const card = createReplicaCard(body.element, createLogFigure);
+  const queueLine = appendSvg(card.drawing, "path");
+  const lagDwell = new FlickerFilter();
+  const queueDwell = new FlickerFilter();
+  let at: { readonly replica: ReplicaLayout; readonly sizes: StageSizes } | undefined;
+
+  const place = (replica: ReplicaLayout, sizes: StageSizes) => {
+    at = { replica, sizes };
+    body.place(replica, sizes);
+    card.place(replica.card, sizes, replica.lossNote);
+  };
+
+  const draw = (story: ReplicaViewModel, strip: LogFigureView, attention: ReplicaUiState) => {
+    if (at === undefined) return;
+    const { sizes, replica } = at;
+    const { detail, isTerse, hasNote, cellWidth, cellHeight } = sizes;
+    const { realNow, isUnhurried, glides, isOpen, gone } = attention;
+    const isPlain = detail === "plain";
+    // A learner's ring fills up as it catches up.
+    body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined);
+    card.cells.draw(strip, glides);
+    const lag = lagDwell.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";
+    const queueDepth = queueDwell.isSettled(story.queueDepth > 0, realNow, isUnhurried) ? story.queueDepth : 0;
+    const missing = strip.cells.flatMap(({ term }, slot) => (term === 0 && (strip.terms[slot] ?? 0) > 0 ? [slot] : []));
+    const [first, last = 0] = [missing[0], missing.at(-1)];
+    // Underline the entries that are queued for this replica, in amber if they are overdue.
+    const isLate = story.late !== "";
+    setVisible(queueLine, isPlain && queueDepth > 0 && first !== undefined);
+    const d = `M${(first ?? 0) * cellWidth + 1} ${cellHeight + 4}H${(last + 1) * cellWidth - 1}`;
+    writeAttributes(queueLine, { d, class: isLate ? "warning" : "faint", "stroke-width": isLate ? 4 : 3 });
+    const said = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone} ${story.apart?.isRemoved}`;
+    if (!body.wordsWait(said, attention)) {
+      // The name of the log follows its last cell, which is not always at the end of the row.
+      const cells = isPlain ? strip.terms.findLastIndex((held) => held > 0) + 1 : strip.cells.length;
+      card.widen(cells * cellWidth);
+      const [isFull, hasGoneLine] = [detail === "full", replica.lossNote !== undefined];
+      const facts = { lag, queueDepth, isTerse };
+      if (isPlain)
+        card.say(simpleCardText(story, { ...facts, missing: missing.length, gone, hasGoneLine }), hasGoneLine);
+      else card.say(detailedCardText(story, { ...facts, isFull, hasNote }), isFull || (detail === "short" && isOpen));
+    }
+    body.draw(story, attention);
+  };
+
+  return { place, draw, card: card.element, remove: body.remove };
+}

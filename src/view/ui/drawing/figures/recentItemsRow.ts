@@ -1,0 +1,88 @@
+/**
+ * Shows the most recently written items on a leaderless replica, in the same order on every replica. A cell has the
+ * colour of the write's coordinator until all replicas have that version, and then turns grey.
+ */
+import type { StageSizes } from "../../../layout/stageSizes.ts";
+import { appendSvg, setVisible, translate, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
+import { type ItemCell, itemCellPaths } from "./itemShapes.ts";
+import { slideCells } from "./logFigure.ts";
+
+export interface RecentItemCell extends ItemCell {
+  readonly id: string;
+  /** Tooltip of the cell. */
+  readonly title: string;
+}
+
+/** Width in CSS pixels below which cells have thinner lines. */
+const THIN_STROKE_BELOW_PX = 16;
+
+/** Appends the row with its top-left corner at the origin. */
+export function createRecentItemsRow(parent: Element) {
+  const element = appendSvg(parent, "g", "stage-items");
+  // The row and the frame are in one group, so that the frame moves with its cell.
+  const whole = appendSvg(element, "g");
+  const row = appendSvg(whole, "g");
+  const frame = appendSvg(whole, "rect", "stage-item-frame", {
+    fill: "none",
+    stroke: "currentColor",
+    "stroke-width": 2,
+    rx: 2,
+  });
+  const figures: ReturnType<typeof cellFigure>[] = [];
+  let sizes: StageSizes | undefined;
+  let shown: readonly RecentItemCell[] = [];
+
+  const resize = (next: StageSizes) => {
+    sizes = next;
+    const { cellWidth: width, cellHeight: height } = next;
+    writeAttribute(element, "data-fine", width < THIN_STROKE_BELOW_PX ? "" : undefined);
+    for (const figure of figures.splice(0)) figure.group.remove();
+    // The frame keeps close to a narrow cell, so that it does not hide the next cell.
+    const away = width >= THIN_STROKE_BELOW_PX ? 3 : 1;
+    writeAttributes(frame, { x: -away, y: -away, width: width + 2 * away, height: height + 2 * away });
+  };
+
+  /** Outlines the item whose id is `marked`. With `glides`, cells animate to their new positions. */
+  const draw = (cells: readonly RecentItemCell[], marked: string | undefined, glides: boolean) => {
+    if (sizes === undefined) return;
+    const { cellWidth: width } = sizes;
+    while (figures.length < cells.length) figures.push(cellFigure(row, figures.length * width));
+    for (const [at, figure] of figures.entries()) {
+      const cell = cells[at];
+      setVisible(figure.group, cell !== undefined);
+      if (cell !== undefined) figure.draw(cell, sizes);
+    }
+    const place = marked === undefined ? -1 : cells.findIndex(({ id }) => id === marked);
+    setVisible(frame, place >= 0);
+    writeAttribute(frame, "transform", translate(place * width, 0));
+    const first = cells[0]?.id;
+    const steps = shown.findIndex(({ id }) => id === first);
+    if (glides && steps > 0) slideCells(whole, steps, width);
+    shown = cells;
+  };
+
+  return { element, resize, draw };
+}
+
+function cellFigure(row: SVGGElement, x: number) {
+  const group = appendSvg(row, "g", "stage-item", { transform: translate(x, 0) });
+  const title = appendSvg(group, "title");
+  const figures = {
+    body: appendSvg(group, "path", "stage-item-body"),
+    part: appendSvg(group, "path", "stage-item-part"),
+    sign: appendSvg(group, "path", "stage-item-sign"),
+    rule: appendSvg(group, "path", "lost", { "stroke-width": 4 }),
+  };
+  let drawn = "";
+
+  const draw = (cell: RecentItemCell, { cellWidth, cellHeight }: StageSizes) => {
+    const key = `${cell.title} ${cell.look} ${cell.hue} ${cell.isDeleted} ${cell.isOverwritten}`;
+    if (key === drawn) return;
+    drawn = key;
+    writeText(title, cell.title);
+    writeAttributes(group, { "data-look": cell.look, "data-hue": cell.hue });
+    const paths = itemCellPaths(cell, cellWidth, cellHeight);
+    for (const part of ["body", "part", "sign", "rule"] as const) writeAttribute(figures[part], "d", paths[part]);
+  };
+  return { group, draw };
+}

@@ -1,0 +1,69 @@
+/** The card next to a replica: a title, a row of cells and, in the detailed view, two more lines of text. */
+import type { Box } from "../../../layout/geometry.ts";
+import type { CardPlacement } from "../../../layout/labelPlacement.ts";
+import { LOG_CELLS, LOG_LABEL_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
+import {
+  appendHtml,
+  appendSvg,
+  setVisible,
+  writeAttribute,
+  writeAttributes,
+  writeBox,
+  writeStyle,
+  writeText,
+} from "./domUpdates.ts";
+import { createTextLine, type TextSpan } from "./textLine.ts";
+
+/** Each line lists its most important words first, because words that do not fit are dropped. */
+export interface CardText {
+  readonly title: readonly TextSpan[];
+  /** The label shown after the row of cells. */
+  readonly cells: string;
+  readonly note: readonly TextSpan[];
+  readonly row: readonly TextSpan[];
+}
+
+interface Cells {
+  readonly resize: (sizes: StageSizes) => void;
+}
+
+/** Adds a card to `parent`. `makeCells` adds the row of cells to its drawing. */
+export function createReplicaCard<Row extends Cells>(parent: Element, makeCells: (drawing: Element) => Row) {
+  // The replica's accessible name already has the same information.
+  const element = appendHtml(parent, "div", "stage-card", { "aria-hidden": "true" });
+  const title = createTextLine(element, "stage-title");
+  const log = appendHtml(element, "span", "stage-log");
+  const drawing = appendSvg(log, "svg");
+  const cells = makeCells(drawing);
+  const name = appendHtml(appendHtml(log, "span", "stage-log-name"), "span", "");
+  const lower = appendHtml(element, "span", "stage-lower");
+  const note = createTextLine(lower, "stage-note");
+  const row = createTextLine(lower, "stage-row");
+
+  const place = ({ owner, side, align, lower: opened, ...box }: CardPlacement, sizes: StageSizes, lossNote?: Box) => {
+    const { detail, shows, isTerse, cellWidth, cellHeight } = sizes;
+    // All places in a replica are measured from its centre.
+    writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
+    const apart = detail === "short" ? opened : lossNote;
+    writeBox(lower, apart ? { x: apart.x - box.x, y: apart.y - box.y, width: apart.width } : {});
+    writeAttributes(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
+    writeAttribute(element, "data-terse", isTerse ? "" : undefined);
+    writeStyle(element, "--log", `${LOG_CELLS * cellWidth}px`);
+    writeStyle(drawing, "height", `${cellHeight}px`);
+    cells.resize(sizes);
+  };
+
+  /** Sets the width of the row of cells. */
+  const widen = (width: number) => writeStyle(drawing, "width", `${width}px`);
+
+  const say = (words: CardText, isOpen: boolean) => {
+    title.say(words.title);
+    writeText(name, words.cells);
+    writeStyle(log, "--log-label", `${words.cells === "" ? 0 : LOG_LABEL_WIDTH}px`);
+    note.say(words.note);
+    row.say(words.row);
+    setVisible(lower, isOpen);
+  };
+
+  return { element, drawing, cells, place, widen, say };
+}

@@ -1,0 +1,201 @@
+/** Builds the text and icons on the card of a replica in a leader-based cluster. */
+import { formatCount } from "../../../store/format.ts";
+import { buildQuorumIcons } from "./membershipIndicators.ts";
+import type { CardText } from "./replicaCard.ts";
+import type { ReplicaViewModel } from "./replicaViewModel.ts";
+import { type InlineIcons, repeatPath, type TextSpan } from "./textLine.ts";
+
+/** A replica's lag and queue, after short-lived values have been filtered out. */
+export interface ReplicaBacklog {
+  readonly lag: string;
+  readonly queueDepth: number;
+  /** True if the card fits only one short word. */
+  readonly isTerse: boolean;
+}
+
+interface SimpleCardOptions extends ReplicaBacklog {
+  /** Number of entries that the drawn log has as dashed cells, because this replica lacks them. */
+  readonly missing: number;
+  /** Lost writes that only this replica had stored. */
+  readonly gone: number;
+  /** Whether the card has a separate line for lost writes. */
+  readonly hasGoneLine: boolean;
+}
+
+/** The simple view shows only the replica's state and problems. */
+export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions): CardText {
+  const { queueDepth, missing, gone, hasGoneLine, isTerse } = facts;
+  const hasQueue = queueDepth > 0 && missing > 0;
+  const depth = hasQueue && !isTerse ? `queue ${formatCount(queueDepth)}` : "";
+  const late = hasQueue && story.late !== "" ? `lag ${story.late}` : "";
+  const isGoneTold = gone > 0 && !hasGoneLine;
+  const loss = isGoneTold
+    ? lostWritesSpan(story.name, gone, true)
+    : { text: story.lossWords, look: story.isLossPending ? "warning" : "lost" };
+  // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority.
+  const isLossFirst = (isGoneTold || (isTerse && !hasMajority(story))) && loss.text !== "";
+  const state = stateOf(story);
+  // The title has space for about two facts, and a follower's problems matter more than its role.
+  const hidesState = isLossFirst || (state === "follower" && (loss.text !== "" || late !== ""));
+  return {
+    title: [
+      ...(hidesState ? [] : withVoters(state, story, isTerse)),
+      loss,
+      { text: story.apart?.received ?? "", look: "faint small" },
+      {
+        text: story.shape === "dead" && story.apart?.isRemoved === false ? story.apart.words : "",
+        look: "faint small",
+      },
+      { text: late, look: "warning small" },
+      { text: depth, look: "faint small" },
+      { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
+    ],
+    cells: "log",
+    note: hasGoneLine ? [lostWritesSpan(story.name, gone, false)] : [],
+    row: [],
+  };
+}
+
+/** Width and height of the voter icons, next to a word or on their own. */
+const SQUARES = { beside: [84, 20], alone: [76, 16] } as const;
+
+/** The replica's state, plus a leader's voter icons. On a compact card, the icons replace the text. */
+function withVoters(state: string, { answering }: ReplicaViewModel, isTerse: boolean): readonly TextSpan[] {
+  if (answering.length === 0) return [{ text: state }];
+  const [width, height] = SQUARES[isTerse ? "alone" : "beside"];
+  return [{ text: isTerse ? "" : state }, { text: "", signs: buildQuorumIcons(answering, width, height) }];
+}
+
+/** Whether enough voters respond to this leader. */
+function hasMajority({ answering }: ReplicaViewModel): boolean {
+  return answering.length > 0 && answering.every(({ held, needed }) => held >= needed);
+}
+
+/** The text about the state of a replica: its role, its votes, or that it is down. */
+function stateOf(story: ReplicaViewModel): string {
+  if (story.apart && (story.apart.isRemoved || story.shape === "follower")) return story.apart.words;
+  if (story.shape === "dead") return `${story.name} is down`;
+  if (story.votes !== undefined) return `${story.votes.held} of ${story.votes.needed} votes`;
+  // After an unsafe membership change, an old leader may still have a majority. The short label leaves space to show
+  // that.
+  if (story.shape === "leader") return story.roleWords === "leader" || hasMajority(story) ? "leader" : "old leader";
+  return story.shape;
+}
+
+/** Beyond this many lost writes, only some are drawn and the text gives the total. */
+const MAX_LOST_ICONS = 9;
+const TRUNCATED_LOST_ICONS = 6;
+
+/** A crossed-out square for each lost write that only this replica had, with a caption. */
+function lostWritesSpan(name: string, gone: number, isShort: boolean): TextSpan {
+  const shown = isShort ? 1 : gone > MAX_LOST_ICONS ? TRUNCATED_LOST_ICONS : gone;
+  const square = (x: number) => `M${x + 1} 1h12v12h-12zl12 12m-12 0l12-12`;
+  const these = gone === 1 ? "this" : gone > MAX_LOST_ICONS ? `these ${formatCount(gone)} writes` : "these";
+  return {
+    text: isShort ? `× ${gone} lost` : `only ${name} had ${these}`,
+    look: "lost strong small",
+    signs: signs("cross", 14 * shown, 14, "", repeatPath(square, 14, 0, shown)),
+  };
+}
+
+interface DetailedCardOptions extends ReplicaBacklog {
+  /** Whether the card shows all its lines. If not, the lag goes in the title. */
+  readonly isFull: boolean;
+  /** True when the card has a line for the commit index and the number of vectors, not only for problems. */
+  readonly hasNote: boolean;
+}
+
+/** The detailed view shows all of a replica's metrics. */
+export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOptions): CardText {
+  const { lag, queueDepth, isFull, hasNote } = facts;
+  const isNoted = hasNote || story.note.kind !== "plain";
+  const { apart } = story;
+  if (apart !== undefined && facts.isTerse)
+    return { title: [{ text: apart.words, look: "small" }], cells: "log", note: [], row: [] };
+  return {
+    title: buildDetailedTitle(story, facts),
+    cells: "log",
+    note: isNoted ? [recordWord(story.note)] : [],
+    row: hasNote || !isNoted ? rowOf(story, isFull ? lag : "", queueDepth) : [],
+  };
+}
+
+/** A small card leaves the name to the glyph, and uses the space for the role, lag and queue. */
+function buildDetailedTitle(story: ReplicaViewModel, facts: DetailedCardOptions): readonly TextSpan[] {
+  const { lag, queueDepth, isFull, isTerse } = facts;
+  const { apart, answering, shape } = story;
+  const isLate = !isFull && lag !== "";
+  const isNamed = (isFull || shape === "dead") && !apart?.isRemoved;
+  const queue = `${story.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;
+  return [
+    { text: isNamed ? story.name : "", look: "stage-name" },
+    { text: "", signs: answering.length === 0 ? undefined : buildQuorumIcons(answering, isTerse ? 52 : 84, 20) },
+    { text: apart?.words ?? (isLate && shape === "follower" ? "" : titleState(story, facts)), look: "quiet small" },
+    { text: isLate ? lag : "", look: "stage-badge" },
+    { text: isLate && queueDepth > 0 ? queue : "", look: "quiet strong small" },
+  ];
+}
+
+/** A card without a line for the votes of a candidate counts them in its title. */
+function titleState(story: ReplicaViewModel, { isFull, isTerse }: DetailedCardOptions): string {
+  const { votes, shape, roleWords } = story;
+  if (votes !== undefined && !isFull) return `${votes.held} of ${votes.needed} votes`;
+  if (!isTerse || shape === "leader") return roleWords;
+  return shape === "dead" ? "down" : shape;
+}
+
+function recordWord(note: ReplicaViewModel["note"]): TextSpan {
+  const { text, kind } = note;
+  if (kind === "plain") return { text, look: "faint" };
+  if (kind === "doomed") return { text, look: "lost strong", signs: signs("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9") };
+  const bar = (share: number) => `M0 0H${56 * Math.max(0, Math.min(1, share))}V7H0Z`;
+  return { text, look: "faint", signs: signs("progress", 56, 7, bar(note.share), bar(1)) };
+}
+
+/** Longest queue that is drawn as boxes; a longer one is a number. */
+const MAX_QUEUE_ICONS = 20;
+
+/** The last line of a full card: lag, queue and votes. */
+function rowOf(story: ReplicaViewModel, lag: string, queueDepth: number): readonly TextSpan[] {
+  const { votes, owedByDead, hue, unapplied } = story;
+  const badge = { text: lag === "" ? "" : `lag ${lag}`, look: "stage-badge" };
+  if (votes !== undefined) {
+    const all = Math.max(votes.needed, votes.held);
+    const diamond = (x: number) => `M${x + 8} 1l7 7l-7 7l-7-7Z`;
+    const held = repeatPath(diamond, 19, 0, votes.held);
+    const drawn = signs("votes", 19 * all, 16, held, repeatPath(diamond, 19, votes.held, all - votes.held), hue);
+    // "votes" is a separate span so that it can be dropped. The diamonds convey it too.
+    return [badge, { text: `${votes.held} of ${votes.needed}`, look: "strong", signs: drawn }, { text: "votes" }];
+  }
+  const waits = owedByDead ? "missing" : "queued";
+  if (queueDepth > MAX_QUEUE_ICONS)
+    return [badge, { text: `${formatCount(queueDepth)} ${waits}`, look: "faint", signs: queueIcons(1, owedByDead) }];
+  if (queueDepth > 0)
+    return [
+      badge,
+      { text: "", look: "quiet", signs: queueIcons(queueDepth, owedByDead) },
+      { text: waits, look: "faint" },
+    ];
+  if (unapplied !== "") return [badge, { text: unapplied, look: "faint" }];
+  return [badge, { text: story.shape === "follower" && lag === "" ? "up to date" : "", look: "faint" }];
+}
+
+/** A queue as boxes in groups of five, ten in a line. They are hollow when the leader that owes the entries is dead. */
+function queueIcons(depth: number, isOwed: boolean): InlineIcons {
+  const left = (at: number) => 12 * (at % 10) + 3 * Math.floor((at % 10) / 5);
+  const top = depth > 10 ? 1 : 7;
+  const boxes = Array.from({ length: depth }, (_, at) => `M${left(at) + 1} ${top + 12 * Math.floor(at / 10)}h8v8h-8z`);
+  const d = boxes.join("");
+  return signs("pips", left(Math.min(depth, 10) - 1) + 10, 22, isOwed ? "" : d, isOwed ? d : "");
+}
+
+function signs(
+  kind: InlineIcons["kind"],
+  width: number,
+  height: number,
+  filled: string,
+  hollow: string,
+  hue = 0,
+): InlineIcons {
+  return { kind, width, height, filled, hollow, hue };
+}

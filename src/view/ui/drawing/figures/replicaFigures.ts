@@ -1,0 +1,99 @@
+/** Draws all replicas, using the leader-based or leaderless figure as appropriate. */
+
+import { present } from "../../../../base/assert.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ReplicaLayout, StageLayout } from "../../../layout/stageLayout.ts";
+import type { Withheld } from "../../../store/indexState.ts";
+import { FigureSet } from "./figureSet.ts";
+import type { createLeaderlessFigure } from "./leaderlessFigure.ts";
+import { createRaftReplicaFigure } from "./raftReplicaFigure.ts";
+import type { ReplicaUiState } from "./replicaElement.ts";
+import { buildClusterContext, buildReplicaViewModel } from "./replicaViewModel.ts";
+import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
+
+type AttentionOf = (id: ReplicaId) => ReplicaUiState;
+
+type LazyCode = typeof LAZY_STAGE_FEATURES;
+type LeaderlessCode = LazyCode["leaderless"];
+
+const idOf = ({ replicaId }: ReplicaLayout) => replicaId;
+
+export class ReplicaFigures {
+  readonly #followers: FigureSet<ReplicaLayout, ReturnType<typeof createRaftReplicaFigure>>;
+  readonly #peers: FigureSet<ReplicaLayout, ReturnType<typeof createLeaderlessFigure>>;
+  readonly #leaderless: LeaderlessCode | undefined;
+  readonly #indicator: LazyCode["indexIndicator"] | undefined;
+  #layout: StageLayout | undefined;
+  #hasPeers: boolean | undefined;
+
+  /** Without `lazy`, only leader-based clusters can be drawn, and without their index indicators. */
+  constructor(parent: Element, lazy: LazyCode | undefined) {
+    this.#leaderless = lazy?.leaderless;
+    this.#indicator = lazy?.indexIndicator;
+    this.#followers = new FigureSet(idOf, ({ replicaId }) => createRaftReplicaFigure(parent, replicaId));
+    this.#peers = new FigureSet(idOf, ({ replicaId }) => this.#requireLeaderless().createFigure(parent, replicaId));
+  }
+
+  /** Draws every replica of a frame at its position in the layout. */
+  draw(frame: Frame, layout: StageLayout, attentionOf: AttentionOf, withheld: Withheld): void {
+    const hasPeers = frame.written !== undefined;
+    // The indicators of the previous layout may have to be hidden.
+    const drawsIndexes = layout.sizes.showsIndex || this.#layout?.sizes.showsIndex === true;
+    if (layout !== this.#layout || hasPeers !== this.#hasPeers) {
+      this.#layout = layout;
+      this.#hasPeers = hasPeers;
+      const { replicas, sizes } = layout;
+      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, at.own ?? sizes));
+      this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, at.own ?? sizes));
+    }
+    const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, attentionOf) : attentionOf;
+    if (hasPeers) this.#drawPeers(frame, withIndex);
+    else this.#drawFollowers(frame, withIndex);
+  }
+
+  /** Draws the index indicators, and returns `attentionOf` with their texts added. */
+  #drawIndexes(frame: Frame, layout: StageLayout, withheld: Withheld, attentionOf: AttentionOf): AttentionOf {
+    const indicator = this.#indicator;
+    if (indicator === undefined) return attentionOf;
+    const texts = new Map<ReplicaId, string>();
+    for (const replica of frame.replicas) {
+      const { replicaId } = replica;
+      const state = indicator.describe(replica, frame, withheld);
+      const figure = this.#followers.of(replicaId) ?? this.#peers.of(replicaId);
+      const place = layout.replicas.find((one) => one.replicaId === replicaId);
+      if (figure !== undefined && place !== undefined) indicator.drawOnCard(figure.card, place.card.width, state);
+      if (state !== undefined) texts.set(replicaId, indicator.format(state));
+    }
+    return (id) => ({ ...attentionOf(id), indexText: texts.get(id) });
+  }
+
+  #requireLeaderless(): LeaderlessCode {
+    return present(this.#leaderless, "the code for leaderless replicas");
+  }
+
+  #drawPeers(frame: Frame, attentionOf: AttentionOf): void {
+    const { buildContext, buildViewModel } = this.#requireLeaderless();
+    const context = buildContext(frame);
+    for (const replica of frame.replicas) {
+      const { replicaId, peer } = replica;
+      if (peer === undefined) continue;
+      const attention = attentionOf(replicaId);
+      const marked = attention.isUnhurried ? context.newest?.id : undefined;
+      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, context), marked, attention);
+    }
+  }
+
+  #drawFollowers(frame: Frame, attentionOf: AttentionOf): void {
+    const cluster = buildClusterContext(frame);
+    const { stripIndices: indices, replicas, virtualNow } = frame;
+    const terms = indices.map((_, at) => Math.max(...replicas.map(({ strip }) => strip[at]?.term ?? 0)));
+    for (const replica of replicas) {
+      const { commitIndex, lastApplied } = replica.status;
+      const { strip: cells, lastLogIndex } = replica;
+      const strip = { cells, indices, commitIndex, lastApplied, lastLogIndex, terms, hues: cluster.hues };
+      const story = buildReplicaViewModel(replica, cluster, virtualNow);
+      this.#followers.of(replica.replicaId)?.draw(story, strip, attentionOf(replica.replicaId));
+    }
+  }
+}

@@ -1,0 +1,166 @@
+/**
+ * The glyph of a replica: a disc, or a diamond for a candidate. A leader has a thick ring. A replica that waits for an
+ * election has a ring with a countdown. A dead replica has a dashed outline and a cross. Name and term are inside.
+ * The outline changes with a CSS transition of 180 ms (none with reduced motion), everything else immediately.
+ */
+import { clampBetween } from "../../../layout/geometry.ts";
+import type { computeGlyphSizes, StageSizes } from "../../../layout/stageSizes.ts";
+import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
+import type { ReplicaViewModel } from "./replicaViewModel.ts";
+import { defaultTermHue } from "./termHues.ts";
+
+/** The countdown changes its colour when this share of it is left, because the election is near. */
+const COUNTDOWN_WARNING = 0.2;
+
+/** More than this share of a countdown is always left while heartbeats arrive. */
+const HEALTHY_COUNTDOWN = 0.5;
+
+/** Number of steps in which a countdown is drawn. One step is less than a pixel on the largest ring. */
+const COUNTDOWN_STEPS = 360;
+
+const DISC = { near: 0.5523, far: 1 };
+const DIAMOND = { near: 1 / 3, far: 2 / 3 };
+
+type GlyphSizes = ReturnType<typeof computeGlyphSizes> & Pick<StageSizes, "detail">;
+
+/** Adds to `parent` the common parts of all glyphs of replicas. `rings` adds the elements behind the disc. */
+export function createGlyphBase<Rings, Body extends "path" | "circle">(
+  parent: Element,
+  body: Body,
+  rings: (element: SVGGElement) => Rings,
+) {
+  const element = appendSvg(parent, "g", "stage-glyph");
+  const focus = appendSvg(element, "circle", "stage-focus");
+  const behind = rings(element);
+  const outline = appendSvg(element, "circle", "stage-dead-outline", { "stroke-dasharray": "6 5" });
+  const disc = appendSvg(element, body, "stage-body");
+  const cross = appendSvg(element, "path", "stage-cross");
+  const name = appendSvg(element, "text", "stage-glyph-name centred");
+  const word = appendSvg(element, "text", "stage-term centred");
+  const resize = ({ disc: radius, reach }: GlyphSizes) => {
+    writeAttribute(focus, "r", reach + 5);
+    writeAttributes(outline, { r: radius, "stroke-width": Math.max(1.5, radius / 22) });
+    const arm = radius * 0.42;
+    const d = `M${-arm} ${-arm}L${arm} ${arm}M${-arm} ${arm}L${arm} ${-arm}`;
+    writeAttributes(cross, { d, "stroke-width": Math.max(3, radius * 0.15) });
+    const type = glyphTextMetrics(radius);
+    writeAttribute(name, "font-size", type.name);
+    writeAttributes(word, { "font-size": type.term, y: type.termAt });
+  };
+  return { element, behind, disc, name, word, resize };
+}
+
+/** Adds the disc of a replica to `parent`, with its centre at the origin, for leader-based clusters. */
+export function createReplicaGlyph(parent: Element) {
+  const frame = createGlyphBase(parent, "path", (group) => ({
+    track: appendSvg(group, "circle", "stage-track"),
+    arrived: appendSvg(group, "circle", "stage-arrived", { pathLength: 1, transform: "rotate(-90)" }),
+    countdown: appendSvg(group, "circle", "stage-countdown", { pathLength: 1, transform: "rotate(-90)" }),
+    leaderRing: appendSvg(group, "circle", "stage-leader-ring"),
+  }));
+  const { element, disc: body, name, word: term } = frame;
+  const { track, arrived, countdown, leaderRing } = frame.behind;
+  let sizes: GlyphSizes | undefined;
+  let drawnKey = "";
+
+  const resize = (next: GlyphSizes) => {
+    sizes = next;
+    drawnKey = "";
+    frame.resize(next);
+    for (const ring of [track, arrived, countdown])
+      writeAttributes(ring, { r: next.ring, "stroke-width": next.ringWidth });
+    writeAttributes(leaderRing, { r: next.leaderRing, "stroke-width": next.leaderRingWidth });
+  };
+
+  /** `copied` is a learner's catch-up progress, from 0 to 1, which is shown instead of the election countdown. */
+  const draw = (
+    story: Pick<ReplicaViewModel, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number },
+    copied?: number,
+  ) => {
+    if (sizes === undefined) return;
+    const { disc, diamond, detail } = sizes;
+    // The plain picture shows a countdown only after a heartbeat has been missed.
+    const isCalm = detail === "plain" && (story.countdown ?? 0) > HEALTHY_COUNTDOWN;
+    const left = isCalm || copied !== undefined ? 0 : story.countdown;
+    const steps = left === undefined ? undefined : Math.ceil(left * COUNTDOWN_STEPS);
+    const isLast = left !== undefined && left < COUNTDOWN_WARNING;
+    const key = `${story.shape} ${story.term} ${story.hue} ${story.name} ${steps} ${isLast} ${copied}`;
+    if (key === drawnKey) return;
+    drawnKey = key;
+    writeAttribute(element, "data-shape", story.shape);
+    writeAttribute(element, "data-hue", story.hue ?? defaultTermHue(story.term));
+    writeAttribute(body, "d", story.shape === "candidate" ? outlinePath(diamond, DIAMOND) : outlinePath(disc, DISC));
+    // A closed ring would look like the leader's.
+    setVisible(arrived, copied !== undefined && copied < 1 && story.shape !== "dead");
+    writeAttribute(arrived, "stroke-dasharray", `${(copied ?? 0).toFixed(3)} 2`);
+    setVisible(track, left !== undefined && (copied === undefined || story.shape !== "dead"));
+    setVisible(countdown, left !== undefined && left > 0);
+    if (steps !== undefined) {
+      writeAttribute(countdown, "stroke-dasharray", `${(steps / COUNTDOWN_STEPS).toFixed(4)} 2`);
+      writeAttribute(countdown, "data-last", isLast ? "" : undefined);
+    }
+    const isDead = story.shape === "dead";
+    const label = `term ${story.term}`;
+    const { hasNumber, hasWord, hasShortWord, nameAt, termAt } =
+      story.shape === "candidate" ? diamondTextMetrics(sizes, label) : glyphTextMetrics(disc);
+    const isShort = hasShortWord && story.term < 10;
+    writeAttribute(name, "y", nameAt);
+    writeAttribute(term, "y", termAt);
+    setVisible(name, !isDead);
+    setVisible(term, !isDead && hasNumber);
+    writeText(name, story.name);
+    writeText(term, hasWord || isShort ? label : String(story.term));
+  };
+
+  return { element, resize, draw };
+}
+
+/** Smallest type size in CSS pixels that can be read on a projector. */
+const MIN_FONT_PX = 13;
+
+/** On a small disc, the name takes a larger share, up to this size. */
+const SMALL_NAME_PX = 16;
+
+/** Minimum disc radii for the line under the name: a word and a number, "term" and one digit, or a number alone. */
+const WORD_RADIUS = 33;
+const SHORT_WORD_RADIUS = 27;
+const NUMBER_RADIUS = 18;
+
+/** Returns the font sizes and vertical offsets of a disc's two text lines, and how much fits on the second. */
+export function glyphTextMetrics(disc: number) {
+  const hasNumber = disc >= NUMBER_RADIUS;
+  const hasShortWord = disc >= SHORT_WORD_RADIUS;
+  const hasWord = disc >= WORD_RADIUS;
+  const isTight = hasShortWord && !hasWord;
+  return {
+    hasNumber,
+    hasShortWord,
+    hasWord,
+    name: Math.round(Math.max(disc * 0.68, Math.min(disc * 1.4, clampBetween(MIN_FONT_PX, disc, SMALL_NAME_PX)))),
+    nameAt: hasNumber ? -disc * (hasWord ? 0.1 : 0.2) : 0,
+    term: Math.max(MIN_FONT_PX, Math.round(disc * 0.27)),
+    termAt: disc * (isTight ? 0.38 : 0.5),
+  };
+}
+
+/** Average size of a character in the term label, as a share of the font size. */
+const CHARACTER = { width: 0.55, height: 0.75 };
+
+/** A diamond narrows quickly, so its term is closer to the centre, and is a bare number unless all of `label` fits. */
+function diamondTextMetrics({ disc, diamond }: GlyphSizes, label: string): ReturnType<typeof glyphTextMetrics> {
+  const metrics = glyphTextMetrics(disc);
+  const termAt = Math.max(6, disc * 0.24);
+  const hasWord = termAt + (metrics.term * (CHARACTER.height + label.length * CHARACTER.width)) / 2 <= diamond;
+  return { ...metrics, hasWord, hasShortWord: false, termAt, nameAt: metrics.hasNumber ? -disc * 0.3 : 0 };
+}
+
+/**
+ * The path of a disc or a diamond as four curves, so that one can change smoothly into the other. `near` and `far` are
+ * the distances of the control points from the axes, as shares of the radius.
+ */
+function outlinePath(radius: number, { near, far }: typeof DISC): string {
+  const lengths = [radius, near * radius, far * radius].map((length) => Math.round(length * 100) / 100);
+  const [r = 0, a = 0, b = 0] = lengths;
+  const right = `C${a} ${-b} ${b} ${-a} ${r} 0C${b} ${a} ${a} ${b} 0 ${r}`;
+  return `M0 ${-r}${right}C${-a} ${b} ${-b} ${a} ${-r} 0C${-b} ${-a} ${-a} ${-b} 0 ${-r}Z`;
+}

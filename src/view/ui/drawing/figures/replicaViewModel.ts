@@ -1,0 +1,257 @@
+/**
+ * Derives what the stage shows for a replica of a leader-based cluster: role, lag, card content and accessible name.
+ */
+
+import { plural } from "../../../../base/formatText.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import { micros, seconds } from "../../../../base/units.ts";
+import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { describeOmittedEntries } from "../../../narration/logGapText.ts";
+import { describeDuration, formatCount } from "../../../store/format.ts";
+import { areLossesPending, countLostWrites } from "../../../store/lostWrites.ts";
+import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
+import {
+  describeNonVoter,
+  type NonVoterStatus,
+  type QuorumTally,
+  tallyResponsiveVoters,
+  tallyVoters,
+} from "./membershipIndicators.ts";
+import { stageHues, type TermHues } from "./termHues.ts";
+
+/** The outline that shows the role of a replica. */
+type GlyphShape = "leader" | "follower" | "candidate" | "dead";
+
+/** The content of the third row of a card. */
+type ReplicaNote =
+  | { readonly kind: "plain"; readonly text: string }
+  | { readonly kind: "doomed"; readonly text: string }
+  | { readonly kind: "snapshot"; readonly text: string; readonly share: number };
+
+export interface ReplicaViewModel {
+  readonly name: string;
+  readonly shape: GlyphShape;
+  readonly term: number;
+  /** The colour number of the term. */
+  readonly hue: number;
+  readonly roleWords: string;
+  /** The share of the replica's election timeout that is left, from 0 to 1; undefined when there is no countdown. */
+  readonly countdown: number | undefined;
+  readonly note: ReplicaNote;
+  /** Acknowledged writes in this replica's log that will be rolled back. The drawn log may show fewer. */
+  readonly doomed: number;
+  /** The text about these writes under the log; empty without any. */
+  readonly lossWords: string;
+  readonly isLossPending: boolean;
+  /** The number of votes that a candidate has, and the number that it needs. */
+  readonly votes: { readonly held: number; readonly needed: number } | undefined;
+  /** The voters that respond to this leader. Empty until the first membership change. */
+  readonly answering: readonly QuorumTally[];
+  /** The state of a replica without a vote; undefined for a voter. */
+  readonly apart: NonVoterStatus | undefined;
+  readonly queueDepth: number;
+  /** True when the entries that the replica lacks would have to come from a dead leader. */
+  readonly owedByDead: boolean;
+  /** The lag as text; empty when the replica is up to date. */
+  readonly lag: string;
+  /** The formatted lag if it is long or the replica is down. Otherwise empty. */
+  readonly late: string;
+  /** Shown instead of the lag while there is no leader and the replica's log is complete. Otherwise empty. */
+  readonly unapplied: string;
+  readonly faults: readonly MachineFault[];
+  readonly accessibleName: string;
+}
+
+/** Facts about the whole cluster, computed once for each frame. */
+interface ClusterContext {
+  readonly highestTerm: number;
+  /** Name of the current leader; undefined when there is no leader. */
+  readonly leader: string | undefined;
+  /** Total lost writes, as shown by the counter at the top of the page. */
+  readonly lost: number;
+  /** Each leader's view of its followers, starting with the current leader. */
+  readonly progress: ReplicaFrame["status"]["progress"];
+  readonly frame: Frame;
+  readonly hues: TermHues;
+  /** The replicas with the most up-to-date logs. Only filled while there is no leader. */
+  readonly complete: readonly ReplicaFrame[];
+  /** A text about the entries that the drawn logs omit; empty when there are none. */
+  readonly leftOut: string;
+}
+
+/** Live leaders, the highest term first. */
+function leadersIn({ replicas }: Frame): readonly ReplicaFrame[] {
+  const leaders = replicas.filter(({ alive, status }) => alive && status.role === "leader");
+  return leaders.toSorted((a, b) => b.status.currentTerm - a.status.currentTerm);
+}
+
+/** The live leader with the highest term; undefined when there is no leader. */
+export function findLiveLeader(frame: Frame): ReplicaId | undefined {
+  return leadersIn(frame)[0]?.replicaId;
+}
+
+/**
+ * Describes the acknowledged writes that this replica will roll back. Says "lost" only if their number matches the
+ * lost-writes counter, so that the screen never shows two different numbers for the same word.
+ */
+function describeLoss({ doomedCount }: ReplicaFrame, { lost, leader, frame }: ClusterContext): string {
+  if (doomedCount === 0) return "";
+  if (doomedCount === lost) return `${formatCount(lost)} ${areLossesPending(frame) ? "at risk" : "lost"}`;
+  return leader === undefined ? "" : `${formatCount(doomedCount)} not on ${leader}`;
+}
+
+function withNewestLog({ replicas }: Frame): readonly ReplicaFrame[] {
+  const isNewer = (one: ReplicaFrame, than: ReplicaFrame) =>
+    (one.lastLogTerm - than.lastLogTerm || one.lastLogIndex - than.lastLogIndex) > 0;
+  return replicas.filter((replica) => !replicas.some((other) => isNewer(other, replica)));
+}
+
+export function buildClusterContext(frame: Frame): ClusterContext {
+  const leaders = leadersIn(frame);
+  return {
+    highestTerm: leaders[0]?.status.currentTerm ?? 0,
+    leader: leaders[0] && shownName(leaders[0].replicaId),
+    lost: countLostWrites(frame).total,
+    progress: leaders.flatMap(({ status }) => status.progress),
+    frame,
+    hues: stageHues(frame),
+    complete: leaders.length === 0 ? withNewestLog(frame) : [],
+    leftOut: describeOmittedEntries(frame.stripIndices),
+  };
+}
+
+/** Shortest lag that is shown. A shorter one would appear as 0.0 ms. */
+const MIN_LAG = micros(50);
+/**
+ * Shortest lag of a leader that is shown. Every write is uncommitted in the leader's own log for a moment, and only a
+ * leader that cannot commit is really behind.
+ */
+const MIN_LEADER_LAG = seconds(1);
+/** Shortest lag that a customer could notice. */
+const LONG_LAG = seconds(1);
+
+export function buildReplicaViewModel(
+  replica: ReplicaFrame,
+  cluster: ClusterContext,
+  virtualNow: number,
+): ReplicaViewModel {
+  const { status } = replica;
+  const shape = shapeOfRole(replica);
+  const apart = describeNonVoter(replica, cluster.progress);
+  // This replica has every entry, but needs a leader to tell it that the last ones are committed.
+  const isComplete = cluster.complete.includes(replica);
+  const unapplied =
+    isComplete && replica.alive && replica.lagEntries > 0 ? `${formatCount(replica.lagEntries)} not applied` : "";
+  // Entries from before a replica joined do not count as lag.
+  const mayLag = !isComplete && apart === undefined;
+  const isBehind = replica.alive && mayLag && replica.lag >= (shape === "leader" ? MIN_LEADER_LAG : MIN_LAG);
+  // After a membership change, pre-votes are counted too: they show why no leader can be elected.
+  const stands = shape === "candidate" && (status.role === "candidate" || cluster.frame.group !== undefined);
+  // During joint consensus, show the voter set that is further from a majority.
+  const rows = stands ? tallyVoters(replica, cluster.frame, status.votes) : [];
+  const [lacking] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
+  const votes = lacking && { held: lacking.held, needed: lacking.needed };
+  const story = {
+    name: shownName(replica.replicaId),
+    shape,
+    term: status.currentTerm,
+    hue: cluster.hues(status.currentTerm),
+    roleWords: describeRole(replica, cluster),
+    countdown:
+      shape === "dead" || shape === "leader" || cluster.frame.controller
+        ? undefined
+        : electionTimeoutRemaining(replica, virtualNow),
+    note: noteOf(replica, cluster),
+    doomed: replica.doomedCount,
+    isLossPending: replica.doomedCount > 0 && areLossesPending(cluster.frame),
+    lossWords: describeLoss(replica, cluster),
+    votes,
+    answering: tallyResponsiveVoters(replica, cluster.frame),
+    apart,
+    queueDepth: shape === "leader" || votes !== undefined || isComplete ? 0 : replica.queueDepth,
+    owedByDead: cluster.leader === undefined,
+    lag: isBehind ? describeDuration(replica.lag) : "",
+    unapplied,
+    late: mayLag && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG) ? describeDuration(replica.lag) : "",
+    faults: listMachineFaults(replica),
+  };
+  return { ...story, accessibleName: accessibleName(story, replica, cluster) };
+}
+
+/** The shape of a replica's disc for its role. */
+export function shapeOfRole({ alive, status }: Pick<ReplicaFrame, "alive" | "status">): GlyphShape {
+  if (!alive) return "dead";
+  if (status.role === "preCandidate") return "candidate";
+  if (status.role === "peer") return "follower";
+  return status.role;
+}
+
+function describeRole({ alive, status }: ReplicaFrame, cluster: ClusterContext): string {
+  if (!alive) return "down";
+  switch (status.role) {
+    case "leader":
+      return status.currentTerm < cluster.highestTerm ? "old leader" : "leader";
+    case "candidate":
+      return "candidate";
+    case "preCandidate":
+      return "pre-candidate";
+    case "peer":
+      return "replica";
+    case "follower":
+      if (status.leaderId !== undefined) return `follower of ${shownName(status.leaderId)}`;
+      return status.votedFor === undefined || cluster.frame.controller
+        ? "follower, no leader"
+        : `follower, voted for ${shownName(status.votedFor)}`;
+  }
+}
+
+/** The fraction of the election timeout that remains, from 0 to 1. */
+export function electionTimeoutRemaining({ status }: Pick<ReplicaFrame, "status">, virtualNow: number): number {
+  const whole = status.electionDeadline - status.electionTimerSetAt;
+  return whole <= 0 ? 0 : Math.max(0, Math.min(1, (status.electionDeadline - virtualNow) / whole));
+}
+
+function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
+  const { status } = replica;
+  if (replica.doomedCount > 0) return { kind: "doomed", text: `${plural(replica.doomedCount, "write")} to roll back` };
+  if (!replica.alive) return { kind: "plain", text: `log on disk ends at ${formatCount(replica.lastLogIndex)}` };
+  const snapshot = cluster.progress.find(
+    ({ replicaId, state, snapshotTotal }) =>
+      replicaId === replica.replicaId && state === "snapshot" && snapshotTotal > 0,
+  );
+  if (snapshot !== undefined) {
+    const { snapshotSent: sent, snapshotTotal: total } = snapshot;
+    return { kind: "snapshot", text: `snapshot, ${formatCount(sent)} of ${formatCount(total)}`, share: sent / total };
+  }
+  if (status.takeover) return { kind: "plain", text: "taking over, no writes yet" };
+  if (status.commitIndex < 0) return { kind: "plain", text: "waiting for a snapshot" };
+  return {
+    kind: "plain",
+    text: `commit ${formatCount(status.commitIndex)} · ${plural(status.vectorCount, "vector")}`,
+  };
+}
+
+function accessibleName(
+  story: Omit<ReplicaViewModel, "accessibleName">,
+  replica: ReplicaFrame,
+  { leftOut, frame: { controller } }: ClusterContext,
+): string {
+  const { name, roleWords, term, votes, lag, faults, apart, answering } = story;
+  const parts = [`replica ${name}`, roleWords, `term ${term}`];
+  if (controller)
+    parts.push(`${controller.assignment.inSync.includes(replica.replicaId) ? "in" : "outside"} the in-sync set`);
+  if (replica.alive && replica.status.takeover) parts.push("taking over");
+  if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
+  if (lag !== "") parts.push(`lag ${lag}`);
+  parts.push(...faults.map(({ spoken }) => spoken));
+  if (replica.doomedCount > 0) parts.push(`${plural(replica.doomedCount, "acknowledged write")} will be rolled back`);
+  // The log of a newcomer ends before entry 0 until its snapshot has arrived.
+  const end = replica.lastLogIndex < 0 ? "has no log yet" : `log ends at entry ${formatCount(replica.lastLogIndex)}`;
+  if (leftOut !== "") parts.push(`${end}, ${leftOut} not shown`);
+  if (apart !== undefined) parts.push(apart.spoken);
+  parts.push(
+    ...answering.map(({ held, voters, needed }) => `${held} of ${voters} voters responding, ${needed} needed`),
+  );
+  return parts.join(", ");
+}

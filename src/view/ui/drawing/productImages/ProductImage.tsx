@@ -1,0 +1,31 @@
+/**
+ * Product icons, drawn in a single colour because other colours have fixed meanings.
+ * To add one, put a 64×64 `<symbol id="goods-NAME">` in `goods.svg` and name it in the catalogue's last column. Use
+ * `stroke="currentColor"` for lines and `stroke="var(--cut)"` for the background colour. The content security policy
+ * forbids `style`.
+ */
+import { useLayoutEffect } from "react";
+import type { ItemPayload } from "../../../../model/protocol/item.ts";
+import { findProductImage } from "./findProductImage.ts";
+import drawings from "./goods.svg?raw";
+import { Swatch } from "./Swatch.tsx";
+
+/**
+ * Adds the SVG sprites to the document once. They are bundled, because `<use>` cannot load another file in the
+ * single-file build.
+ */
+function injectSpriteSheet(): void {
+  if (document.getElementById("goods") === null) document.body.insertAdjacentHTML("beforeend", drawings);
+}
+
+/** The drawing of a product, or the colour of a colour item; nothing if no drawing fits the product. */
+export function ProductImage({ payload }: { readonly payload: ItemPayload }) {
+  useLayoutEffect(injectSpriteSheet, []);
+  const picture = findProductImage(payload);
+  if (picture === undefined) return <Swatch payload={payload} />;
+  return (
+    <svg className="goods block" viewBox="0 0 64 64" aria-hidden="true">
+      <use href={`#goods-${picture}`} fill="currentColor" strokeLinecap="round" strokeLinejoin="round" />
+    </svg>
+  );
+}

@@ -1,0 +1,71 @@
+/** The timeline's row names and values that differ between leader-based and leaderless clusters. */
+
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { ClusterKind } from "../../../../model/protocol/config.ts";
+import type { LaneName } from "../../../layout/timelineRows.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { selectClusterKind } from "../../../store/clusterKind.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { formatCoordinator, type LaneValues, type ScreenReaderPhrases } from "./laneValues.ts";
+
+/** The parts of the timeline that depend on the cluster type. */
+export interface AxisKind extends ScreenReaderPhrases {
+  /** True if the band above the lanes shows leaders; false if it shows which replica accepted each write. */
+  readonly hasTerms: boolean;
+  /** Short names of the band above the lanes, and of the lane of queues. */
+  readonly band: string;
+  readonly queue: string;
+  /** Long name of the lane of queues, for places with enough space. */
+  readonly wholeQueue: string;
+  readonly bandText: (reading: LaneValues) => string;
+  /** The replica that the band shows at a given time: the leader, or the last write's coordinator. */
+  readonly bandOwner: (reading: LaneValues) => ReplicaId | undefined;
+}
+
+export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {
+  led: {
+    hasTerms: true,
+    band: "Term",
+    queue: "Queue",
+    wholeQueue: "Queue depth",
+    bandText: ({ term }) => term,
+    bandOwner: ({ leaderships }) => leaderships[0]?.replicaId,
+    spokenBand: ({ leaderships }) =>
+      leaderships.map((span) => `${shownName(span.replicaId)} is leader in term ${span.term}`).join(", ") ||
+      "no leader",
+    spokenQueue: "queue",
+    keepsWrites: false,
+  },
+  leaderless: {
+    hasTerms: false,
+    band: "Via",
+    queue: "Stale",
+    wholeQueue: "Missing or stale items",
+    bandText: ({ write }) => formatCoordinator(write),
+    bandOwner: ({ write }) => write?.writer,
+    spokenBand: ({ write }) =>
+      `last write coordinated by ${formatCoordinator(write).replace("–", "an unknown replica")}`,
+    spokenQueue: "missing or stale items",
+    keepsWrites: true,
+  },
+};
+
+/** The names and texts of the timeline for the cluster type in the open run. */
+export function axisKindOf(state: Pick<ViewState, "config">): AxisKind {
+  return AXIS_KINDS[selectClusterKind(state)];
+}
+
+const NAMES: Readonly<Record<Exclude<LaneName, "queue"> | "outages", string>> = {
+  outages: "Outage",
+  lag: "Lag",
+  kept: "Hints",
+  recall: "Recall",
+  writes: "Write",
+  quantiles: "p50|p99",
+  availability: "Available",
+};
+
+/** The short name of a row. */
+export function rowName(row: "band" | "outages" | LaneName, kind: AxisKind): string {
+  return row === "band" || row === "queue" ? kind[row] : NAMES[row];
+}

@@ -1,0 +1,260 @@
+/** Reads every lane's value at a given time, and formats the values for display and for screen readers. */
+
+import { formatClock } from "../../../../base/formatTime.ts";
+import { type ReplicaId, replicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
+import { type Micros, micros } from "../../../../base/units.ts";
+import type { Leadership, WriteSample } from "../../../../model/protocol/frame.ts";
+import { highestReplicaValue, lastSampleAt, lowestReplicaValue, type SlotValue } from "../../../layout/laneScales.ts";
+import { type LeaderInterval, leaderIntervalAt } from "../../../layout/leaderIntervals.ts";
+import type { LaneName } from "../../../layout/timelineRows.ts";
+import { bucketAt, type WriteBucket } from "../../../layout/writeBuckets.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { describeDuration, formatPercent } from "../../../store/format.ts";
+import type { LaneSeries, ReplicaSummary } from "../../../store/viewStore.ts";
+
+/** A value, and the replica to which it belongs. */
+interface ReplicaValue {
+  readonly replicaId: ReplicaId;
+  readonly value: number;
+}
+
+/** Values of all replicas by slot, for the lanes with one line for each replica. NaN: the replica has no value. */
+interface ReplicaRows {
+  readonly lag: readonly number[];
+  readonly queue: readonly number[];
+  /** Hinted writes held for each replica. */
+  readonly kept: readonly number[];
+  readonly recall: readonly number[];
+}
+
+type Leader = Pick<Leadership, "replicaId" | "term">;
+
+/** The lanes' values at virtual time `at`. A lane without data is undefined. */
+export interface LaneValues {
+  readonly at: number;
+  /** The term as text: "4", "5 | 4" with two leaders, "no leader" without one. */
+  readonly term: string;
+  /** Highest term first. */
+  readonly leaderships: readonly Leader[];
+  /** Lag in microseconds of the highlighted replica, or else the longest lag. */
+  readonly lag: ReplicaValue | undefined;
+  /** Length of the queue of the highlighted replica, or else the longest queue. */
+  readonly queue: ReplicaValue | undefined;
+  /** Hinted writes held for the highlighted replica, or else the maximum over all replicas. */
+  readonly kept: ReplicaValue | undefined;
+  /** Share of the true neighbours that the highlighted replica finds, or else the lowest such share. */
+  readonly recall: ReplicaValue | undefined;
+  /** The replica whose values these are; undefined if each lane has its worst value. */
+  readonly highlighted: ReplicaId | undefined;
+  readonly rows: ReplicaRows;
+  /** The last write that had finished by then. */
+  readonly write: WriteSample | undefined;
+  /** Latency percentiles and availability for the surrounding time bucket. */
+  readonly bucket: WriteBucket | undefined;
+}
+
+/**
+ * The last known recall of every replica, which is measured once a second. NaN for a replica that was behind at that
+ * measurement and is up to date now, because its new recall is unknown until the next measurement.
+ */
+function recallsAt({ recalls, samples }: LaneSeries, at: number, lag: readonly number[]): readonly number[] {
+  const answer = lastSampleAt(recalls, at);
+  if (answer === undefined) return [];
+  const before = [answer.at, at].map((instant) => lastSampleAt(samples, instant)?.lag ?? []);
+  const hasCaughtUp = (slot: number) => lag[slot] === 0 && before.some((known) => (known[slot] ?? 0) > 0);
+  return answer.recall.map((share, slot) => (share < 1 && hasCaughtUp(slot) ? Number.NaN : share));
+}
+
+/** The values of `replica`, or the worst value of each lane if `replica` is undefined. */
+function valuesOf(rows: ReplicaRows, replica: ReplicaId | undefined) {
+  return {
+    rows,
+    highlighted: replica,
+    lag: valueIn(rows.lag, replica),
+    queue: valueIn(rows.queue, replica),
+    kept: valueIn(rows.kept, replica),
+    recall: valueIn(rows.recall, replica, lowestReplicaValue),
+  };
+}
+
+/**
+ * Reads the history at `at`: the values of `replica`, or each lane's worst if it is undefined. `bucketSpan` is the
+ * length of the write buckets. Times are in virtual microseconds.
+ */
+export function readLanesAt(
+  lanes: LaneSeries,
+  pieces: readonly LeaderInterval[],
+  at: number,
+  replica: ReplicaId | undefined,
+  bucketSpan: number,
+): LaneValues {
+  const sample = lastSampleAt(lanes.samples, at);
+  const leaderships = leaderIntervalAt(pieces, at)?.leaderships ?? [];
+  const lag = sample?.lag ?? [];
+  const rows = {
+    lag,
+    queue: sample?.queueDepth ?? [],
+    kept: sample?.kept ?? [],
+    recall: recallsAt(lanes, at, lag),
+  };
+  return {
+    at,
+    term: leaderships.length === 0 ? "no leader" : termsOf(leaderships),
+    leaderships,
+    ...valuesOf(rows, replica),
+    write: lastSampleAt(lanes.writes, at),
+    bucket: bucketAt(lanes.writes, at, bucketSpan),
+  };
+}
+
+function countHintsFor(id: ReplicaId, replicas: readonly ReplicaSummary[]): number {
+  return replicas.reduce((sum, { keeps }) => sum + (keeps.find(({ to }) => to === id)?.count ?? 0), 0);
+}
+
+/**
+ * Reads the replicas' current state rather than the history, which cannot distinguish simultaneous events and records
+ * no term during an election.
+ */
+export function readLanesAtPlayhead(
+  lanes: LaneSeries,
+  replicas: readonly ReplicaSummary[],
+  { now, end }: { readonly now: Micros; readonly end: Micros },
+  replica: ReplicaId | undefined,
+  bucketSpan: number,
+): LaneValues {
+  const alive = replicas.filter((one) => one.alive && one.membership !== "removed");
+  const leaderships = alive.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
+  const highest = Math.max(0, ...alive.map((one) => one.term));
+  // Rows are indexed by slot, with NaN for a replica that has left.
+  const slots = replicaIds(replicas.at(-1)?.replicaId ?? 0).map((id) => replicas.find((one) => one.replicaId === id));
+  const rowOf = (read: (one: ReplicaSummary) => number) => slots.map((one) => (one ? read(one) : Number.NaN));
+  const lag = rowOf((one) => one.lag);
+  const rows = {
+    lag,
+    queue: rowOf((one) => one.queueDepth),
+    kept: rowOf(({ replicaId: id }) => countHintsFor(id, replicas)),
+    recall: recallsAt(lanes, now, lag),
+  };
+  return {
+    at: now,
+    term: leaderships.length > 1 ? termsOf(leaderships) : alive.length === 0 ? "no leader" : String(highest),
+    leaderships,
+    ...valuesOf(rows, replica),
+    write: lastSampleAt(lanes.writes, now),
+    // At the end of the run the current interval is not complete, so the previous one is used.
+    bucket: bucketAt(lanes.writes, now < end ? now : now - bucketSpan, bucketSpan),
+  };
+}
+
+/** The value of a lane as text, and its replica if that is highlighted or stands out. A dash is an unknown value. */
+export interface LaneText {
+  readonly value: string;
+  readonly owner?: string;
+}
+
+function shareText(share: number): string {
+  return formatPercent(Math.round(share * 1_000) / 1_000);
+}
+
+const FORMATTERS = {
+  lag: (lag: number) => describeDuration(micros(lag)),
+  queue: String,
+  kept: String,
+  recall: shareText,
+};
+
+/** The replica that stands out in a lane; undefined while it has no lag or queue, or finds all neighbours. */
+export function notableReplica(reading: LaneValues, lane: keyof ReplicaRows): ReplicaId | undefined {
+  const read = reading[lane];
+  return read?.value === (lane === "recall" ? 1 : 0) ? undefined : read?.replicaId;
+}
+
+/** The texts of all lanes, such as "348 ms" and "r2". The quantiles are the median and the 99th percentile: "26|53 ms". */
+export function formatLaneValues(reading: LaneValues): Readonly<Record<LaneName, LaneText>> {
+  const { write, bucket } = reading;
+  const { p50, p99 } = bucket ?? {};
+  const ofReplica = (lane: keyof ReplicaRows): LaneText => {
+    const [read, owner] = [reading[lane], reading.highlighted ?? notableReplica(reading, lane)];
+    const value = read === undefined ? "–" : FORMATTERS[lane](read.value);
+    return owner === undefined
+      ? { value }
+      : { value, owner: lane === "kept" ? `for ${shownName(owner)}` : shownName(owner) };
+  };
+  return {
+    lag: ofReplica("lag"),
+    queue: ofReplica("queue"),
+    kept: ofReplica("kept"),
+    recall: ofReplica("recall"),
+    writes: { value: write?.outcome === "acknowledged" ? describeDuration(write.latency) : (write?.outcome ?? "–") },
+    quantiles: {
+      value:
+        p50 === undefined || p99 === undefined
+          ? "–"
+          : `${describeDuration(p50).replace(" ms", "")}|${describeDuration(p99)}`,
+    },
+    availability: { value: bucket === undefined ? "–" : shareText(bucket.availability) },
+  };
+}
+
+/** For example, "348 ms r2". */
+export function formatValueWithReplica({ value, owner }: LaneText): string {
+  return owner === undefined ? value : `${value} ${owner}`;
+}
+
+/** Name of the replica that accepted a write, such as "r2"; a dash when it is unknown. */
+export function formatCoordinator(write: WriteSample | undefined): string {
+  return write?.writer === undefined ? "–" : shownName(write.writer);
+}
+
+/** The values of every replica in one lane, such as "r1 0 ms · r2 12 ms · r3 –". */
+export function formatAllReplicas({ rows }: LaneValues, lane: keyof ReplicaRows): string {
+  const text = (value: number, slot: number) =>
+    `${shownName(replicaId(slot + 1))} ${Number.isNaN(value) ? "–" : FORMATTERS[lane](value)}`;
+  const isPresent = (_: string, slot: number) => !Number.isNaN(rows.lag[slot] ?? Number.NaN);
+  return rows[lane].map(text).filter(isPresent).join(" · ");
+}
+
+/** Parts of the sentence for screen readers that depend on the cluster type. */
+export interface ScreenReaderPhrases {
+  readonly spokenBand: (reading: LaneValues) => string;
+  readonly spokenQueue: string;
+  /** Whether the cluster stores hints, and so has a lane for them. */
+  readonly keepsWrites: boolean;
+}
+
+/** Summarises all values in one sentence for screen readers. */
+export function describeLaneValues(
+  reading: LaneValues,
+  { spokenBand, spokenQueue, keepsWrites }: ScreenReaderPhrases,
+): string {
+  const { lag, queue, kept, recall, writes, availability } = formatLaneValues(reading);
+  const { p50, p99 } = reading.bucket ?? {};
+  const parts = [spokenBand(reading), `lag ${spoken(lag)}`, `${spokenQueue} ${spoken(queue)}`];
+  if (keepsWrites) parts.push(`hints ${formatValueWithReplica(kept)}`);
+  parts.push(`search recall ${spoken(recall)}`, `last write ${writes.value.replace("–", "none")}`);
+  if (p50 !== undefined && p99 !== undefined) parts.push(`p50 ${describeDuration(p50)}, p99 ${describeDuration(p99)}`);
+  if (reading.bucket !== undefined) parts.push(`${availability.value} of writes acknowledged`);
+  return `${formatClock(reading.at)}: ${parts.join("; ")}`;
+}
+
+function spoken({ value, owner }: LaneText): string {
+  const text = value.replace("–", "unknown");
+  return owner === undefined ? text : `${text} on ${owner}`;
+}
+
+function termsOf(leaderships: readonly Leader[]): string {
+  return leaderships.map((span) => span.term).join(" | ");
+}
+
+function valueIn(
+  row: readonly number[],
+  replica: ReplicaId | undefined,
+  extremeOf: (row: readonly number[]) => SlotValue | undefined = highestReplicaValue,
+): ReplicaValue | undefined {
+  if (replica !== undefined) {
+    const value = row[slotOf(replica)];
+    return value === undefined || Number.isNaN(value) ? undefined : { replicaId: replica, value };
+  }
+  const extreme = extremeOf(row);
+  return extreme && { replicaId: replicaId(extreme.slot + 1), value: extreme.value };
+}

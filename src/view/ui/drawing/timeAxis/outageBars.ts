@@ -1,0 +1,95 @@
+/** Turns write outages into the bars of a timeline, with their labels and descriptions. */
+import { plural } from "../../../../base/formatText.ts";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { formatDuration } from "../../../layout/timeFormat.ts";
+import { selectDrillResult } from "../../../store/drillResult.ts";
+import { formatList, formatNames } from "../../../store/format.ts";
+import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
+import { NO_OUTAGES, type OutageHistory, type TimelineOutage } from "../../../store/outageHistory.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { selectCellOutages } from "./cellOutages.ts";
+
+/** More clients or shards than this are counted instead of named. */
+const MAX_NAMES = 4;
+/** The outages of more shards than this are described together. */
+const MAX_SHARD_LINES = 8;
+
+export interface OutageBar extends Pick<TimelineOutage, "from" | "to" | "figure"> {
+  /** For example " for c1" or " in shard A". Empty if the outage affects everyone. */
+  readonly scope: string;
+}
+
+export interface OutageBars extends Pick<OutageHistory, "omitted" | "knownUntil"> {
+  readonly overall: readonly OutageBar[];
+  readonly byShard: readonly (readonly OutageBar[])[];
+}
+
+/** Many lessons ask whether writes continue, so outages stay hidden until the last question is answered. */
+export function selectVisibleOutages(state: ViewState): OutageHistory {
+  if (hasOpenQuestion(state)) return NO_OUTAGES;
+  const result = state.preview === undefined ? selectDrillResult(state) : undefined;
+  return result === undefined ? state.outages : selectCellOutages(state, result);
+}
+
+function nameClients({ clients, isOneWait }: TimelineOutage, clientCount: number): string {
+  if (isOneWait) return ` seen by ${formatNames(clients)}`;
+  if (clients.length >= clientCount) return "";
+  return ` for ${clients.length > MAX_NAMES ? plural(clients.length, "client") : formatNames(clients)}`;
+}
+
+function nameShards({ from, to, isOneWait }: TimelineOutage, byShard: OutageHistory["byShard"]): string {
+  const isPart = (part: TimelineOutage) =>
+    part.isOneWait === isOneWait && part.from >= from && (to === undefined || part.from < to);
+  const names = byShard.flatMap((outages, shard) => (outages.some(isPart) ? shardName(shard) : []));
+  if (names.length === 0) return "";
+  if (names.length > MAX_NAMES) return ` across ${names.length} shards`;
+  return ` in ${names.length === 1 ? "shard" : "shards"} ${formatList(names)}`;
+}
+
+export function buildOutageBars(history: OutageHistory, clientCount: number): OutageBars {
+  const toBar = (outage: TimelineOutage, shards: string): OutageBar => ({
+    from: outage.from,
+    to: outage.to,
+    ...(outage.figure !== undefined && { figure: outage.figure }),
+    scope: `${nameClients(outage, clientCount)}${shards}`,
+  });
+  return {
+    ...history,
+    overall: history.overall.map((outage) => toBar(outage, nameShards(outage, history.byShard))),
+    byShard: history.byShard.map((outages) => outages.map((outage) => toBar(outage, ""))),
+  };
+}
+
+/** A bar's labels, longest first. An ongoing outage is measured up to `end`. */
+export function listOutageLabels({ from, to, scope, figure }: OutageBar, end: number): readonly [string, ...string[]] {
+  const length = figure === "" ? "" : `, ${figure ?? formatDuration((to ?? end) - from)}`;
+  const brief = figure ? `outage${length}` : "write outage";
+  return [`write outage${scope}${length}`, `outage${scope}${length}`, brief, figure || "outage"];
+}
+
+export function findOutageAt(bars: readonly OutageBar[], at: number, end: number): OutageBar | undefined {
+  return bars.find(({ from, to }) => from <= at && at <= (to ?? end));
+}
+
+/** One line for each outage at the time `at`. `now` is the end of the run. */
+export function describeOutagesAt(
+  { overall, byShard, knownUntil }: OutageBars,
+  at: number,
+  now: number,
+): readonly string[] {
+  const end = knownUntil ?? now;
+  const describe = (bars: readonly OutageBar[], subject: string) => {
+    const bar = findOutageAt(bars, at, end);
+    if (bar === undefined) return [];
+    const { from, to, scope, figure } = bar;
+    const times = to === undefined ? `since ${formatClock(from)}` : `from ${formatClock(from)} to ${formatClock(to)}`;
+    return [`${subject}${scope} ${times} (${figure || formatDuration((to ?? end) - from)})`];
+  };
+  const lines = byShard.flatMap((bars, shard) => describe(bars, `Shard ${shardName(shard)}: write outage`));
+  return lines.length === 0 || lines.length > MAX_SHARD_LINES ? describe(overall, "Write outage") : lines;
+}
+
+export function describeOmittedOutages(omitted: number): string {
+  return `${plural(omitted, "earlier outage")} not shown`;
+}

@@ -1,0 +1,115 @@
+/** The import step that asks for a file's vector and id columns, and for a text file's separator and encoding. */
+import { type FormEvent, useEffect, useId, useRef, useState } from "react";
+import { BINARY_EXTENSION, fileExtension } from "../../../../data/readers/fileExtension.ts";
+import { choicesIn, type FileChoices } from "../../../../model/protocol/dataset.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { FieldError } from "../../shared/controls/Field.tsx";
+import { InputField } from "../../shared/controls/InputField.tsx";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+
+const MAX_LISTED_COLUMNS = 12;
+
+/** Separators between the cells of a text file. With the empty choice, the separator is found automatically. */
+const SEPARATORS = [
+  { value: "", label: "auto-detect" },
+  { value: ",", label: "commas" },
+  { value: ";", label: "semicolons" },
+  { value: "\t", label: "tabs" },
+  { value: " ", label: "spaces" },
+  { value: "|", label: "bars" },
+];
+const ENCODINGS = [
+  { value: "", label: "UTF-8, or by byte order mark" },
+  { value: "windows-1252", label: "Western European (Windows-1252)" },
+  { value: "windows-1250", label: "Central European (Windows-1250)" },
+  { value: "windows-1251", label: "Cyrillic (Windows-1251)" },
+  { value: "shift_jis", label: "Japanese (Shift JIS)" },
+  { value: "gb18030", label: "Chinese (GB 18030)" },
+  { value: "euc-kr", label: "Korean (EUC-KR)" },
+  { value: "utf-16le", label: "UTF-16 without byte order mark" },
+];
+
+/** Replaces command-line option names in an error message with this form's field labels. */
+function replaceCliOptions(message: string): string {
+  return message.replaceAll("--vector-columns", "Vectors:").replaceAll("--id-column", "Ids:");
+}
+
+interface ColumnFormProps {
+  /** The error that opened the form, or undefined if the user opened it. */
+  readonly problem: string | undefined;
+  readonly file: string;
+  /** Names of the file's columns; empty if the problem is the file's encoding. */
+  readonly columns: readonly string[];
+  readonly choices: FileChoices;
+  readonly backLabel: string;
+  readonly onRead: (choices: FileChoices) => void;
+  readonly onBack: () => void;
+}
+
+export function ColumnForm({ problem, file, columns, choices, backLabel, onRead, onBack }: ColumnFormProps) {
+  const listId = useId();
+  const only = columns.length === 1 ? columns[0] : undefined;
+  const [vectors, setVectors] = useState(choices.vectorColumns ?? only ?? "");
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.focus(), []);
+  const [ids, setIds] = useState(choices.idColumn ?? "");
+  const [separator, setSeparator] = useState(choices.separator ?? "");
+  const asksEncoding = problem !== undefined && columns.length === 0;
+  const [encoding, setEncoding] = useState(choices.encoding ?? (asksEncoding ? "windows-1252" : ""));
+  const ending = fileExtension(file.replace(/\.gz$/i, ""));
+  const isText = asksEncoding || !BINARY_EXTENSION.test(ending);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const { sample, leavesOutNonFinite } = choices;
+    onRead({
+      ...choicesIn({ sample, leavesOutNonFinite }),
+      ...(separator === "" ? {} : { separator }),
+      ...(encoding === "" ? {} : { encoding }),
+      ...(ids.trim() === "" ? {} : { idColumn: ids.trim() }),
+      ...(vectors.trim() === "" ? {} : { vectorColumns: vectors.trim() }),
+    });
+  };
+  const more = columns.length > MAX_LISTED_COLUMNS ? `, and ${columns.length - MAX_LISTED_COLUMNS} more` : "";
+  const isSaid = columns.every((column) => problem?.includes(column));
+  return (
+    <form className="rows gap-3" onSubmit={submit}>
+      {problem === undefined ? null : <FieldError>{replaceCliOptions(problem)}</FieldError>}
+      {isSaid ? null : (
+        <p className="note">
+          The file has {columns.slice(0, MAX_LISTED_COLUMNS).join(", ")}
+          {more}.
+        </p>
+      )}
+      <datalist id={listId}>
+        {columns.map((column) => (
+          <option key={column} value={column} />
+        ))}
+      </datalist>
+      <InputField
+        label="Vectors: a column or field, or a range such as A-B"
+        ref={field}
+        spellCheck={false}
+        list={listId}
+        value={vectors}
+        onText={setVectors}
+      />
+      <InputField
+        label="Ids: a column or field (leave empty to detect)"
+        spellCheck={false}
+        list={listId}
+        value={ids}
+        onText={setIds}
+      />
+      {isText && !/json|sql/.test(ending) ? (
+        <SelectField label="Delimiter" value={separator} choices={SEPARATORS} onChoose={setSeparator} />
+      ) : null}
+      {isText ? <SelectField label="Encoding" value={encoding} choices={ENCODINGS} onChoose={setEncoding} /> : null}
+      <div className="line wrap last">
+        <Button onClick={onBack}>{backLabel}</Button>
+        <Button type="submit" kind="main">
+          Apply
+        </Button>
+      </div>
+    </form>
+  );
+}

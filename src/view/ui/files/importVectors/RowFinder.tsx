@@ -1,0 +1,109 @@
+/** An autocomplete field that finds imported rows by part of their id or text. */
+import { type KeyboardEvent, useDeferredValue, useId, useMemo, useRef, useState } from "react";
+import { type FoundRows, findRows } from "../../../../data/findRows.ts";
+import { getLoadedDataset, isDatasetInMemory } from "../../../../data/loadedDatasets.ts";
+import type { DatasetItem, ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { useSearchFocus } from "../../shared/controls/useSearchFocus.ts";
+
+const MAX_SUGGESTIONS = 8;
+
+interface RowFinderProps {
+  readonly data: ImportedDataset;
+  readonly label: string;
+  /** True to offer rows before anything was typed. */
+  readonly showsFirst: boolean;
+  /** A counter of focus requests. The field takes focus whenever it changes. */
+  readonly wanted?: number;
+  readonly onChoose: (row: DatasetItem) => void;
+}
+
+/** Arrow keys move the focus between the field and the rows, without scrolling the page. */
+function moveInRows(event: KeyboardEvent<HTMLElement>): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step === undefined) return;
+  const stops = [...event.currentTarget.querySelectorAll<HTMLElement>("input, .row-finder-row")];
+  const at = stops.findIndex((stop) => stop.matches(":focus"));
+  event.preventDefault();
+  stops[Math.min(Math.max(0, at + step), stops.length - 1)]?.focus();
+}
+
+/** Enter selects the best match. */
+export function RowFinder({ data, label, showsFirst, wanted = 0, onChoose }: RowFinderProps) {
+  const id = useId();
+  const [text, setText] = useState("");
+  const typed = useDeferredValue(text);
+  const isAsked = showsFirst || typed.trim() !== "";
+  const found = useMemo(
+    () => (isAsked && isDatasetInMemory(data) ? findRows(getLoadedDataset(data), typed, MAX_SUGGESTIONS) : undefined),
+    [data, typed, isAsked],
+  );
+  const field = useRef<HTMLInputElement>(null);
+  const holder = useSearchFocus<HTMLDivElement>(wanted, (ahead) => setText(ahead.text));
+  const choose = (row: DatasetItem, byKey: boolean) => {
+    setText("");
+    // After a key press the field gets the focus, because the list may disappear. After a click it does not, because it
+    // would then catch the page's shortcuts.
+    if (byKey) field.current?.focus();
+    onChoose(row);
+  };
+  const chooseLikeliest = () => {
+    const likeliest =
+      text.trim() !== "" && isDatasetInMemory(data) ? findRows(getLoadedDataset(data), text, 1).rows[0] : undefined;
+    if (likeliest !== undefined) choose(likeliest, true);
+  };
+  return (
+    <div ref={holder} role="search" className="rows gap-1 one-column" onKeyDown={moveInRows}>
+      <label className="small quiet" htmlFor={id}>
+        {label}
+      </label>
+      <input
+        ref={field}
+        id={id}
+        className="field-input"
+        type="text"
+        autoComplete="off"
+        spellCheck={false}
+        placeholder="Filter by text or id"
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+        onKeyDown={(event) => {
+          if (event.key !== "Enter") return;
+          // Enter must not submit a form around the field.
+          event.preventDefault();
+          chooseLikeliest();
+        }}
+      />
+      {found === undefined ? null : <Suggestions found={found} onChoose={choose} />}
+    </div>
+  );
+}
+
+interface SuggestionsProps {
+  readonly found: FoundRows;
+  readonly onChoose: (row: DatasetItem, byKey: boolean) => void;
+}
+
+function Suggestions({ found, onChoose }: SuggestionsProps) {
+  const { rows, hasMore } = found;
+  return (
+    <>
+      <ul className="rows gap-0 one-column" aria-label="Matching items">
+        {rows.map((row) => (
+          <li key={row.id}>
+            <button
+              type="button"
+              className="row-finder-row column wide round pad-y-1 pad-x-2"
+              onClick={({ detail }) => onChoose(row, detail === 0)}
+            >
+              <span className="one-line small mono">{row.id}</span>
+              <span className="one-line quiet">{row.drafts[0]?.text ?? ""}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <p className="note" role="status">
+        {rows.length === 0 ? "No item’s text or id matches." : hasMore ? "Keep typing to narrow the list." : ""}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+/**
+ * The search field for imported vectors. The user picks an item as the query, because we have no model to embed text
+ * for them.
+ */
+import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/embedQuery.ts";
+import type { DatasetItem, ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { createVectorQuery } from "../../../controllers/searchQueries.ts";
+import { FieldError } from "../../shared/controls/Field.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { RowFinder } from "./RowFinder.tsx";
+
+export default function SearchByItem({ data, wanted }: { readonly data: ImportedDataset; readonly wanted: number }) {
+  const ask = useView((state) => state.ask);
+  const isOpen = useView(({ question }) => question.vector !== undefined);
+  const problem = useView(({ question }) => question.problem);
+  const choose = ({ id, drafts }: DatasetItem) => {
+    const draft = drafts[0];
+    if (draft !== undefined) ask(createVectorQuery({ id, payload: draft.payload, values: draft.embedding }));
+  };
+  return (
+    <div className="rows">
+      <RowFinder data={data} label="Search by item" showsFirst={!isOpen} wanted={wanted} onChoose={choose} />
+      {problem === undefined ? null : <FieldError>{problem}</FieldError>}
+      {isOpen ? null : (
+        <>
+          <p className="note">Ask every replica for an item’s nearest neighbours, and see where the results differ.</p>
+          <p className="note">{NO_EMBEDDING_MODEL_MESSAGE}</p>
+        </>
+      )}
+    </div>
+  );
+}

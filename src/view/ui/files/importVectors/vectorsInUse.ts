@@ -1,0 +1,67 @@
+/** Keeps loaded vectors in memory as long as some run on the page, or one to undo or redo, needs them. */
+import { type LoadedTable, registerLoadedTable, unloadAllBut } from "../../../../data/loadedDatasets.ts";
+import type { DatasetName } from "../../../../model/protocol/dataset.ts";
+import type { SavedRun } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+
+/** Real time in milliseconds before unused vectors are removed, so that undo can record the run that needs them. */
+export const UNLOAD_DELAY_MS = 5_000;
+
+interface VectorsInUse {
+  /** Datasets for runs that are being opened. */
+  readonly opening: Set<DatasetName>;
+  readonly lookAgain: () => void;
+}
+
+const inUse = new WeakMap<AppServices, VectorsInUse>();
+
+function datasetsOf({ inputs, siblings = [] }: SavedRun): readonly DatasetName[] {
+  return [inputs, ...siblings.map((branch) => branch.inputs)].map(({ config }) => config.workload.dataset);
+}
+
+function neededData({ config, branches, undoRuns, redoRuns }: ViewState): readonly DatasetName[] {
+  const open = config === undefined ? [] : [config.workload.dataset];
+  const kept = branches.map(({ inputs }) => inputs.config.workload.dataset);
+  return [...open, ...kept, ...[...undoRuns, ...redoRuns].flatMap(datasetsOf)];
+}
+
+/** Removes unused vectors from memory. The session knows the open run before the first frame arrives. */
+async function unloadUnused({ session, store }: AppServices, opening: Iterable<DatasetName>): Promise<void> {
+  const open = await session.inputs().catch(() => undefined);
+  if (open === undefined) return;
+  unloadAllBut([open.inputs.config.workload.dataset, ...neededData(store.getState()), ...opening]);
+}
+
+function watchUse(services: AppServices): VectorsInUse {
+  const opening = new Set<DatasetName>();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const scheduleUnload = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => void unloadUnused(services, opening), UNLOAD_DELAY_MS);
+  };
+  services.store.subscribe((now, before) => {
+    const isSame =
+      now.config === before.config &&
+      now.branches === before.branches &&
+      now.undoRuns === before.undoRuns &&
+      now.redoRuns === before.redoRuns;
+    if (!isSame) scheduleUnload();
+  });
+  const made = { opening, lookAgain: scheduleUnload };
+  inUse.set(services, made);
+  return made;
+}
+
+/** Keeps loaded vectors in memory while `open` opens a run with them, and then as long as some run needs them. */
+export async function withVectors(services: AppServices, table: LoadedTable, open: () => Promise<void>): Promise<void> {
+  const { opening, lookAgain: scheduleUnload } = inUse.get(services) ?? watchUse(services);
+  registerLoadedTable(table);
+  opening.add(table.data);
+  try {
+    await open();
+  } finally {
+    opening.delete(table.data);
+    scheduleUnload();
+  }
+}

@@ -1,0 +1,111 @@
+/** Exports the open run as a scenario file, and reads a run from such a file. */
+
+import type { Micros } from "../../../../base/units.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
+import { runToScenario, scenarioToInputs } from "../../../../data/scenarios/exportScenario.ts";
+import { decodeLesson } from "../../../../data/scenarios/lessonFile.ts";
+import { withoutSolution } from "../../../../data/scenarios/puzzleFile.ts";
+import { withLoadedDataset } from "../../../../data/scenarios/requiredDataFile.ts";
+import { compileScenario } from "../../../../data/scenarios/scenario.ts";
+import { parseScenarioText } from "../../../../data/scenarios/scenarioText.ts";
+import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
+import { markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import { loadWordTable } from "../../../../data/wordVectors/wordTable.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import type { ImportedDataset, RequiredDataset } from "../../../../model/protocol/dataset.ts";
+import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shardConversion.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+import { createLoadedPuzzle } from "./loadedPuzzle.ts";
+
+/** Hand-written scenario files are far smaller than this. */
+export const MAX_SCENARIO_BYTES = 4_000_000;
+
+/** Running the resulting file on the command line gives the same run hash. */
+export function runToScenarioText({ inputs, place, speed }: RunContent, title: string): string {
+  return `${JSON.stringify(runToScenario(inputs, { title, at: place.at, events: place.events, speed }), undefined, 2)}\n`;
+}
+
+/** Returns a name with the seed and time, such as `replicascope-47-at-12.300s.json`. */
+export function buildExportFileName({ inputs }: RunContent, at: Micros, kind: string): string {
+  return `replicascope-${inputs.config.seed}-at-${(at / 1_000_000).toFixed(3)}s.${kind}`;
+}
+
+/** A seed and vectors that replace those in a scenario file. */
+export interface ScenarioOverrides {
+  readonly seed?: number | undefined;
+  /** The vectors that the scenario needs. */
+  readonly data?: ImportedDataset;
+}
+
+/** A run loaded from a file, with a warning if part of the file may not do what its author expects. */
+interface FileRun extends LoadedScenario {
+  readonly warning: string | undefined;
+}
+
+/** The reason why a file cannot be opened as a run, or the vectors that it needs first. */
+interface LoadFailure {
+  readonly problem: string;
+  readonly wanted?: RequiredDataset;
+}
+
+function applyOverrides(file: ScenarioFile, { seed, data }: ScenarioOverrides): ScenarioFile {
+  const seeded = seed === undefined ? file : { ...file, seed };
+  return data === undefined ? seeded : withLoadedDataset(seeded, data);
+}
+
+/** Load failures are ignored here, because parsing the scenario reports them. */
+export async function loadWordVectorsIfNeeded(text: string): Promise<void> {
+  if (/"(write|search)"/.test(text)) await loadWordTable().catch(() => undefined);
+}
+
+/** Returns an error message if a valid run has too many shards or machines to display. */
+export function checkDisplayLimits({ config }: Pick<RunInputs, "config">): string | undefined {
+  if (config.shards === undefined) return undefined;
+  const { count, machines } = config.shards;
+  if (count <= MAX_DISPLAYED_SHARDS && machines <= MAX_DISPLAYED_MACHINES) return undefined;
+  return `the page shows up to ${MAX_DISPLAYED_SHARDS} shards on ${MAX_DISPLAYED_MACHINES} machines. Use the command line for larger clusters.`;
+}
+
+/** Only the first warning fits in a notice. */
+function formatWarnings(name: string, [first, ...others]: readonly string[]): string | undefined {
+  if (first === undefined) return undefined;
+  return `“${name}” is running, with ${others.length === 0 ? "a warning:" : `${others.length + 1} warnings. The first:`} ${first}`;
+}
+
+/** Parses and compiles a scenario file, or says why it cannot be opened. `name` appears in the messages. */
+export function parseScenarioRun(text: string, name: string, choices: ScenarioOverrides = {}): FileRun | LoadFailure {
+  if (text.length > MAX_SCENARIO_BYTES) return { problem: `“${name}” is too large for a scenario file.` };
+  const checked = parseScenarioText(text);
+  if (!checked.ok) return { problem: `“${name}” cannot be opened: ${checked.problem}` };
+  const file = applyOverrides(checked.value, choices);
+  const made = compileScenario(file, { goesOn: true });
+  const whole = scenarioToInputs(file);
+  if (!made.ok || !whole.ok) {
+    if (made.ok) return { problem: `“${name}” cannot be opened.` };
+    const { problem, wanted } = made;
+    return wanted === undefined ? { problem: `“${name}” cannot be opened: ${problem}` } : { problem, wanted };
+  }
+  const unshown = checkDisplayLimits(whole.value);
+  if (unshown !== undefined) return { problem: `“${name}” cannot be opened: ${unshown}` };
+  const { title, about, view, puzzle } = made.value;
+  const { config, commands } = whole.value;
+  const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
+  // Skip warnings about settings: lessons and puzzles use bad ones on purpose, and an exported run's author has seen
+  // them.
+  const isMeant = (file.scenes ?? puzzle) !== undefined || file.inclusive === true;
+  const warning = formatWarnings(name, [...checked.warnings, ...(isMeant ? [] : made.value.warnings)]);
+  if (puzzle !== undefined) {
+    return { ...createLoadedPuzzle(name, withoutSolution(inputs, puzzle), puzzle, view.speed), warning };
+  }
+  return {
+    name,
+    title: title === "" ? name : title,
+    about: about === "" ? "This scenario comes from a file. Its scripted events play automatically." : about,
+    inputs,
+    at: view.at,
+    speed: view.speed,
+    chapter: decodeLesson(file),
+    warning,
+  };
+}

@@ -1,8 +1,0 @@
-import type { Feature } from "../../../model/protocol/featureTable.ts";
-import { selectUnsupportedReason } from "../../store/featureSupport.ts";
-import { useView } from "./appContext.ts";
-
-/** Why the open run lacks the feature; undefined if it has the feature. */
-export function useUnsupportedReason(feature: Feature | undefined): string | undefined {
-  return useView((state) => selectUnsupportedReason(state, feature));
-}

@@ -1,0 +1,66 @@
+/** One action for each view. A view's key opens it, and closes it again. */
+
+import { showDrill } from "../../../controllers/drillNavigation.ts";
+import { whyViewUnavailable } from "../../../store/featureSupport.ts";
+import { getCompareBlockedReason } from "../../../store/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { getViewName, type MainViewName, VIEWS, type ViewName } from "../../../store/views.ts";
+import type { AppServices } from "../hooks/appContext.ts";
+import { hasConfig, hasRun } from "./actionParts.ts";
+import type { Action, ActionRecord } from "./actionTypes.ts";
+import { performAction } from "./performAction.ts";
+import { UNAVAILABLE } from "./unavailableReasons.ts";
+
+function whyPageBlocked(state: ViewState, inPuzzle: string): string | undefined {
+  if (state.opensLesson !== undefined) return "A lesson is opening.";
+  return isPuzzleOpen(state) ? inPuzzle : getCompareBlockedReason(state);
+}
+
+const EXCEPTIONS: Readonly<Partial<Record<ViewName, Partial<ActionRecord>>>> = {
+  history: { isAllowed: hasRun },
+  spacetime: { keepsPreview: true },
+  map: {
+    // The shard map shows which items the last search missed, so it can give away an answer.
+    whyBlocked: (state) =>
+      state.picture !== "map" && isShardOverview(state) ? getCompareBlockedReason(state) : undefined,
+  },
+  conflicts: { whyBlocked: getCompareBlockedReason },
+  compare: {
+    isAllowed: hasRun,
+    whyBlocked: (state) => whyPageBlocked(state, "That could give away the puzzle’s solution."),
+    whenPresenting: "keepsKey",
+  },
+  drill: {
+    whyBlocked: (state) => whyPageBlocked(state, UNAVAILABLE.puzzle),
+    whenPresenting: "unavailable",
+    perform: showDrill,
+  },
+};
+
+export function getViewAction(name: ViewName): Action {
+  const { picture, label, title = label, key, description, synonyms } = VIEWS[name];
+  return {
+    id: `view-${name}`,
+    name: title,
+    key,
+    group: "View",
+    help: { description, synonyms: [...synonyms, "view"] },
+    isAllowed: hasConfig,
+    whyUnavailable: (state) => whyViewUnavailable(state, picture),
+    keepsPage: true,
+    perform: ({ store }) => {
+      const state = store.getState();
+      if (getViewName(state.picture) === name) state.closeView();
+      else state.showPicture(picture);
+    },
+    ...EXCEPTIONS[name],
+  };
+}
+
+/** Shows a view unless it is shown already. If it is unavailable, a notice says why. */
+export async function openView(services: AppServices, picture: MainViewName): Promise<void> {
+  const name = getViewName(picture);
+  if (getViewName(services.store.getState().picture) !== name) await performAction(getViewAction(name), services);
+}

@@ -1,0 +1,61 @@
+/** Buffers what the user types while the search field is still loading, so that the keys do not trigger shortcuts. */
+import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
+
+/** `isSent` is true once Enter has been pressed. */
+export interface BufferedTyping {
+  readonly text: string;
+  readonly isSent: boolean;
+}
+
+/** Undefined while nothing is being buffered. */
+let buffer: BufferedTyping | undefined;
+
+/** Starts buffering with `text` as the initial content. */
+export function startTypeAhead(text = ""): void {
+  buffer ??= { text, isSent: false };
+}
+
+/** Stops buffering, and returns the text if there is any. */
+export function takeBufferedTyping(): BufferedTyping | undefined {
+  const typed = buffer;
+  buffer = undefined;
+  return typed?.text === "" ? undefined : typed;
+}
+
+function applyKey({ text, isSent }: BufferedTyping, key: string): BufferedTyping | undefined {
+  if (key === "Enter") return { text, isSent: true };
+  if (key === "Backspace") return { text: [...text].slice(0, -1).join(""), isSent };
+  return [...key].length === 1 ? { text: text + key, isSent: false } : undefined;
+}
+
+/** Consumes a key press if buffering is active. */
+export function bufferKey(event: KeyboardEvent): void {
+  if (buffer === undefined) return;
+  if (event.key === "Escape" || event.key === "Tab") takeBufferedTyping();
+  const isShortcut = event.metaKey || (event.ctrlKey && !event.altKey);
+  const typed = buffer === undefined || isShortcut ? undefined : applyKey(buffer, event.key);
+  if (typed === undefined) return;
+  buffer = typed;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+function didRequestSearchField(now: ViewState, before: ViewState): boolean {
+  return now.searchFocus > before.searchFocus || (now.watched?.typed ?? 0) > (before.watched?.typed ?? 0);
+}
+
+/**
+ * Starts buffering whenever the search field is requested, until `signal` aborts. Escape, Tab or a click discards the
+ * buffer.
+ */
+export function installTypeAhead(store: ViewStore, signal: AbortSignal): void {
+  const stop = store.subscribe((now, before) => {
+    if (didRequestSearchField(now, before)) startTypeAhead();
+  });
+  window.addEventListener("keydown", bufferKey, { capture: true, signal });
+  window.addEventListener("pointerdown", takeBufferedTyping, { capture: true, signal });
+  signal.addEventListener("abort", () => {
+    stop();
+    takeBufferedTyping();
+  });
+}

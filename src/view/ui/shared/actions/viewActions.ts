@@ -1,0 +1,257 @@
+/** The actions that change what the page shows. */
+
+import { present } from "../../../../base/assert.ts";
+import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
+import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
+import { updateWhatIf } from "../../../controllers/closePreview.ts";
+import { openSearch, setDefaultQuery } from "../../../controllers/storefront.ts";
+import { getCompareBlockedReason } from "../../../store/lessonProgress.ts";
+import { pickMachineToKill, summarizeMachines } from "../../../store/shardedSelectors.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { PanelName } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/whatIfState.ts";
+import { isViewportCramped } from "../browser/panelPreferences.ts";
+import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
+import type { Action, ActionRecord, ActionRecords } from "./actionTypes.ts";
+import { closeTopmostLayer } from "./dismissibleLayers.ts";
+import { togglePresentation } from "./fullscreen.ts";
+import { UNAVAILABLE } from "./unavailableReasons.ts";
+
+type ActionBehaviour = Omit<ActionRecord, "name" | "group" | "help">;
+
+function opensPanel(panel: PanelName): ActionBehaviour {
+  return {
+    isAllowed: (state) => hasConfig(state) && !isShardOverview(state),
+    notAllowedReason: UNAVAILABLE.shardOverview,
+    whenPresenting: "unavailable",
+    perform: ({ store }) => store.getState().setPanel(panel),
+  };
+}
+
+/** Steps the selected what-if value up or down. */
+function stepsWhatIf(key: keyof typeof WHAT_IF_SHORTCUTS): ActionBehaviour {
+  return {
+    key,
+    isAllowed: ({ dragging }) => dragging !== undefined,
+    isKeyListed: ({ dragging }) => (dragging?.chosen.length ?? 0) > 0,
+    keepsPreview: true,
+    perform: (services) => updateWhatIf(services, (dragging) => applyWhatIfKey(dragging, WHAT_IF_SHORTCUTS[key])),
+  };
+}
+
+export const VIEW_ACTIONS = {
+  showAll: {
+    name: "Details",
+    key: "i",
+    group: "View",
+    help: {
+      description: "Show or hide queues, lag and commit positions",
+      synonyms: ["show everything", "advanced", "legend"],
+    },
+    isAllowed: always,
+    keepsPreview: true,
+    whenPresenting: "unavailable",
+    perform: ({ store }) => {
+      const { showsAll, showAll } = store.getState();
+      showAll(!showsAll, isViewportCramped());
+    },
+  },
+  present: {
+    name: "Present",
+    key: "f",
+    group: "View",
+    help: { description: "Show this run to a class", synonyms: ["lecture", "projector", "class session"] },
+    isAllowed: always,
+    whenPresenting: "unavailable",
+    perform: togglePresentation,
+  },
+  search: {
+    name: "Search products",
+    key: "/",
+    group: "View",
+    help: { description: "See what a customer would find", synonyms: ["query", "read", "shop"] },
+    isAllowed: always,
+    whenPresenting: "unavailable",
+    perform: openSearch,
+  },
+  answers: {
+    name: "Compare replicas’ results…",
+    key: "u",
+    group: "View",
+    help: { description: "Run the same search on every replica", synonyms: ["stale", "recall"] },
+    isAllowed: hasRun,
+    whyUnavailable: (state) =>
+      isShardOverview(state) ? "Each shard has its own replicas. Open a shard to compare them." : undefined,
+    perform: async (services) => {
+      await setDefaultQuery(services);
+      services.store.getState().openDialog({ kind: "answers" });
+    },
+  },
+  suppose: {
+    name: "Preview a machine failure",
+    key: "x",
+    group: "View",
+    help: { description: "See which shards would stop", synonyms: ["what if", "blast radius"] },
+    isAllowed: (state) => isShardOverview(state) && isAnyMachineUp(state),
+    notAllowedReason: "This needs the shard overview and a running machine.",
+    whyBlocked: getCompareBlockedReason,
+    whenPresenting: "keepsKey",
+    isKeyListed: isShardOverview,
+    perform: ({ store }) => {
+      const { supposed, ...state } = store.getState();
+      const before = supposed?.what === "dies" ? supposed.machine : undefined;
+      // A machine that has died since it was marked counts as not marked, so another one is marked.
+      const isOpen =
+        state.sharded !== undefined && summarizeMachines(state.sharded).some(({ id, isUp }) => isUp && id === before);
+      const machine = isOpen ? undefined : pickMachineToKill(state);
+      store.setState({ supposed: machine && { what: "dies", machine } });
+    },
+  },
+  theme: {
+    name: "Switch between light and dark themes",
+    key: "t",
+    group: "View",
+    help: { description: "Change the page’s colours", synonyms: ["dark mode", "appearance"] },
+    isAllowed: always,
+    keepsPreview: true,
+    whenPresenting: "keepsKey",
+    keepsPage: true,
+    perform: ({ store }) => store.setState({ theme: store.getState().appliedTheme === "light" ? "dark" : "light" }),
+  },
+  kind: {
+    name: "Replication mode…",
+    key: "c",
+    group: "View",
+    help: {
+      description: "Asynchronous, quorum, synchronous, leaderless or sharded",
+      synonyms: ["CAP", "write quorum", "read quorum", "sharding", "consistency"],
+    },
+    isAllowed: hasConfig,
+    whenPresenting: "unavailable",
+    perform: () => {
+      const button = document.querySelector<HTMLButtonElement>(".mode-open");
+      // The button buffers keys that are pressed while its popup is still loading.
+      button?.focus();
+      button?.click();
+    },
+  },
+  less: {
+    name: "Decrease the number in the question",
+    group: "View",
+    help: undefined,
+    ...stepsWhatIf("<"),
+  },
+  more: {
+    name: "Increase the number in the question",
+    group: "View",
+    help: undefined,
+    ...stepsWhatIf(">"),
+  },
+  settings: {
+    name: "Settings…",
+    group: "View",
+    help: {
+      description: "Network, elections, reads and safety rules",
+      synonyms: ["options", "preferences", "configuration"],
+    },
+    ...opensPanel("settings"),
+  },
+  write: {
+    name: "Write panel",
+    group: "View",
+    help: { description: "Add, update or delete an item", synonyms: ["retry", "idempotent", "insert"] },
+    ...opensPanel("write"),
+  },
+  events: {
+    name: "Events panel",
+    group: "View",
+    help: { description: "List what has happened in this run", synonyms: ["feed", "history"] },
+    ...opensPanel("events"),
+  },
+  guarantees: {
+    name: "Guarantees…",
+    group: "View",
+    help: {
+      description: "See which guarantees apply and whether they held",
+      synonyms: ["invariants", "safety", "violations"],
+    },
+    isAllowed: hasConfig,
+    ...opensDialog({ kind: "verdicts" }),
+  },
+  palette: {
+    name: "Commands…",
+    key: "Mod+k",
+    group: "View",
+    help: undefined,
+    isAllowed: always,
+    keepsPage: true,
+    ...opensDialog({ kind: "palette" }),
+  },
+  keys: {
+    name: "Keyboard shortcuts",
+    key: "?",
+    group: "View",
+    help: { description: "List every shortcut", synonyms: ["help", "hotkeys", "single-key"] },
+    isAllowed: always,
+    keepsPage: true,
+    ...opensDialog({ kind: "keys" }),
+  },
+  glossary: {
+    name: "Glossary",
+    group: "View",
+    help: { description: "Look up a term", synonyms: ["help", "definitions"] },
+    isAllowed: always,
+    keepsPage: true,
+    ...opensDialog({ kind: "glossary" }),
+  },
+  about: {
+    name: "About",
+    group: "View",
+    help: { description: "What Replicascope is", synonyms: ["help", "licence"] },
+    isAllowed: always,
+    keepsPage: true,
+    ...opensDialog({ kind: "about" }),
+  },
+  escape: {
+    name: "Close or deselect",
+    key: "Escape",
+    group: "View",
+    help: undefined,
+    isAllowed: always,
+    keepsPreview: true,
+    keepsPage: true,
+    perform: closeTopmostLayer,
+  },
+} satisfies ActionRecords;
+
+/** A number key selects the replica with that number or, in an opened shard, the replica on the machine with it. */
+function findNumberedReplica({ sharded, replicas }: ViewState, number: ReplicaId): ReplicaId | undefined {
+  const copies = sharded?.shards[sharded.shown]?.copies;
+  return replicas.find(({ replicaId }) => (copies ? copies[slotOf(replicaId)]?.machine : replicaId) === number)
+    ?.replicaId;
+}
+
+export const SELECT_ACTIONS: readonly Action[] = replicaIds(MAX_INTERFACE_REPLICAS).map((replicaId) => ({
+  id: `select-r${replicaId}`,
+  name: `Select ${nameOf(replicaId)}`,
+  key: String(replicaId),
+  group: "View",
+  help: undefined,
+  // The list of shortcuts has one row for all of these keys.
+  isKeyListed: () => false,
+  isAllowed: (state) =>
+    isShardOverview(state)
+      ? state.sharded?.machines.some(({ id }) => id === replicaId) === true
+      : findNumberedReplica(state, replicaId) !== undefined,
+  perform: ({ store }) => {
+    if (isShardOverview(store.getState())) {
+      document.querySelector<HTMLElement>(`.shards-machine[data-machine="${replicaId}"]`)?.focus();
+      return;
+    }
+    const chosen = present(findNumberedReplica(store.getState(), replicaId), "the replica");
+    store.getState().select({ kind: "replica", replicaId: chosen });
+    // The replica gets the focus, so that Enter opens its menu.
+    document.querySelector<HTMLElement>(`.stage-replica[data-replica="${chosen}"]`)?.focus({ preventScroll: true });
+  },
+}));

@@ -1,0 +1,37 @@
+/** The address names the view that is shown. Its history entry also has the views below, for a reload. */
+
+import { isWatchingDrillRun } from "../../../controllers/drillNavigation.ts";
+import { listUserViews } from "../../../controllers/viewNavigation.ts";
+import { readEntryField, writeEntry } from "../../../storage/historyEntry.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { getViewName, isMainViewName, type MainViewName } from "../../../store/views.ts";
+
+export const VIEW_PARAM = "view";
+
+const VIEWS_KEY = "replicascope-views";
+
+/** Undefined if no view has been opened in this entry. */
+export function readEntryViews(): readonly MainViewName[] | undefined {
+  const views = readEntryField(VIEWS_KEY);
+  return Array.isArray(views) ? views.filter(isMainViewName) : undefined;
+}
+
+/** The other parameters keep their spelling, which `URLSearchParams` would change. */
+export function listParamsExceptView(query: string): string[] {
+  return query
+    .slice(1)
+    .split("&")
+    .filter((param) => param !== "" && param.split("=")[0] !== VIEW_PARAM);
+}
+
+/** A run from the drill is not saved, so its address leads to the table, whichever view shows the run. */
+export function listAddressedViews(state: ViewState): readonly MainViewName[] {
+  return isWatchingDrillRun(state) ? ["drill"] : listUserViews(state);
+}
+
+export function writeViewAddress(views: readonly MainViewName[]): void {
+  const url = new URL(location.href);
+  const shown = views.slice(-1).map((picture) => `${VIEW_PARAM}=${getViewName(picture)}`);
+  url.search = [...listParamsExceptView(url.search), ...shown].join("&");
+  writeEntry({ [VIEWS_KEY]: views }, url.href);
+}

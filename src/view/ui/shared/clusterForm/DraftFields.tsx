@@ -1,0 +1,133 @@
+/** The fields of the cluster form, each with its hint and its problem. */
+import { type ChangeEvent, type ReactNode, useId } from "react";
+import type { Preset } from "../../../../data/databases/presets.ts";
+import { listRows, type SettingGroup } from "../../../../data/databases/settings/settingTable.ts";
+import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
+import { describeControllerPlacement } from "../../../../data/drill/controllerText.ts";
+import { FieldError } from "../controls/Field.tsx";
+import { type DraftField, fieldOfSetting, type GeneralField, OPTION_OF_FIELD } from "./clusterDraft.ts";
+import type { Choice } from "./fieldReader.ts";
+import type { ResolvedDraft } from "./resolveDraft.ts";
+
+const FIELD_TEXT: Readonly<Record<GeneralField, readonly [label: string, hint: string]>> = {
+  shards: ["Shards", "1 means no shards."],
+  replicas: ["Replicas", "Machines with a copy, including any leader."],
+  zones: ["Zones", "1 means no zones."],
+  machines: ["Machines", "The shards share them."],
+  writeQuorum: ["Write quorum W", "Replicas that a write waits for."],
+  pingInterval: ["Ping interval", "Between a replica and the controller."],
+  failoverAfter: ["Failover timeout", "Until a silent replica counts as down."],
+  lease: ["Leader lease", "Until an isolated leader stops, or “none”."],
+  electionTimeout: ["Election timeout", "Each follower picks a time in this range."],
+  heartbeatInterval: ["Heartbeat interval", "Between the leader’s messages."],
+  clientTimeout: ["Client timeout", "Until a client gives up on a request."],
+  latency: ["Network latency", "One way: a time or a range."],
+  healAfter: ["Rebuild delay", "Until a lost replica is rebuilt, or “never”."],
+  restartTime: ["Restart time", "Until a restarted replica has loaded its index."],
+};
+
+export interface FieldDescription {
+  readonly field: DraftField;
+  readonly label: string;
+  readonly hint: string;
+  readonly choices?: readonly Choice[] | undefined;
+}
+
+/** If the database has a name for a general field, the hint gives that name. */
+export function describeGeneralFields(
+  fields: readonly GeneralField[],
+  preset: Preset | undefined,
+): readonly FieldDescription[] {
+  const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === undefined));
+  return fields.map((field) => {
+    const [label, hint] = FIELD_TEXT[field];
+    const row = rows.find(({ options }) => options.some((path) => path === OPTION_OF_FIELD[field]));
+    return { field, label, hint: row === undefined ? hint : `${hint} This is ${row.formula ?? row.name}.` };
+  });
+}
+
+export function describeSettingFields(
+  place: SettingGroup["form"],
+  preset: Preset | undefined,
+): readonly FieldDescription[] {
+  const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === place));
+  return rows.map(({ name, about, format }) => ({
+    field: fieldOfSetting(name),
+    label: name,
+    hint: about,
+    choices: format.choices?.map((value) => ({ value, label: value })),
+  }));
+}
+
+/** The question names the controller as the database does, and the hint spells out the answer. */
+export function describePlacementField(
+  preset: Preset | undefined,
+  { setup, choices }: ResolvedDraft,
+): FieldDescription {
+  const config = setup && configOfSetup(setup);
+  const [members] = config?.cluster.controller?.members ? describeControllerPlacement(config, undefined) : [];
+  const name = preset?.controllerName ?? "controller";
+  return {
+    field: "placement",
+    label: `Location of ${name}`,
+    hint: members ?? "The controller decides on failovers.",
+    choices: choices.placement,
+  };
+}
+
+interface DraftFieldsProps {
+  readonly fields: readonly FieldDescription[];
+  readonly resolved: ResolvedDraft;
+  readonly inputMode: "numeric" | "text";
+  readonly onText: (field: DraftField, text: string) => void;
+}
+
+/** Shows only the fields that apply to the cluster. */
+export function DraftFields({ fields, resolved, inputMode, onText }: DraftFieldsProps): ReactNode {
+  const prefix = useId();
+  return fields.map(({ field, label, hint, choices }) => {
+    const [text, problem, id] = [resolved.texts[field], resolved.problems[field], `${prefix}-${field}`];
+    if (text === undefined) return null;
+    const control = {
+      id,
+      name: field,
+      className: "field-input",
+      "aria-invalid": problem !== undefined,
+      "aria-describedby": `${id}-note`,
+      value: text,
+      onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLSelectElement>): void => onText(field, target.value),
+    };
+    return (
+      <div key={field} className="cluster-field" data-input={inputMode}>
+        <label htmlFor={id}>{label}</label>
+        {choices === undefined ? (
+          <input
+            {...control}
+            inputMode={inputMode}
+            autoComplete="off"
+            autoCapitalize="none"
+            spellCheck={false}
+            maxLength={40}
+            // Otherwise, clicking on "1" and typing 3 would give 13.
+            onFocus={({ target }) => target.select()}
+          />
+        ) : (
+          <select {...control}>
+            {choices.map((choice) => (
+              <option key={choice.value} value={choice.value}>
+                {choice.label}
+              </option>
+            ))}
+          </select>
+        )}
+        {problem === undefined ? (
+          <p id={`${id}-note`} className="note">
+            {hint}
+          </p>
+        ) : (
+          <FieldError id={`${id}-note`}>{problem}</FieldError>
+        )}
+      </div>
+    );
+  });
+}

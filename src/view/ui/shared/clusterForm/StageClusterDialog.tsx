@@ -1,0 +1,47 @@
+/** The cluster form, filled in from the open run. */
+import { type ReactNode, useEffect, useState } from "react";
+import type { ShardedClusterSize } from "../../../../model/protocol/shardingCapacity.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { describeConfig, readOpenConfig } from "../../../controllers/openCluster.ts";
+import { whyShardingIsLocked } from "../../../controllers/shardSettings.ts";
+import { useCloseDialog, useServices, useView } from "../hooks/appContext.ts";
+import { ClusterFormDialog } from "./ClusterFormDialog.tsx";
+import { type OpenCluster, startCluster } from "./startCluster.ts";
+
+/** `size` replaces the open run's numbers of shards and machines in the form. */
+export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize | undefined }): ReactNode {
+  const services = useServices();
+  const close = useCloseDialog();
+  const shardingLock = useView(whyShardingIsLocked);
+  const [open, setOpen] = useState<OpenCluster>();
+  useEffect(() => {
+    let isWanted = true;
+    void notifyOnError(services, async () => {
+      const config = await readOpenConfig(services);
+      return { config, setup: describeConfig(config) };
+    }).then((read) => {
+      if (isWanted && read === undefined) close();
+      else if (isWanted) setOpen(read);
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [services, close]);
+  if (open === undefined) return null;
+  return (
+    <ClusterFormDialog
+      title="Describe your cluster"
+      description="Start a new run with this cluster. Undo brings the current run back."
+      initial={{ name: "", setup: open.setup }}
+      purpose="stage"
+      prefilled={size && { shards: String(size.shards), machines: String(size.machines) }}
+      shardingLock={shardingLock}
+      submitLabel="Start"
+      onSubmit={({ setup }) => {
+        close();
+        void notifyOnError(services, () => startCluster(services, open, setup));
+      }}
+      onClose={close}
+    />
+  );
+}

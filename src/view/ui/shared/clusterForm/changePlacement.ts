@@ -1,0 +1,22 @@
+/** Reads from the form where the controller runs. The field exists only in a cluster with a controller. */
+import { listZoneNames } from "../../../../data/drill/drillPlan.ts";
+import type { RunConfig } from "../../../../model/protocol/config.ts";
+import {
+  findPlacement,
+  listPlacements,
+  moveController,
+  replaceController,
+} from "../../../store/controllerPlacements.ts";
+import type { FieldReader } from "./fieldReader.ts";
+
+/** Members that were spread over the zones of `before` are spread over the new zones. */
+export function readPlacement(reader: FieldReader, before: RunConfig, config: RunConfig): RunConfig {
+  const { controller } = config.cluster;
+  if (controller === undefined) return config;
+  const zones = listZoneNames(config);
+  const choices = listPlacements(controller, zones);
+  const former = before.cluster.controller && findPlacement(before.cluster.controller, listZoneNames(before));
+  const usual = choices.find(({ value }) => value === former?.value) ?? findPlacement(controller, zones);
+  const { options } = reader.choose("placement", usual, choices);
+  return replaceController(config, moveController(controller, options));
+}

@@ -1,0 +1,154 @@
+/** Reads the numbers of shards, replicas, zones and machines from the form, and resizes a configuration to them. */
+
+import { plural } from "../../../../base/formatText.ts";
+import { MAX_REPLICAS, replicaIds } from "../../../../base/ids.ts";
+import { MAX_INTERFACE_REPLICAS, memberCount, type RunConfig } from "../../../../model/protocol/config.ts";
+import { withoutOverloadOptions } from "../../../../model/protocol/overload.ts";
+import {
+  DEFAULT_SHARDS,
+  MAX_SHARDS,
+  type MachineZone,
+  type ShardsConfig,
+  spreadOverZones,
+} from "../../../../model/protocol/shards.ts";
+import { fitController } from "../../../store/fitController.ts";
+import { createPatchedRun, restrictNetwork } from "../../../store/runInputs.ts";
+import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shardConversion.ts";
+import { countFormat, type FieldFormat, type FieldReader } from "./fieldReader.ts";
+
+export type Purpose = "stage" | "drill";
+
+export interface ClusterSize {
+  readonly shards: number;
+  readonly replicas: number;
+  /** 1 for a cluster without zones. */
+  readonly zones: number;
+  /** Undefined for a cluster without shards. */
+  readonly machines: number | undefined;
+}
+
+const STAGE_LIMITS = {
+  shards: MAX_DISPLAYED_SHARDS,
+  replicas: MAX_INTERFACE_REPLICAS,
+  zones: MAX_DISPLAYED_MACHINES,
+  machines: MAX_DISPLAYED_MACHINES,
+};
+
+const DRILL_LIMITS = { shards: MAX_SHARDS, replicas: MAX_REPLICAS, zones: MAX_REPLICAS, machines: MAX_REPLICAS };
+
+function limitOf(field: keyof ClusterSize, purpose: Purpose): number {
+  return (purpose === "stage" ? STAGE_LIMITS : DRILL_LIMITS)[field];
+}
+
+function sizeFormat(field: keyof ClusterSize, purpose: Purpose): FieldFormat<number> {
+  const max = limitOf(field, purpose);
+  const tooLarge =
+    purpose === "stage"
+      ? `The stage can show up to ${max} ${field}. Enter fewer, or use the failover drill, which takes up to ${DRILL_LIMITS[field]}.`
+      : `The drill takes up to ${max} ${field}. Enter fewer.`;
+  return countFormat(max, tooLarge, field === "shards" || field === "zones");
+}
+
+function listZones({ shards, cluster }: RunConfig): readonly MachineZone[] {
+  return shards?.zones ?? cluster.regions.map(({ name, replicas }) => ({ name, machines: replicas }));
+}
+
+export function sizeOf(config: RunConfig): ClusterSize {
+  const { shards, cluster } = config;
+  const zones = Math.max(1, listZones(config).length);
+  return { shards: shards?.count ?? 1, replicas: cluster.replicaCount, zones, machines: shards?.machines };
+}
+
+/** One machine for each shard, and equally many in each zone, as far as `limit` allows. */
+function suggestMachines({ shards, replicas, zones }: ClusterSize, limit: number): number {
+  const even = Math.min(Math.ceil(Math.max(shards, replicas) / zones), Math.floor(limit / zones)) * zones;
+  return Math.max(even, replicas, zones);
+}
+
+/** A number of machines that differs from the suggestion was chosen on purpose, so it only grows when it has to. */
+function followMachines(before: ClusterSize, size: ClusterSize, limit: number): number {
+  if (before.machines === undefined || before.machines === suggestMachines(before, limit))
+    return suggestMachines(size, limit);
+  return Math.max(before.machines, size.replicas, size.zones);
+}
+
+export function readSize(
+  reader: FieldReader,
+  before: ClusterSize,
+  usualReplicas: number,
+  purpose: Purpose,
+): ClusterSize {
+  const shards = reader.read("shards", before.shards, sizeFormat("shards", purpose));
+  const replicas = reader.read("replicas", usualReplicas, sizeFormat("replicas", purpose));
+  const zones = reader.read("zones", before.zones, sizeFormat("zones", purpose));
+  const size = { shards, replicas, zones, machines: undefined };
+  // A scenario file can describe a single shard on several machines.
+  if (shards === 1 && (before.machines === undefined || before.shards > 1)) {
+    const problem = `Each zone needs a replica. Enter at most ${plural(replicas, "zone")}, or at least ${zones} replicas.`;
+    if (zones > replicas && reader.problems.shards === undefined) reader.refuse("zones", "replicas", problem);
+    return size;
+  }
+  const usual = followMachines(before, size, limitOf("machines", purpose));
+  const machines = reader.read("machines", usual, sizeFormat("machines", purpose));
+  if (machines < replicas) {
+    const problem = `Each replica of a shard needs its own machine. Enter at least ${replicas} machines, or fewer replicas.`;
+    reader.refuse("machines", "replicas", problem);
+  }
+  if (machines < zones) {
+    const problem = `Each zone needs a machine. Enter at most ${plural(machines, "zone")}, or at least ${zones} machines.`;
+    reader.refuse("zones", "machines", problem);
+  }
+  return { ...size, machines };
+}
+
+function resizeShards(before: ShardsConfig | undefined, size: ClusterSize, machines: number): ShardsConfig {
+  const { nprobe, room, ...shards } = before ?? DEFAULT_SHARDS;
+  return {
+    ...shards,
+    count: size.shards,
+    machines,
+    ...(nprobe && { nprobe: Math.min(nprobe, size.shards) }),
+    ...(room && { room: Math.max(room, Math.ceil((size.shards * size.replicas) / machines)) }),
+  };
+}
+
+/** Spreads the members evenly over new zones. Latencies between the former zones no longer fit, so they go. */
+function replaceZones(config: RunConfig, former: readonly MachineZone[], count: number): RunConfig {
+  const { cluster, shards, network } = config;
+  const spread = count === 1 ? [] : spreadOverZones(replicaIds(memberCount(config)), count);
+  // A region's name may not be valid for a zone.
+  const keepsNames = former.length === count && (shards === undefined || shards.zones !== undefined);
+  const zones = spread.map((zone, at) => ({ ...zone, name: (keepsNames ? former[at]?.name : undefined) ?? zone.name }));
+  const regions = shards === undefined ? zones.map(({ name, machines }) => ({ name, replicas: machines })) : [];
+  return {
+    ...config,
+    cluster: { ...cluster, regions },
+    shards: shards && { ...shards, zones: zones.length === 0 ? undefined : zones },
+    network: former.length === 0 ? network : { ...network, overrides: [] },
+  };
+}
+
+/** The size must be possible. Zones and their latencies stay for as long as they fit the new size. */
+export function changeSize(before: RunConfig, size: ClusterSize): RunConfig {
+  const old = sizeOf(before);
+  const patched = createPatchedRun(before, { replicaCount: size.replicas }).config;
+  const { machines } = size;
+  const resized =
+    machines === undefined
+      ? patched
+      : withoutOverloadOptions({
+          ...patched,
+          network: restrictNetwork(before.network, machines),
+          shards: resizeShards(before.shards, size, machines),
+        });
+  const hasSameMembers = machines === old.machines && (machines !== undefined || size.replicas === old.replicas);
+  // `createPatchedRun` gives new replicas the latencies of their region, but can leave the regions uneven.
+  const keepsLatencies = machines === undefined && old.machines === undefined && before.network.overrides.length > 0;
+  const keepsZones =
+    size.zones === old.zones && sizeOf(resized).zones === old.zones && (hasSameMembers || keepsLatencies);
+  const hasAllZones = listZones(resized).length === listZones(before).length;
+  const zoned = keepsZones && hasAllZones ? resized : replaceZones(resized, listZones(before), size.zones);
+  // `createPatchedRun` has fitted the controller to a cluster without shards, and to the former zones.
+  const { controller } = before.cluster;
+  return fitController({ ...zoned, cluster: { ...zoned.cluster, ...(controller && { controller }) } });
+}

@@ -1,0 +1,52 @@
+/** Gives a configuration the replication settings of the database or mode that the form has selected. */
+
+import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
+import { pickHardware } from "../../../../data/scenarios/presetConfig.ts";
+import { mode as modeCodec } from "../../../../data/scenarios/valueCodecs.ts";
+import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config.ts";
+import { convertConfig, removeController } from "../../../../model/protocol/convertClusterType.ts";
+import { moveController } from "../../../store/controllerPlacements.ts";
+import { addController } from "../../../store/failoverConversion.ts";
+import { type ClusterDraft, isPlainMode, isSameDatabase } from "./clusterDraft.ts";
+
+export type SystemChoice = Pick<ClusterDraft, "system" | "failover">;
+
+/** The configuration that a sharded scenario gets if it names only the system and the replica count. */
+export function buildSystemDefaults({ system, failover }: SystemChoice, replicas?: number): RunConfig {
+  if (!isPlainMode(system)) return configOfSetup({ cluster: { preset: system, replicas }, shards: {} });
+  const controller = failover === "controller" && hasLeader({ mode: system }) ? {} : undefined;
+  return configOfSetup({ cluster: { mode: modeCodec.write(system), replicas, controller }, shards: {} });
+}
+
+/** Replaces all replication settings. The hardware, the index, the regions and a chosen place of the controller stay. */
+function replaceReplication(config: RunConfig, from: SystemChoice, to: SystemChoice): RunConfig {
+  const { replicaCount, regions } = config.cluster;
+  const { controller, ...fresh } = buildSystemDefaults(to, replicaCount).cluster;
+  const { region, members } = config.cluster.controller ?? {};
+  const isPlaced = region !== undefined || members !== buildSystemDefaults(from).cluster.controller?.members;
+  const cluster: ClusterConfig = {
+    ...fresh,
+    ...pickHardware(config.cluster),
+    regions,
+    ...(controller && { controller: isPlaced ? moveController(controller, { region, members }) : controller }),
+  };
+  return { ...(controller === undefined ? removeController(config) : config), cluster };
+}
+
+/** Between two plain modes, or two presets of one database, the settings that both support stay. */
+export function changeSystem(config: RunConfig, from: SystemChoice, to: SystemChoice): RunConfig {
+  if (!isPlainMode(from.system) || !isPlainMode(to.system)) {
+    if (from.system === to.system) return config;
+    if (isSameDatabase(from.system, to.system)) {
+      const { mode, writeQuorum } = buildSystemDefaults(to, config.cluster.replicaCount).cluster;
+      return { ...config, cluster: { ...config.cluster, mode, writeQuorum } };
+    }
+    const replaced = replaceReplication(config, from, to);
+    return convertConfig(replaced.cluster.mode, replaced, []);
+  }
+  const converted = convertConfig(to.system, config, []);
+  if (!hasLeader(converted.cluster)) return converted;
+  if (to.failover === "election") return removeController(converted);
+  return hasController(converted.cluster) ? converted : addController(converted);
+}

@@ -1,0 +1,86 @@
+/** Reads the fields behind "More", mostly timeouts and the latency, into a configuration. */
+
+import type { Micros } from "../../../../base/units.ts";
+import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../model/protocol/config.ts";
+import type { ControllerConfig } from "../../../../model/protocol/controller.ts";
+import { restartTimeOf } from "../../../../model/protocol/effectiveConfig.ts";
+import { supports } from "../../../../model/protocol/features.ts";
+import type { LatencyModel } from "../../../../model/protocol/latency.ts";
+import { LIMITS, type Limit } from "../../../../model/protocol/limits.ts";
+import { type FieldReader, formatExactDuration, optionalFormat, rangeFormat, timeFormat } from "./fieldReader.ts";
+
+const TIMING = timeFormat(LIMITS.timing);
+const LONG_TIMEOUT = timeFormat(LIMITS.controllerTimeout);
+
+function readController(reader: FieldReader, before: ControllerConfig): ControllerConfig {
+  const pingInterval = reader.read("pingInterval", before.pingInterval, TIMING);
+  const failoverAfter = reader.read("failoverAfter", before.failoverAfter, LONG_TIMEOUT);
+  const lease = reader.read("lease", before.lease, optionalFormat(LONG_TIMEOUT, "none"));
+  const advice = `Enter more than ${formatExactDuration(pingInterval)}, or shorten the ping interval.`;
+  if (failoverAfter <= pingInterval)
+    reader.refuse("failoverAfter", "pingInterval", `Healthy replicas would time out between two pings. ${advice}`);
+  if (lease !== undefined && lease <= pingInterval)
+    reader.refuse("lease", "pingInterval", `The lease would expire between two pings. ${advice}`);
+  // By default, the lag limit is the failover timeout.
+  const maxLag = before.maxLag === before.failoverAfter ? failoverAfter : before.maxLag;
+  return { ...before, pingInterval, failoverAfter, lease, maxLag };
+}
+
+function readElections(reader: FieldReader, before: ClusterConfig): ClusterConfig {
+  const electionTimeout = reader.read("electionTimeout", before.electionTimeout, rangeFormat(LIMITS.timing));
+  const heartbeatInterval = reader.read("heartbeatInterval", before.heartbeatInterval, TIMING);
+  const { min, max } = electionTimeout;
+  // Lessons use such timings on purpose, so only the user's own changes are refused.
+  if (min === max && reader.isChanged("electionTimeout")) {
+    const problem = "Replicas with equal timeouts split the vote. Enter a range, such as 150 ms to 300 ms.";
+    reader.refuse("electionTimeout", "electionTimeout", problem);
+  }
+  if (heartbeatInterval >= min && (reader.isChanged("electionTimeout") || reader.isChanged("heartbeatInterval"))) {
+    const problem = `Followers would replace a healthy leader. Enter less than ${formatExactDuration(min)}, or raise the election timeout.`;
+    reader.refuse("heartbeatInterval", "electionTimeout", problem);
+  }
+  return { ...before, electionTimeout, heartbeatInterval };
+}
+
+/** Undefined for a latency that one range cannot describe. */
+function rangeOfLatency({ quality: { latency, latencyByClass } }: NetworkConfig): Limit<Micros> | undefined {
+  if (latencyByClass !== undefined) return undefined;
+  if (latency.kind === "constant") return { min: latency.value, max: latency.value };
+  return latency.kind === "uniform" ? { min: latency.low, max: latency.high } : undefined;
+}
+
+function readNetwork(reader: FieldReader, before: NetworkConfig): NetworkConfig {
+  const usual = rangeOfLatency(before);
+  const format = rangeFormat(LIMITS.latency);
+  const range =
+    usual === undefined
+      ? reader.read("latency", usual, optionalFormat(format, "custom"))
+      : reader.read("latency", usual, format);
+  if (range === undefined || range === usual) return before;
+  const { min, max } = range;
+  const latency: LatencyModel =
+    min === max ? { kind: "constant", value: min } : { kind: "uniform", low: min, high: max };
+  return { ...before, quality: { ...before.quality, latency, latencyByClass: undefined } };
+}
+
+export function readTimings(reader: FieldReader, config: RunConfig): RunConfig {
+  const { controller } = config.cluster;
+  const cluster = electsLeader(config.cluster)
+    ? readElections(reader, config.cluster)
+    : { ...config.cluster, controller: controller && readController(reader, controller) };
+  const clientTimeout = reader.read("clientTimeout", config.workload.clientTimeout, TIMING);
+  const network = readNetwork(reader, config.network);
+  const healAfter = supports("healing", config)
+    ? reader.read("healAfter", config.shards?.healAfter, optionalFormat(LONG_TIMEOUT, "never"))
+    : undefined;
+  const restartTime = reader.read("restartTime", restartTimeOf(cluster), timeFormat(LIMITS.restartTime));
+  const shards = config.shards && { ...config.shards, healAfter };
+  return {
+    ...config,
+    cluster: reader.isChanged("restartTime") ? { ...cluster, restartTime } : cluster,
+    network,
+    shards,
+    workload: { ...config.workload, clientTimeout },
+  };
+}

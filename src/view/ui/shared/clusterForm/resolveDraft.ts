@@ -1,0 +1,195 @@
+/** Applies a draft to the cluster with which the form opened. The result is a valid setup, or problems on fields. */
+
+import { deepEqual } from "../../../../base/equality.ts";
+import { MAX_REPLICAS } from "../../../../base/ids.ts";
+import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../../data/drill/clusterSetup.ts";
+import { warnAboutMajority } from "../../../../data/drill/controllerText.ts";
+import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
+import { describeMemoryUse } from "../../../../data/memoryEstimate.ts";
+import { expandSettings } from "../../../../data/scenarios/databaseSettings.ts";
+import { workloadRates } from "../../../../data/scenarios/defaults.ts";
+import { serializeDuration } from "../../../../data/scenarios/duration.ts";
+import { encodeEveryOption, encodeTopology, hasSameSettings } from "../../../../data/scenarios/setupOfConfig.ts";
+import { warnAboutDatabase } from "../../../../data/scenarios/warnings.ts";
+import type { RunConfig } from "../../../../model/protocol/config.ts";
+import { convertConfig } from "../../../../model/protocol/convertClusterType.ts";
+import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { supports } from "../../../../model/protocol/features.ts";
+import { withoutOverloadOptions } from "../../../../model/protocol/overload.ts";
+import { DEFAULT_SHARDS, PAGE_HEAL_DELAY } from "../../../../model/protocol/shards.ts";
+import { checkHeartbeatInterval } from "../../../../model/protocol/timeouts.ts";
+import { readPlacement } from "./changePlacement.ts";
+import { type GroupDraft, readSettingFields, writeSettings } from "./changeSettings.ts";
+import { changeSize, type Purpose, readSize, sizeOf } from "./changeSize.ts";
+import { buildSystemDefaults, changeSystem } from "./changeSystem.ts";
+import { readTimings } from "./changeTimings.ts";
+import {
+  type ClusterDraft,
+  draftOfSetup,
+  type FieldTexts,
+  isPlainMode,
+  isSameDatabase,
+  presetOfSystem,
+} from "./clusterDraft.ts";
+import { listDroppedSettings } from "./droppedSettings.ts";
+import { countFormat, FieldReader } from "./fieldReader.ts";
+import { renameReservedZone } from "./reservedZoneName.ts";
+
+export interface FormContext {
+  /** Must be valid. */
+  readonly initial: ClusterSetup;
+  readonly purpose: Purpose;
+  /** The reason why shards and machines must stay as they are, if there is one. */
+  readonly shardingLock?: string | undefined;
+}
+
+export interface ResolvedDraft {
+  /** The text of each field that applies to this cluster. */
+  readonly texts: FieldTexts;
+  readonly choices: FieldReader["choices"];
+  /** "system" has a problem that belongs to no single field. */
+  readonly problems: FieldTexts & { readonly system?: string };
+  /** Undefined if there is a problem. */
+  readonly setup?: ClusterSetup;
+  /** The settings outside the form that the new cluster does not keep. */
+  readonly dropped: readonly string[];
+  /** Settings that are allowed but may have unwanted effects. */
+  readonly warnings: readonly string[];
+}
+
+/** Quorums that had their default keep it at the new size. */
+function readQuorums(reader: FieldReader, draft: ClusterDraft, before: RunConfig, config: RunConfig): RunConfig {
+  const { replicaCount } = config.cluster;
+  const then = buildSystemDefaults(draft, before.cluster.replicaCount).cluster;
+  const now = buildSystemDefaults(draft, replicaCount).cluster;
+  const follow = (key: "writeQuorum" | "readQuorum"): number =>
+    before.cluster[key] === then[key] ? now[key] : config.cluster[key];
+  const tooLarge = `A write cannot wait for more replicas than there are. Enter at most ${replicaCount}, or add replicas.`;
+  // While the replica count is wrong, it cannot limit W.
+  const limit = reader.problems.replicas === undefined ? replicaCount : MAX_REPLICAS;
+  const writeQuorum = waitsForW(config.cluster)
+    ? reader.read("writeQuorum", follow("writeQuorum"), countFormat(limit, tooLarge))
+    : follow("writeQuorum");
+  const cluster = { ...config.cluster, writeQuorum, readQuorum: follow("readQuorum") };
+  return convertConfig(cluster.mode, { ...config, cluster }, []);
+}
+
+/** A cluster that gains shards or changes its database takes the rebuild delay of the new system. */
+function followHealDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpose): RunConfig {
+  const { shards, cluster } = config;
+  const healAfter =
+    isPlainMode(draft.system) && purpose === "stage"
+      ? PAGE_HEAL_DELAY
+      : buildSystemDefaults(draft, cluster.replicaCount).shards?.healAfter;
+  return { ...config, shards: shards && { ...shards, healAfter } };
+}
+
+/** Whether a search may leave out a shard depends on the database. */
+function followPartialAnswers(config: RunConfig, draft: ClusterDraft): RunConfig {
+  const { partialAnswers } = buildSystemDefaults(draft).shards ?? DEFAULT_SHARDS;
+  return { ...config, shards: config.shards && { ...config.shards, partialAnswers } };
+}
+
+/** The workload stays as it was written, so that its hedge delay still follows the latency. */
+function encodeWorkload(initial: ClusterSetup, before: RunConfig, config: RunConfig): ClusterSetup["workload"] {
+  const { clientTimeout } = config.workload;
+  const workload =
+    clientTimeout === before.workload.clientTimeout
+      ? initial.workload
+      : {
+          ...workloadRates(scenarioOfSetup(initial)),
+          ...initial.workload,
+          clientTimeout: serializeDuration(clientTimeout),
+        };
+  if (workload === undefined || supports("overload", config)) return workload;
+  return withoutOverloadOptions({ cluster: {}, workload }).workload;
+}
+
+function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, before: RunConfig, config: RunConfig): ClusterSetup {
+  const workload = encodeWorkload(initial, before, config);
+  const setup = { ...encodeTopology(config, presetOfSystem(draft.system)?.name), workload };
+  // Round trips between regions are much shorter than the links that they stand for.
+  const keepsNetwork = deepEqual(sizeOf(before), sizeOf(config)) && deepEqual(before.network, config.network);
+  const shorter = { ...setup, network: initial.network };
+  return keepsNetwork && checkSetup(shorter).ok && hasSameSettings(configOfSetup(shorter), configOfSetup(setup))
+    ? shorter
+    : setup;
+}
+
+/** A cluster that no overrides of its preset can describe, such as one that never rebuilds, gets ordinary options. */
+function addSettings(
+  reader: FieldReader,
+  setup: ClusterSetup,
+  draft: ClusterDraft,
+  config: RunConfig,
+  groups: readonly GroupDraft[],
+): ClusterSetup {
+  const preset = presetOfSystem(draft.system)?.name;
+  if (preset === undefined) return setup;
+  if (setup.cluster?.preset !== undefined) return writeSettings(reader, setup, groups);
+  const { cluster } = configOfSetup(writeSettings(reader, encodeEveryOption(config, preset), groups));
+  return { ...setup, cluster: encodeTopology({ ...config, cluster }, undefined).cluster };
+}
+
+function listWarnings({ cluster, workload: { dataset } }: RunConfig, purpose: Purpose): readonly string[] {
+  const { lease, failoverAfter = 0 } = cluster.controller ?? {};
+  const longLease =
+    lease !== undefined && lease >= failoverAfter
+      ? "The lease is not shorter than the failover timeout, so two replicas can lead at once. Shorten the lease."
+      : undefined;
+  // The drill replaces an imported dataset with the built-in one.
+  const memory =
+    purpose === "stage" && isImportedDataset(dataset)
+      ? describeMemoryUse(dataset, cluster.replicaCount, cluster.searchIndex).trim()
+      : undefined;
+  return [longLease, checkHeartbeatInterval(cluster), memory].flatMap((warning) => warning || []);
+}
+
+export function resolveDraft({ initial, purpose, shardingLock }: FormContext, draft: ClusterDraft): ResolvedDraft {
+  const reader = new FieldReader(draft.typed);
+  const before = configOfSetup(initial);
+  const first = draftOfSetup(initial);
+  const old = sizeOf(before);
+  const preset = presetOfSystem(draft.system);
+  const keepsSettings =
+    isSameDatabase(first.system, draft.system) || (isPlainMode(first.system) && preset === undefined);
+  const size = readSize(
+    reader,
+    old,
+    keepsSettings ? old.replicas : (preset?.cluster.replicas ?? old.replicas),
+    purpose,
+  );
+  const lockable = old.machines === undefined ? (["shards"] as const) : (["shards", "zones", "machines"] as const);
+  const locked = lockable.find((field) => size[field] !== old[field]);
+  if (shardingLock !== undefined && locked !== undefined) reader.refuse(locked, locked, shardingLock);
+
+  const converted = changeSystem(before, first, draft);
+  const { file: plain, given } = expandSettings(scenarioOfSetup(initial));
+  const groups = readSettingFields(reader, preset, converted, { ...(keepsSettings && given), ...preset?.selectedBy });
+  const resized = readQuorums(reader, draft, converted, changeSize(converted, size));
+  const searched = keepsSettings && before.shards ? resized : followPartialAnswers(resized, draft);
+  const keepsDelay = keepsSettings && supports("healing", before);
+  const timed = readTimings(reader, keepsDelay ? searched : followHealDelay(searched, draft, purpose));
+  const { config: renamed, warning } = renameReservedZone(timed);
+  const config = readPlacement(reader, converted, renamed);
+
+  const { texts, choices, problems } = reader;
+  const refused = { texts, choices, problems, dropped: [], warnings: [] };
+  if (Object.keys(problems).length > 0) return refused;
+  const isUnchanged = hasSameSettings(before, config) && !groups.some(({ isEdited }) => isEdited);
+  const setup = isUnchanged
+    ? initial
+    : addSettings(reader, encodeSetup(plain, draft, before, config), draft, config, groups);
+  if (Object.keys(problems).length > 0) return refused;
+  const checked = checkSetup(setup);
+  if (!checked.ok) return { ...refused, problems: { system: checked.problem } };
+  const dropped = listDroppedSettings(before, buildSystemDefaults(first, old.replicas), config);
+  const result = configOfSetup(checked.value);
+  const warnings = [
+    ...warnAboutDatabase(scenarioOfSetup(checked.value), result),
+    ...warnAboutMajority(result),
+    ...listWarnings(result, purpose),
+  ];
+  return { texts, choices, problems, setup: checked.value, dropped, warnings: warnings.concat(warning ?? []) };
+}

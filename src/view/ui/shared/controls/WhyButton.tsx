@@ -1,0 +1,30 @@
+import { CircleHelp } from "lucide-react";
+import type { ReactNode } from "react";
+import type { WhyQuestion } from "../../../../model/protocol/chronicle.ts";
+import { useView } from "../hooks/appContext.ts";
+
+interface WhyButtonProps {
+  readonly question: WhyQuestion;
+  /** The shard of the event, if that may differ from the shard that is shown. */
+  readonly shard?: number | undefined;
+  /** A description of the event in question, such as "r2 leads term 2". */
+  readonly about: string;
+  /** Content of the button instead of the question mark. */
+  readonly children?: ReactNode;
+}
+
+/** A button that asks why something happened. The space-time diagram shows the answer. */
+export function WhyButton({ question, shard, about, children }: WhyButtonProps) {
+  const askWhy = useView((state) => state.askWhy);
+  return (
+    <button
+      type="button"
+      className="why-button faint round"
+      aria-label={`Why? ${about}`}
+      title="Why?"
+      onClick={() => askWhy(question, shard)}
+    >
+      {children ?? <CircleHelp size={14} aria-hidden="true" />}
+    </button>
+  );
+}

@@ -1,0 +1,39 @@
+/** React hooks for the app's services: the session, the frames and the view store. */
+// Every component imports this module first, so component styles load after the shared styles and override them.
+import "../styles/page.css";
+import "../styles/controls.css";
+import { createContext, useContext, useRef } from "react";
+import { useStore } from "zustand";
+import { present } from "../../../../base/assert.ts";
+import { keepIfEqual } from "../../../../base/equality.ts";
+import type { AppServices } from "../../../controllers/services.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+
+export type { AppServices } from "../../../controllers/services.ts";
+
+/** Components read this context through the hooks below. */
+export const AppContext = createContext<AppServices | undefined>(undefined);
+
+export function useServices(): AppServices {
+  return present(useContext(AppContext), "the App around this component");
+}
+
+/** Selects a slice of the view state, and re-renders when it changes. */
+export function useView<T>(selector: (state: ViewState) => T): T {
+  return useStore(useServices().store, selector);
+}
+
+/** The function that closes the open dialog. */
+export function useCloseDialog(): () => void {
+  return useView((state) => state.closeDialog);
+}
+
+/** Like `useView`, but compares the selected data by value rather than by identity. */
+export function useEqualView<T>(selector: (state: ViewState) => T): T {
+  const last = useRef<T>(undefined);
+  return useView((state) => {
+    const now = selector(state);
+    last.current = last.current === undefined ? now : keepIfEqual(last.current, now);
+    return last.current;
+  });
+}

@@ -1,0 +1,89 @@
+/** Repeats a session query whenever the run has changed since the last result. */
+import { deepEqual } from "../../../../base/equality.ts";
+import type { Micros } from "../../../../base/units.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import type { AppServices } from "./appContext.ts";
+
+interface PollOptions<Answer> {
+  /** How often to check for a change, in wall-clock milliseconds. */
+  readonly interval: number;
+  /** Runs the query. Return undefined to skip this round and try again at the next check. */
+  readonly ask: () => Promise<Answer> | undefined;
+  readonly onAnswer: (answer: Answer) => void;
+  readonly onProblem: (error: unknown) => void;
+  /**
+   * Called when the last answer stops matching the clock, and when one matches again. With this option, a seek is
+   * followed at once instead of at the next check.
+   */
+  readonly onOutdated?: (isOutdated: boolean) => void;
+}
+
+interface Position {
+  /** Identifies the run, its branch, the preview and the shard. */
+  readonly history: string;
+  readonly at: Micros;
+  readonly hash: string;
+}
+
+function getPosition({ runId, travelled, preview, virtualNow, runHash, sharded }: ViewState): Position {
+  return { history: `${runId} ${travelled.branch} ${preview} ${sharded?.shown}`, at: virtualNow, hash: runHash };
+}
+
+/** During playback every answer trails the clock a little, which does not count. */
+function hasJumped(from: Position, state: ViewState): boolean {
+  const to = getPosition(state);
+  return state.playing ? to.history !== from.history || to.at < from.at : !deepEqual(from, to);
+}
+
+/** Queries now and after each change, with at most one query in flight. Returns a function that stops polling. */
+export function pollOnRunChange<Answer>({ store }: Pick<AppServices, "store">, poll: PollOptions<Answer>): () => void {
+  const { interval, ask, onAnswer, onProblem, onOutdated } = poll;
+  let isAsking = false;
+  let isOver = false;
+  let isOutdated = false;
+  let answeredAt: Position | undefined;
+
+  const setOutdated = (value: boolean): void => {
+    if (value === isOutdated) return;
+    isOutdated = value;
+    onOutdated?.(value);
+  };
+
+  /** Only a new answer ends an outdated state, even if playback has resumed in the meantime. */
+  const followJump = (wasOutdated: boolean): void => {
+    if (onOutdated === undefined || isOver) return;
+    const state = store.getState();
+    const from = state.failure === undefined ? answeredAt : undefined;
+    setOutdated(from !== undefined && ((wasOutdated && state.playing) || hasJumped(from, state)));
+    if (isOutdated) void look();
+  };
+
+  const look = async (): Promise<void> => {
+    const position = getPosition(store.getState());
+    if (isAsking || deepEqual(position, answeredAt)) return;
+    const asked = ask();
+    if (asked === undefined) return;
+    isAsking = true;
+    try {
+      const answer = await asked;
+      answeredAt = position;
+      if (!isOver) onAnswer(answer);
+    } catch (error) {
+      answeredAt = undefined;
+      if (!isOver) onProblem(error);
+    } finally {
+      isAsking = false;
+    }
+    followJump(false);
+  };
+
+  void look();
+  const timer = setInterval(() => void look(), interval);
+  const unsubscribe = store.subscribe(() => followJump(isOutdated));
+  return () => {
+    isOver = true;
+    clearInterval(timer);
+    unsubscribe();
+    setOutdated(false);
+  };
+}

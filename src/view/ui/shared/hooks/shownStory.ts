@@ -1,0 +1,26 @@
+/** Tracks the story that is on screen, for screen reader announcements and the captions of exported images. */
+import { useEffect } from "react";
+import { selectStory } from "../../../narration/selectStory.ts";
+import { isExploringLesson, isLessonOpen } from "../../../store/lessonProgress.ts";
+import type { ShownStory, ViewState } from "../../../store/viewStore.ts";
+import { useServices } from "./appContext.ts";
+
+/** Records this story in the view store while the component is mounted. */
+export function usePublishStory({ sentence, reason, question, warnsOfLoss }: ShownStory): void {
+  const { store } = useServices();
+  useEffect(() => {
+    store.setState({ shownStory: { sentence, reason, question, warnsOfLoss } });
+    return () => store.setState({ shownStory: undefined });
+  }, [store, sentence, reason, question, warnsOfLoss]);
+}
+
+/**
+ * Falls back to the cluster's story if the current view has no space for text. Undefined in a lesson, which has its
+ * own.
+ */
+export function getCurrentStory(state: ViewState): ShownStory | undefined {
+  if (state.shownStory !== undefined && !isExploringLesson(state)) return state.shownStory;
+  if (isLessonOpen(state) || state.opensLesson !== undefined || state.sharded !== undefined) return undefined;
+  const { sentence, reason } = selectStory(state);
+  return { sentence, reason };
+}

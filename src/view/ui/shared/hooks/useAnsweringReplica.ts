@@ -1,0 +1,20 @@
+import { useMemo } from "react";
+import { keepIfEqual } from "../../../../base/equality.ts";
+import type { ClientId } from "../../../../base/ids.ts";
+import { predictRead, type ReadPrediction } from "../../../store/readPrediction.ts";
+import { useServices, useView } from "./appContext.ts";
+
+/** Returns the replica that would answer this client's search now under the read policy, and why. */
+export function useAnsweringReplica(client: ClientId | undefined): ReadPrediction | undefined {
+  const { frames } = useServices();
+  const answerNow = useMemo(() => {
+    let known: ReadPrediction | undefined;
+    return () => {
+      const { latest } = frames;
+      const answer = latest === undefined || client === undefined ? undefined : predictRead(latest, client);
+      known = keepIfEqual(known, answer);
+      return known;
+    };
+  }, [frames, client]);
+  return useView(answerNow);
+}

@@ -1,0 +1,16 @@
+/** Narrates the search results in the customer window. */
+import { narrateStorefront } from "../../../narration/storefrontStories.ts";
+import { createStoryContext } from "../../../narration/storyContext.ts";
+import type { Story } from "../../../narration/storyTypes.ts";
+import { useEqualView } from "./appContext.ts";
+import { useCustomer } from "./useCustomer.ts";
+
+/** Returns undefined while the window is closed or has no results yet. The object is stable until its text changes. */
+export function useCustomerStory(): Story | undefined {
+  const watching = useCustomer();
+  return useEqualView((state) => {
+    const { config } = state;
+    if (watching === undefined || config === undefined) return undefined;
+    return narrateStorefront(createStoryContext(state, config), watching);
+  });
+}

@@ -1,0 +1,271 @@
+/**
+ * The run's only animation loop. It pulls one frame at a time from the session, publishes it for drawing, and updates
+ * the view store at most ten times a second. A frame that shows the effect of a user action updates the store
+ * immediately, so that text and graphics change together. A hidden tab still pulls about once a second, so that no
+ * events are lost.
+ *
+ * The loop sleeps while the run is paused and the session has no work left. It wakes on session activity, a change of
+ * the view store, a new frame subscriber, and user input.
+ */
+
+import { errorMessage } from "../../../../base/formatText.ts";
+import { type Micros, micros } from "../../../../base/units.ts";
+import type { ClusterEvent } from "../../../../model/protocol/events.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ClusterSession, SessionActivity } from "../../../../model/protocol/session.ts";
+import { controllerStories } from "../../../narration/lazyStories.ts";
+import { createFrameApplier } from "../../../store/applyFrame.ts";
+import { FrameCollector } from "../../../store/frameCollector.ts";
+import type { FrameSource } from "../../../store/frameSource.ts";
+import type { ViewStore } from "../../../store/viewStore.ts";
+import { retryWithBackoff } from "../browser/retry.ts";
+
+const TWEEN_DURATION_MS = 160;
+
+interface StepTween {
+  /** Returns the frame to draw at this progress, from 0 to 1. */
+  readonly at: (share: number) => Frame;
+}
+
+/** Animates a single step of a paused run. Returns undefined unless the frames are exactly one event apart. */
+export function createStepTween(before: Frame | undefined, now: Frame): StepTween | undefined {
+  if (before === undefined || before.runId !== now.runId || before.playing || now.playing) return undefined;
+  if (before.travelled.branch !== now.travelled.branch || before.virtualNow === now.virtualNow) return undefined;
+  if (before.preview !== now.preview) return undefined;
+  if (Math.abs(before.counters.eventsProcessed - now.counters.eventsProcessed) !== 1) return undefined;
+  // Only the earlier frame has every message that is in flight between the two.
+  const earlier = before.virtualNow < now.virtualNow ? before : now;
+  const clock = (share: number): Micros =>
+    micros(Math.round(before.virtualNow + (now.virtualNow - before.virtualNow) * share));
+  return { at: (share) => ({ ...earlier, travelled: now.travelled, virtualNow: clock(share) }) };
+}
+
+/** The clock and timers of the browser, which tests replace. */
+export interface FrameClock {
+  /** Real time in milliseconds. */
+  readonly now: () => number;
+  /** Calls `run` before the browser next updates the screen. Returns a function that cancels this. */
+  readonly beforePaint: (run: () => void) => () => void;
+  /** Calls `run` at regular intervals; returns a function that stops this. */
+  readonly every: (milliseconds: number, run: () => void) => () => void;
+  readonly isHidden: () => boolean;
+  /** Calls `run` on user input and when the window changes. Returns a function that stops this. */
+  readonly onInput: (run: () => void) => () => void;
+  /** True if the user prefers reduced motion. */
+  readonly isCalm?: () => boolean;
+}
+
+export const STORE_UPDATE_INTERVAL_MS = 100;
+
+const HIDDEN_POLL_INTERVAL_MS = 1_000;
+
+/** How long the loop goes on after the last activity, so that throttled texts and late React renders catch up. */
+export const SETTLE_MS = 300;
+
+/**
+ * The number of frames pulled between settling and sleeping. The first brings the store up to date, and the others
+ * redraw whatever depends on the store.
+ */
+export const FINAL_FRAMES = 3;
+
+const INPUT_EVENTS = [
+  "pointerdown",
+  "pointermove",
+  "pointerup",
+  "pointercancel",
+  "click",
+  "wheel",
+  "keydown",
+  "input",
+  "focusin",
+  "resize",
+  "visibilitychange",
+] as const;
+
+const browserClock: FrameClock = {
+  now: () => performance.now(),
+  beforePaint: (run) => {
+    const handle = requestAnimationFrame(run);
+    return () => cancelAnimationFrame(handle);
+  },
+  every: (milliseconds, run) => {
+    const handle = setInterval(run, milliseconds);
+    return () => clearInterval(handle);
+  },
+  isHidden: () => document.hidden,
+  onInput: (run) => {
+    const listening = new AbortController();
+    const options = { capture: true, passive: true, signal: listening.signal };
+    for (const type of INPUT_EVENTS) addEventListener(type, run, options);
+    return () => listening.abort();
+  },
+  isCalm: () => matchMedia("(prefers-reduced-motion: reduce)").matches,
+};
+
+interface FrameLoopOptions {
+  readonly session: Pick<ClusterSession, "pull" | "showShard"> & SessionActivity;
+  readonly frames: FrameSource;
+  readonly store: ViewStore;
+  readonly clock?: FrameClock;
+}
+
+/** The session's current frame, about the shard that the user has opened. */
+export async function pullFrame(session: Pick<ClusterSession, "pull" | "showShard">, store: ViewStore): Promise<Frame> {
+  const { shard, sharded } = store.getState();
+  if (shard !== undefined && shard !== sharded?.shown) await session.showShard(shard);
+  return await session.pull();
+}
+
+/** True for a command issued by the user, rather than by a script, random faults or an expiring fault. */
+function isUserCommand({ fact }: ClusterEvent): boolean {
+  return fact.kind === "commandDone" && fact.by === undefined;
+}
+
+/** True if the frames show different shards or different previews. */
+function hasOtherHistory(before: Frame | undefined, now: Frame): boolean {
+  return before?.sharded?.shown !== now.sharded?.shown || before?.preview !== now.preview;
+}
+
+/** True if a user action took effect between the two frames. */
+function showsCommand(before: Frame, now: Frame): boolean {
+  const isOther = before.runId !== now.runId || before.travelled.branch !== now.travelled.branch;
+  return isOther || hasOtherHistory(before, now) || before.playing !== now.playing || now.events.some(isUserCommand);
+}
+
+/** True if the user has moved the playhead of a paused run. */
+function didSeek(before: Frame, now: Frame): boolean {
+  return !before.playing && !now.playing && before.virtualNow !== now.virtualNow;
+}
+
+/** True if the session will change the frame without being asked to. */
+function isInProgress({ playing, opening, indexing, failure }: Frame): boolean {
+  return playing || opening !== undefined || (indexing !== undefined && failure === undefined);
+}
+
+/** Pulls one frame per screen refresh for as long as anything may change. Returns a function that stops the loop. */
+export function startFrameLoop({ session, frames, store, clock = browserClock }: FrameLoopOptions): () => void {
+  const collector = new FrameCollector();
+  const apply = createFrameApplier(store);
+  let storyRequest: Promise<void> | undefined;
+  let isPulling = false;
+  let isStopped = false;
+  let wasSought = false;
+  let flushedAt = Number.NEGATIVE_INFINITY;
+  let isApplying = false;
+  let activeAt = clock.now();
+  /** The number of frames requested since the loop settled. */
+  let finalFrames = 0;
+  let cancelPaint = () => {};
+  /** Undefined while the loop sleeps. */
+  let cancelTimer: (() => void) | undefined;
+
+  /**
+   * True if the frame shows the effect of a user action. While the playhead is being dragged every frame does, so only
+   * the first frame of a drag counts.
+   */
+  const needsImmediateUpdate = (frame: Frame): boolean => {
+    const { latest = frame } = frames;
+    const soughtBefore = wasSought;
+    wasSought = didSeek(latest, frame);
+    return showsCommand(latest, frame) || (wasSought && !soughtBefore);
+  };
+
+  const flushToStore = (atOnce: boolean) => {
+    if (!atOnce && clock.now() - flushedAt < STORE_UPDATE_INTERVAL_MS) return;
+    const batch = collector.take();
+    if (batch === undefined) return;
+    flushedAt = clock.now();
+    isApplying = true;
+    try {
+      apply(batch);
+    } finally {
+      isApplying = false;
+    }
+  };
+
+  const move = async (tween: StepTween, frame: Frame) => {
+    const began = clock.now();
+    for (let share = 0; share < 1 && !isStopped; share = (clock.now() - began) / TWEEN_DURATION_MS) {
+      frames.show(tween.at(share));
+      await new Promise<void>((resolve) => clock.beforePaint(resolve));
+    }
+    frames.publish(frame);
+  };
+
+  const pull = async () => {
+    if (isPulling || isStopped) return;
+    isPulling = true;
+    if (clock.now() - activeAt >= SETTLE_MS) finalFrames += 1;
+    try {
+      const frame = await pullFrame(session, store);
+      if (isStopped) return;
+      if (session.isBusy || isInProgress(frame)) wake();
+      // The frames collected until now belong to another history, so the store gets them before the new frame.
+      if (hasOtherHistory(frames.latest, frame)) flushToStore(true);
+      // A new state object makes the components select their story again.
+      if (frame.controller !== undefined && storyRequest === undefined)
+        storyRequest = retryWithBackoff(controllerStories.load).then(() => store.setState({}));
+      collector.add(frame);
+      const atOnce = needsImmediateUpdate(frame);
+      const moves = clock.isCalm?.() === false && !clock.isHidden();
+      const tween = moves ? createStepTween(frames.latest, frame) : undefined;
+      if (tween === undefined) frames.publish(frame);
+      else await move(tween, frame);
+      flushToStore(atOnce || finalFrames === 1);
+      if (finalFrames >= FINAL_FRAMES) sleep();
+    } catch (error) {
+      wake();
+      reportFrameError(store, error);
+    } finally {
+      isPulling = false;
+    }
+  };
+
+  const onPaint = () => {
+    cancelPaint = clock.beforePaint(onPaint);
+    void pull();
+  };
+
+  const wake = () => {
+    activeAt = clock.now();
+    finalFrames = 0;
+    if (cancelTimer !== undefined || isStopped) return;
+    cancelPaint = clock.beforePaint(onPaint);
+    cancelTimer = clock.every(HIDDEN_POLL_INTERVAL_MS, () => {
+      if (clock.isHidden()) void pull();
+    });
+  };
+
+  const sleep = () => {
+    cancelPaint();
+    cancelTimer?.();
+    cancelTimer = undefined;
+  };
+
+  const subscriptions = [
+    session.onActivity(wake),
+    frames.onSubscription(wake),
+    clock.onInput(wake),
+    store.subscribe(() => {
+      if (!isApplying) wake();
+    }),
+  ];
+  wake();
+  void pull();
+  return () => {
+    isStopped = true;
+    sleep();
+    for (const unsubscribe of subscriptions) unsubscribe();
+  };
+}
+
+/** Shows the error banner after the session could not return a frame. The next request may succeed. */
+function reportFrameError(store: ViewStore, error: unknown): void {
+  const { failure, virtualNow, config } = store.getState();
+  if (failure !== undefined) return;
+  const message = errorMessage(error);
+  store.setState({
+    failure: { replicaId: undefined, at: virtualNow, seed: config?.seed ?? 0, message, trace: [] },
+    playing: false,
+  });
+}

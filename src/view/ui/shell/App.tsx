@@ -1,0 +1,344 @@
+/** The root component. Provides the app's services and lays out the toolbar, stage, side panel and timeline. */
+
+import { CSPProvider } from "@base-ui/react/csp-provider";
+import { useEffect, useState } from "react";
+import { isDiagramName } from "../../../model/protocol/diagrams.ts";
+import { hasDiagramStory } from "../../store/diagramStory.ts";
+import { isPuzzleOpen } from "../../store/puzzle.ts";
+import { isPageView } from "../../store/views.ts";
+import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "../shared/hooks/appContext.ts";
+import { Diagram } from "../views/Diagram.tsx";
+import "./app.css";
+import "./aroundStage.css";
+import "./notices/notices.css";
+import "./timeline/foot.css";
+import { isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
+import { isStorefrontOpen } from "../../controllers/storefront.ts";
+import { isComputingRun } from "../../narration/selectStory.ts";
+import { selectDrillResult } from "../../store/drillResult.ts";
+import { isExploringLesson, isLessonOpen, selectMessageDiagramSpan } from "../../store/lessonProgress.ts";
+import { isShardOverview, isShardView, selectNamingKey } from "../../store/shardSelection.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { isStandaloneView } from "../../store/views.ts";
+import { isPreviewPending } from "../../store/whatIfState.ts";
+import { useKeyboardShortcuts } from "../shared/actions/keyboard.ts";
+import { usePaletteShortcut } from "../shared/actions/paletteShortcut.ts";
+import { listenForBackButton } from "../shared/browser/backButton.ts";
+import { CRAMPED_VIEWPORT, LARGE_VIEWPORT } from "../shared/browser/breakpoints.ts";
+import { isEmbedded } from "../shared/browser/embedUrl.ts";
+import { syncPanelPreferences } from "../shared/browser/panelPreferences.ts";
+import { useTheme } from "../shared/browser/theme.ts";
+import { useFocusRecovery } from "../shared/browser/useFocusRecovery.ts";
+import { ErrorBoundary } from "../shared/controls/ErrorBoundary.tsx";
+import { lazyComponent } from "../shared/controls/lazyComponent.tsx";
+import { useMediaQuery } from "../shared/hooks/useMediaQuery.ts";
+import { useRootAttribute } from "../shared/hooks/useRootAttribute.ts";
+import { Stage } from "../views/cluster/stage/Stage.tsx";
+import { StageCounters } from "../views/cluster/storyPanel/StageCounters.tsx";
+import { StoryPanel } from "../views/cluster/storyPanel/StoryPanel.tsx";
+import { FailureBanner } from "./notices/FailureBanner.tsx";
+import { LiveRegion } from "./notices/LiveRegion.tsx";
+import { NoticeCard } from "./notices/NoticeCard.tsx";
+import { RunLoadingCard } from "./notices/ProgressCard.tsx";
+import { RandomFaultsBadge } from "./notices/RandomFaultsBadge.tsx";
+import { RewindBanner } from "./notices/RewindBanner.tsx";
+import { ScenarioCard } from "./notices/ScenarioCard.tsx";
+import { SidePanel } from "./panels/SidePanel.tsx";
+import { useSearchPolling } from "./panels/search/useSearchPolling.ts";
+import { TimePanel } from "./timeline/TimePanel.tsx";
+import { Toolbar } from "./toolbar/Toolbar.tsx";
+
+/** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
+const IndexingCard = lazyComponent("The indexing progress", () => import("./notices/IndexingCard.tsx"));
+const LessonPlayer = lazyComponent("The lesson", () => import("../teaching/lessons/LessonPlayer.tsx"));
+const PuzzlePanel = lazyComponent("The puzzle", () => import("../teaching/puzzle/PuzzlePanel.tsx"));
+const Presentation = lazyComponent("The presentation", () => import("../teaching/presenter/Presentation.tsx"));
+/** The reduced app that is shown in an iframe. */
+const EmbeddedApp = lazyComponent("The embedded page", () => import("./embed/EmbeddedApp.tsx"));
+const ComputingNote = lazyComponent("The progress note", () => import("../teaching/whatIf/ComputingNote.tsx"), {
+  isQuiet: true,
+});
+const Dialogs = lazyComponent<{ readonly onClose: () => void }>("This dialog", () => import("./dialogs/Dialogs.tsx"), {
+  closes: ({ onClose }) => onClose,
+});
+const CommandPalette = lazyComponent("The command palette", () => import("./palette/CommandPalette.tsx"), {
+  closes: ({ onClose }) => onClose,
+});
+
+// The shop window and the shard grid report load failures, so the components that accompany them can stay quiet.
+const CustomerWindow = lazyComponent("The shop window", () => import("../views/cluster/customer/CustomerWindow.tsx"));
+const CustomerText = lazyComponent(
+  "The customer’s story",
+  async () => ({ default: (await import("../views/cluster/customer/CustomerNarration.tsx")).CustomerNarration }),
+  { isQuiet: true, waiting: <StoryPanel /> },
+);
+const CustomerCounters = lazyComponent(
+  "The counters",
+  async () => ({ default: (await import("../views/cluster/customer/CustomerNarration.tsx")).CustomerCounters }),
+  { isQuiet: true, waiting: <StageCounters /> },
+);
+const ShardGrid = lazyComponent("The shard overview", () => import("../views/cluster/shards/ShardGrid.tsx"), {
+  waiting: <p className="start rows gap-3">Loading the shards…</p>,
+});
+const ShardCustomer = lazyComponent(
+  "The shop window",
+  () => import("../views/cluster/shards/ShardedCustomerWindow.tsx"),
+  {
+    isQuiet: true,
+  },
+);
+const ShardText = lazyComponent(
+  "The story",
+  async () => ({ default: (await import("../views/cluster/shards/ShardNarration.tsx")).ShardNarration }),
+  { isQuiet: true },
+);
+const BackToShards = lazyComponent(
+  "The back button",
+  async () => ({ default: (await import("../views/cluster/shards/ShardNarration.tsx")).BackToShards }),
+  { isQuiet: true },
+);
+
+/** Renders the open dialog. The dialogs are loaded lazily, and `onClose` works even if loading fails. */
+function OpenDialog() {
+  // Dialogs act on the real run, so wait until any what-if preview has closed. The list of writes only reads.
+  const kind = useView(({ dialog, preview }) =>
+    preview === undefined || dialog?.kind === "writes" ? dialog?.kind : undefined,
+  );
+  const close = useCloseDialog();
+  if (kind === undefined) return null;
+  return kind === "palette" ? <CommandPalette onClose={close} /> : <Dialogs onClose={close} />;
+}
+
+/** True when the text beside the stage belongs to a puzzle, or to a lesson, which may still be opening. */
+function hasLessonText(state: ViewState): boolean {
+  return isLessonOpen(state) || isPuzzleOpen(state) || state.opensLesson?.chapter !== undefined;
+}
+
+/** Messages and progress beside the stage, of which only one is visible at a time. */
+function StageCards() {
+  const looksBack = useView((state) => state.lookBack !== undefined);
+  const hasNotice = useView((state) => state.notice !== undefined);
+  const isOpening = useView((state) => state.opening !== undefined);
+  const isIndexing = useView((state) => state.indexing !== undefined);
+  const isCourse = useView(hasLessonText);
+  const hidesScenario = useView((state) => isPageView(state.picture) || isWatchingDrillRun(state));
+  const isFree = !looksBack && !isOpening && !isIndexing;
+  return (
+    <div className="stage-notes">
+      {isOpening ? <RunLoadingCard /> : null}
+      {isIndexing ? <IndexingCard /> : null}
+      {looksBack ? <RewindBanner /> : null}
+      {/* This element always exists: screen readers do not announce one that appears with its message. */}
+      <div className="notice-place" role="status">
+        {hasNotice && isFree ? <NoticeCard /> : null}
+      </div>
+      {isFree && !hasNotice && !isCourse && !hidesScenario ? <ScenarioCard /> : null}
+    </div>
+  );
+}
+
+const StoreMap = lazyComponent("The map", () => import("../views/map/shardMap/ShardMap.tsx"));
+const Spacetime = lazyComponent("The space-time diagram", () => import("../views/spacetime/Spacetime.tsx"));
+const MapPicture = lazyComponent("The map", () => import("../views/map/EmbeddingMap.tsx"));
+const MessageDiagram = lazyComponent("The message diagram", () => import("../teaching/lessons/MessageDiagram.tsx"));
+const RulesPicture = lazyComponent(
+  "The conflict resolution view",
+  () => import("../views/conflicts/ConflictRulesView.tsx"),
+);
+const CompareView = lazyComponent("Compare", () => import("../views/compare/CompareView.tsx"));
+const DrillView = lazyComponent("The failover drill", () => import("../views/drill/DrillView.tsx"));
+const DrillRunCard = lazyComponent("The drill’s result", () => import("../views/drill/DrillRunCard.tsx"));
+const DrillText = lazyComponent("The story", () => import("../views/cluster/storyPanel/DrillNarration.tsx"), {
+  isQuiet: true,
+});
+
+/** Renders the selected view. Every view except the stage is loaded lazily. */
+function MainView() {
+  const picture = useView((state) => state.picture);
+  const isPresented = useView(({ presents }) => presents);
+  // The enlarged stage of a presentation leaves no room for a diagram beside it.
+  const isNarrow = !useMediaQuery(LARGE_VIEWPORT) || isPresented;
+  const isOfShards = useView(isShardOverview);
+  // The selections already belong to the new shard, so its view waits for its first frame.
+  const awaitsShard = useView(({ sharded, shard }) => sharded !== undefined && sharded.shown !== shard);
+  const isOfMessages = useView((state) => selectMessageDiagramSpan(state) !== undefined);
+  if (awaitsShard && isShardView(picture)) return null;
+  if (picture === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
+  if (isDiagramName(picture)) return <Diagram name={picture} />;
+  if (picture === "rules") return <RulesPicture />;
+  if (picture === "compare") return <CompareView />;
+  if (picture === "drill") return <DrillView />;
+  if (isOfShards) return <ShardGrid />;
+  if (isOfMessages && picture === "stage") return <MessageDiagram />;
+  return (
+    <>
+      {picture === "stage" || (picture === "both" && !isNarrow) ? <Stage /> : null}
+      {picture === "stage" ? null : <Spacetime isNarrow={isNarrow} />}
+    </>
+  );
+}
+
+/** Narrates the run or the customer's experience. Lessons and presentations supply their own text. */
+function StageNarration() {
+  const isTaught = useView((state) => hasLessonText(state) || state.presents);
+  const isShopOpen = useView(isStorefrontOpen);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
+  if (isShopOpen && isSharded) return <ShardCustomer />;
+  if (isTaught) return null;
+  if (isShopOpen) return <CustomerText />;
+  if (followsDrill) return <DrillText />;
+  return isSharded ? <ShardText /> : <StoryPanel />;
+}
+
+/** The random-faults badge and, in a lesson or presentation, the button that returns from one shard to the overview. */
+function StageTags() {
+  const isTaught = useView((state) => hasLessonText(state) || state.presents);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const hasStage = useView((state) => !isShardOverview(state) && state.picture !== "spacetime");
+  return (
+    <div className="stage-tags row">
+      {hasStage && isTaught && isSharded ? <BackToShards /> : null}
+      {hasStage || isSharded ? <RandomFaultsBadge /> : null}
+    </div>
+  );
+}
+
+/** In a presentation, Compare is a dialog instead. */
+function fillsPage({ picture, presents }: ViewState): boolean {
+  return picture === "drill" || (picture === "compare" && !presents);
+}
+
+/** Chooses which grid layout in `aroundStage.css` places the text around the main view. */
+function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
+  const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
+  return useView((state) => {
+    const { presents, picture, showsAll, sheetOpen } = state;
+    if (hasDiagramStory(state) || fillsPage(state)) return "none";
+    if (presents && !isPuzzleOpen(state)) return "class";
+    if (hasLessonText(state)) return "lesson";
+    if (isStandaloneView(picture) || (picture !== "stage" && !isLarge)) return "none";
+    if (isStorefrontOpen(state)) return "large";
+    return showsAll || picture !== "stage" || (isShardOverview(state) && (sheetOpen || isCramped)) ? "small" : "large";
+  });
+}
+
+/** The counters on the stage. A lesson hides them except while the user is experimenting with its run. */
+function VisibleCounters() {
+  const isTaught = useView((state) => hasLessonText(state) && !isExploringLesson(state));
+  const isShopOpen = useView((state) => isStorefrontOpen(state) && state.sharded === undefined);
+  if (isTaught) return null;
+  return isShopOpen ? <CustomerCounters /> : <StageCounters />;
+}
+
+/** Tracks whether the side panel is expanded on a phone. It expands when a search result or write receipt arrives. */
+function useTallPanel() {
+  const [isTall, setTall] = useState(false);
+  const toRead = useView(({ comparison, receipts }) => receipts.length + (comparison === undefined ? 0 : 1));
+  const [read, setRead] = useState(toRead);
+  if (toRead !== read) {
+    setRead(toRead);
+    if (toRead > read) setTall(true);
+  }
+  return [isTall, setTall] as const;
+}
+
+/** Installs the normal shortcuts. Not rendered during a presentation, which has its own. */
+function KeyboardShortcuts() {
+  useKeyboardShortcuts(useServices());
+  return null;
+}
+
+function Page({ services }: { readonly services: AppServices }) {
+  const [isTall, setTall] = useTallPanel();
+  const picture = useView((state) => state.picture);
+  const words = useTextLayout();
+  const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
+  const isPage = useView(fillsPage);
+  const isDrillRun = useView(isWatchingDrillRun);
+  const isShopOpen = useView(isStorefrontOpen);
+  const hasWindow = useView((state) => isStorefrontOpen(state) && state.sharded === undefined) && !isPage;
+  const isPuzzle = useView(isPuzzleOpen);
+  // A presented puzzle or diagram story keeps its own panel and the normal shortcuts.
+  const isPresented = useView((state) => state.presents && !hasDiagramStory(state)) && !isPuzzle;
+  const isOfShards = useView(isShardOverview);
+  const isBehind = useView(isPreviewPending);
+  // Components that draw or cache replicas' names are mounted again when those names change.
+  const naming = useView(selectNamingKey);
+  useRootAttribute("computing", useView(isComputingRun) && !isPage ? "" : undefined);
+  useEffect(() => {
+    if (queryParams.has("present")) services.store.setState({ presents: true });
+  }, [services]);
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
+  const hasNoRoom = useMediaQuery(CRAMPED_VIEWPORT);
+  useEffect(() => syncPanelPreferences(services.store, location), [services]);
+  // With Details on, the side panel is open whenever it fits beside the stage.
+  useEffect(() => {
+    if (services.store.getState().showsAll) services.store.setState({ sheetOpen: !hasNoRoom });
+  }, [services, hasNoRoom]);
+  useEffect(() => listenForBackButton(services), [services]);
+  usePaletteShortcut(services);
+  useTheme();
+  useFocusRecovery([picture, isShopOpen, isOfShards].join());
+  useSearchPolling();
+  return (
+    <div
+      className="app"
+      data-tall={isTall ? "" : undefined}
+      data-page={isPage ? "" : undefined}
+      data-words={words}
+      data-card={hasCard ? "" : undefined}
+    >
+      {isPresented ? null : <KeyboardShortcuts />}
+      <Toolbar />
+      <div className="app-middle">
+        {isDrillRun && !isPresented ? <DrillRunCard /> : null}
+        <main className="app-stage" data-picture={picture}>
+          {/* In a small viewport a lesson hides the toolbar, which holds the page's heading. */}
+          {words === "lesson" && !isLarge ? <h1 className="only-read">Replicascope</h1> : null}
+          {/* Standalone views fill the stage, without narration or counters. */}
+          {isStandaloneView(picture) || words === "none" ? null : (
+            <>
+              <StageNarration />
+              <VisibleCounters />
+              <StageTags />
+            </>
+          )}
+          <ErrorBoundary name="This view">
+            <MainView key={naming} />
+          </ErrorBoundary>
+          {isBehind ? <ComputingNote /> : null}
+          <FailureBanner />
+          <StageCards />
+          {hasWindow ? <CustomerWindow /> : null}
+          {words === "lesson" ? <div className="app-words">{isPuzzle ? <PuzzlePanel /> : <LessonPlayer />}</div> : null}
+        </main>
+        {isPresented ? <Presentation /> : null}
+      </div>
+      {isPage ? null : (
+        <>
+          <SidePanel key={naming} isTall={isTall} onTall={setTall} />
+          <section className="app-time" aria-label="Time">
+            <ErrorBoundary name="The timeline">
+              <TimePanel key={naming} />
+            </ErrorBoundary>
+          </section>
+        </>
+      )}
+      <OpenDialog />
+      <LiveRegion />
+    </div>
+  );
+}
+
+const queryParams = new URLSearchParams(globalThis.location?.search);
+
+/** Renders the full app, or the embedded version inside an iframe. */
+export function App({ services }: { readonly services: AppServices }) {
+  return (
+    <CSPProvider disableStyleElements>
+      <AppContext value={services}>{isEmbedded() ? <EmbeddedApp /> : <Page services={services} />}</AppContext>
+    </CSPProvider>
+  );
+}

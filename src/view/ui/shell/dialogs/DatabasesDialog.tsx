@@ -1,0 +1,209 @@
+import { Check, Copy, TriangleAlert } from "lucide-react";
+import { Fragment, useId, useState } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import type { Database, WriteTopology } from "../../../../data/databases/databaseEntry.ts";
+import { DATABASES } from "../../../../data/databases/databases.ts";
+import {
+  type EquivalentSetting,
+  listSettings,
+  type NamedSetting,
+} from "../../../../data/databases/equivalentSettings.ts";
+import { type Preset, presetLabel } from "../../../../data/databases/presets.ts";
+import { findMatchingPreset } from "../../../../data/scenarios/presetConfig.ts";
+import { hasController } from "../../../../model/protocol/clusterTraits.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config.ts";
+import {
+  effectiveReadPolicy,
+  minimumInSync,
+  replicasToAcknowledge,
+  usesRegionalQuorums,
+} from "../../../../model/protocol/effectiveConfig.ts";
+import { mayDegrade } from "../../../../model/protocol/quorumRules.ts";
+import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { copyToClipboard } from "../../shared/controls/clipboard.ts";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+
+const groups: readonly (readonly [WriteTopology, string])[] = [
+  ["leader", "One leader"],
+  ["anybody", "Any replica accepts writes"],
+  ["log", "A shared log"],
+];
+
+const WHO_WRITES: Readonly<Record<ClusterKind, WriteTopology>> = { led: "leader", leaderless: "anybody" };
+
+function describeSettings(cluster: ClusterConfig): string {
+  const { mode, replicaCount, readQuorum } = cluster;
+  const policy = effectiveReadPolicy(cluster);
+  const reads = policy === "quorum" ? `quorum, R = ${readQuorum}` : READ_POLICY_LABELS[policy];
+  const copies = plural(replicaCount, "replica");
+  const region = usesRegionalQuorums(cluster) ? " Only replicas in the local region count." : "";
+  const needed = replicasToAcknowledge(cluster);
+  const least = minimumInSync(cluster);
+  const waits = hasController(cluster)
+    ? `the in-sync set: ${needed} of ${copies}${least < needed ? `, or as few as ${least} after failures` : ""}`
+    : `${needed} of ${copies}`;
+  return `In ${mode} mode, a write waits for ${waits}. Read policy: ${reads}.${region}`;
+}
+
+interface DatabaseSettings {
+  readonly database: Database;
+  readonly rows: readonly NamedSetting[];
+}
+
+function describePreset(preset: Preset): string {
+  return `This cluster is based on the preset “${preset.title}”. ${presetLabel(preset)}. The simulation differs from the real database:`;
+}
+
+function formatSetting({ kind, text }: EquivalentSetting): string {
+  return kind === "none" && !text.startsWith("No equivalent") ? `No equivalent. ${text}` : text;
+}
+
+function plainText(settings: string, all: readonly DatabaseSettings[], preset: Preset | undefined): string {
+  const parts = all.map((lines) => {
+    const { name, version, traps } = lines.database;
+    // Each note has its own line, so that a setting can be copied without it.
+    const rows = lines.rows.flatMap(([row, line]) => [`${row}: ${formatSetting(line)}`, line.note]);
+    const careful = traps.map((trap) => `Caution: ${trap}`);
+    return [`${name} (${version})`, ...rows.filter((text) => text !== ""), ...careful].join("\n");
+  });
+  const limits = preset === undefined ? [] : [[describePreset(preset), ...preset.differences].join("\n- ")];
+  return [settings, ...limits, ...parts].join("\n\n");
+}
+
+/** Keeps each flag on one line with its value, because a break after its hyphens would look like a space. */
+function SettingCode({ text }: { readonly text: string }) {
+  return (
+    <code className="small mono">
+      {text.split(/ (?=--)/).map((part, at) => (
+        <Fragment key={part}>
+          {at === 0 ? "" : " "}
+          <span className={part.startsWith("--") ? "unbroken" : undefined}>{part}</span>
+        </Fragment>
+      ))}
+    </code>
+  );
+}
+
+function DatabaseEntry({ lines }: { readonly lines: DatabaseSettings }) {
+  const id = useId();
+  const { name, version, traps, sources, presets } = lines.database;
+  return (
+    <section className="part rows gap-1 one-column" aria-labelledby={id}>
+      <h4 className="bold" id={id}>
+        {name}
+      </h4>
+      <dl className="pairs rows gap-1">
+        {lines.rows.map(([row, line]) => (
+          <Fragment key={row}>
+            <dt className="quiet">{row}</dt>
+            <dd className="breaks">
+              {line.kind === "setting" ? <SettingCode text={line.text} /> : formatSetting(line)}
+              {line.note === "" ? null : <p className="note">{line.note}</p>}
+            </dd>
+          </Fragment>
+        ))}
+      </dl>
+      <div className="line">
+        <TriangleAlert className="sign quiet" size={16} aria-hidden="true" />
+        <ul className="points" aria-label="Caution">
+          {traps.map((trap) => (
+            <li key={trap}>{trap}</li>
+          ))}
+        </ul>
+      </div>
+      {"none" in presets ? <p className="note">{presets.none}</p> : null}
+      <details className="note">
+        <summary>
+          Version {version}, sources<span className="only-read"> for {name}</span>
+        </summary>
+        <ul>
+          {sources.map(({ title, url }) => (
+            <li key={url}>
+              <a href={url} target="_blank" rel="noreferrer">
+                {title}
+              </a>
+            </li>
+          ))}
+        </ul>
+      </details>
+    </section>
+  );
+}
+
+function CopyAll({ text }: { readonly text: string }) {
+  // The text that was copied last. After a change of the settings, the text to copy differs from it.
+  const [copied, setCopied] = useState<string>();
+  const [isRefused, setRefused] = useState(false);
+  const copy = () =>
+    copyToClipboard(text).then(
+      () => {
+        setCopied(text);
+        setRefused(false);
+      },
+      () => setRefused(true),
+    );
+  const isCopied = copied === text;
+  return (
+    <div className="buttons">
+      <Button onClick={() => void copy()}>
+        {isCopied ? <Check size={16} aria-hidden="true" /> : <Copy size={16} aria-hidden="true" />}
+        Copy all as text
+      </Button>
+      <span className="note" role="status">
+        {isRefused ? "The browser blocked copying. Select the text instead." : isCopied ? "Copied" : ""}
+      </span>
+    </div>
+  );
+}
+
+/** Shows the equivalents of the current settings in real databases, and their common pitfalls. */
+export default function DatabasesDialog() {
+  const config = useView((state) => state.config);
+  if (config === undefined) return null;
+  const { cluster } = config;
+  const preset = findMatchingPreset(config);
+  const translate = (database: Database) => ({ database, rows: listSettings(database, config) });
+  const all = DATABASES.map(translate);
+  const settings = describeSettings(cluster);
+  return (
+    <DialogFrame title="Equivalent database settings" description={settings} wide>
+      <CopyAll text={plainText(settings, all, preset)} />
+      {preset === undefined ? null : (
+        <section className="rows gap-3 one-column" aria-label="This cluster">
+          <h3 className="large">This cluster</h3>
+          <p>{describePreset(preset)}</p>
+          <ul className="points" aria-label="Differences">
+            {preset.differences.map((difference) => (
+              <li key={difference}>{difference}</li>
+            ))}
+          </ul>
+          <DatabaseEntry lines={translate(preset.database)} />
+        </section>
+      )}
+      {mayDegrade(cluster) ? (
+        <p className="note">
+          This cluster stops waiting for a replica that does not respond. OpenSearch, Qdrant and Patroni do that only
+          after their controller has agreed. The settings shown here wait for every replica.
+        </p>
+      ) : null}
+      {groups.map(([whoWrites, title]) => (
+        <section key={whoWrites} className="rows gap-3 one-column" aria-label={title}>
+          <h3 className="large">
+            {title}
+            {whoWrites === WHO_WRITES[kindOfCluster(cluster)] ? " (like this cluster)" : ""}
+          </h3>
+          {all
+            .filter(({ database }) => database.whoWrites === whoWrites && database !== preset?.database)
+            .map((lines) => (
+              <DatabaseEntry key={lines.database.name} lines={lines} />
+            ))}
+          {whoWrites === "leader" && replicasToAcknowledge(cluster) > 1 && !usesRegionalQuorums(cluster) ? (
+            <p className="note">Some databases do not count the leader, so their number is one lower.</p>
+          ) : null}
+        </section>
+      ))}
+    </DialogFrame>
+  );
+}

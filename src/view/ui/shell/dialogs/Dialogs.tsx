@@ -1,0 +1,82 @@
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import ImportDialog from "../../files/importVectors/ImportDialog.tsx";
+import { StageClusterDialog } from "../../shared/clusterForm/StageClusterDialog.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { LessonsDialog } from "../../teaching/catalog/LessonsDialog.tsx";
+import LessonEditorDialog from "../../teaching/lessonEditor/LessonEditorDialog.tsx";
+import ShardScalingDialog from "../../views/cluster/shards/ShardScalingDialog.tsx";
+import AnswersDialog from "../panels/search/AnswersDialog.tsx";
+import RegionsDialog from "../regions/RegionsDialog.tsx";
+import SavedRunsDialog from "../share/SavedRunsDialog.tsx";
+import ShareDialog from "../share/ShareDialog.tsx";
+import BranchDialog from "../timeline/BranchDialog.tsx";
+import MetricsDialog from "../timeline/MetricsDialog.tsx";
+import { WriteListDialog } from "../writeList/WriteListDialog.tsx";
+import DatabasesDialog from "./DatabasesDialog.tsx";
+import { GlossaryDialog } from "./GlossaryDialog.tsx";
+import { MachineFaultsDialog } from "./MachineFaultsDialog.tsx";
+import { PartitionDialog } from "./PartitionDialog.tsx";
+import { RandomFaultsDialog } from "./RandomFaultsDialog.tsx";
+import { ShardedPartitionDialog } from "./ShardedPartitionDialog.tsx";
+import { ShortcutsDialog } from "./ShortcutsDialog.tsx";
+import { AboutDialog, NewRunDialog, SeedDialog } from "./SmallDialogs.tsx";
+import { VerdictsDialog } from "./VerdictsDialog.tsx";
+
+/**
+ * Renders the open dialog, if any. A new dialog needs a case here, a `kind` in the view state, and an action that opens
+ * it.
+ */
+export default function Dialogs() {
+  const open = useView((state) => state.dialog);
+  const isOfShards = useView(isShardOverview);
+  switch (open?.kind) {
+    case "keys":
+      return <ShortcutsDialog />;
+    case "about":
+      return <AboutDialog />;
+    case "glossary":
+      return <GlossaryDialog initialTerm={open.term} />;
+    case "seed":
+      return <SeedDialog />;
+    case "partition":
+      return isOfShards ? <ShardedPartitionDialog /> : <PartitionDialog />;
+    case "regions":
+      return <RegionsDialog />;
+    case "machine":
+      return <MachineFaultsDialog key={open.replicaId} replicaId={open.replicaId} />;
+    case "gameDay":
+      return <RandomFaultsDialog />;
+    case "answers":
+      return <AnswersDialog />;
+    case "share":
+      return <ShareDialog />;
+    case "runs":
+      return <SavedRunsDialog />;
+    case "load":
+      return <ImportDialog request={open.request} />;
+    case "branches":
+      return <BranchDialog />;
+    case "values":
+      return <MetricsDialog />;
+    case "lessons":
+      return <LessonsDialog />;
+    case "ownLesson":
+      return <LessonEditorDialog first={open.first} />;
+    case "verdicts":
+      return <VerdictsDialog />;
+    case "writes":
+      return <WriteListDialog list={open.list} />;
+    case "databases":
+      return <DatabasesDialog />;
+    case "cluster":
+      return <StageClusterDialog size={open.size} />;
+    case "worth":
+      return <ShardScalingDialog />;
+    case "newRun":
+      return <NewRunDialog change={open.change} />;
+    // The app loads the command palette separately.
+    case "palette":
+    case undefined:
+      return null;
+  }
+}

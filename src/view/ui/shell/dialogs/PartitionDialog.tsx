@@ -1,0 +1,182 @@
+import { useState } from "react";
+import { type Address, CONTROLLER, isReplica } from "../../../../base/ids.ts";
+import { listOwnMembers } from "../../../../model/protocol/controllerMembers.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatStageNames } from "../../../narration/storyPhrases.ts";
+import { findMemberRole } from "../../../store/controllerStatusText.ts";
+import { isVotingMember } from "../../../store/membershipView.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { describeControlledSide } from "./controllerOutlook.ts";
+import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
+import { describePartitionSide } from "./partitionOutlook.ts";
+import {
+  buildPartitionPresets,
+  buildRegionPresets,
+  getAvailableSides,
+  groupsToSides,
+  isSameSides,
+  listControllerParts,
+  listParticipantAddresses,
+  moveClientsWithReplicas,
+  type Participants,
+  type Side,
+  type Sides,
+  sidesToGroups,
+} from "./partitionSides.ts";
+
+/**
+ * Starts from the current partition, or else isolates one replica (preferably the leader) with its clients. In a puzzle
+ * that might be the solution, so everyone starts on the same side.
+ */
+function useSides(members: Participants, isPuzzle: boolean) {
+  const groups = useView((state) => state.groups);
+  return useState<Sides>(() =>
+    groups.length > 0 || isPuzzle
+      ? groupsToSides(groups, members)
+      : (buildPartitionPresets(members)[1]?.sides ?? groupsToSides([], members)),
+  );
+}
+
+interface RowProps {
+  readonly address: Address;
+  readonly detail: string;
+  readonly side: Side;
+  readonly sides: readonly Side[];
+  readonly onChoose: (side: Side) => void;
+}
+
+function Row({ address, detail, side, sides, onChoose }: RowProps) {
+  const name = formatStageNames([address]);
+  return (
+    <tr>
+      <th scope="row">
+        {name} <span className="faint plain">{detail}</span>
+      </th>
+      {sides.map((choice) => (
+        <td key={choice}>
+          <label className="centre rows gap-0 pad-x-3 target">
+            <input
+              type="radio"
+              name={`side-${name}`}
+              checked={side === choice}
+              onChange={() => onChoose(choice)}
+              aria-label={`${name} on side ${choice}`}
+            />
+          </label>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function describeMember(address: Address, { replicas, clients, controller }: Participants): string {
+  if (address === CONTROLLER) return controller?.status ?? "";
+  const own = listOwnMembers(controller?.group).find((member) => member.address === address);
+  if (own !== undefined) return own.status;
+  const client = clients.find(({ clientId }) => clientId === address);
+  if (client !== undefined) return `near ${shownName(client.home)}`;
+  const replica = replicas.find(({ replicaId }) => replicaId === address);
+  if (replica?.membership === "removed") return "removed";
+  if (replica === undefined || !replica.alive) return "down";
+  if (!isVotingMember(replica)) return "learner";
+  if (replica.role === "peer") return "";
+  return replica.role === "preCandidate" ? "candidate" : replica.role;
+}
+
+interface SideTableProps {
+  readonly members: Participants;
+  readonly sides: Sides;
+  readonly onChange: (sides: Sides) => void;
+}
+
+function SideTable({ members, sides, onChange }: SideTableProps) {
+  const offered = getAvailableSides(sides, members.replicas.length + listControllerParts(members.controller).length);
+  return (
+    <table className="facts wide">
+      <caption className="only-read">The side of each replica and client</caption>
+      <thead>
+        <tr>
+          <th scope="col">{members.controller ? "Participant" : "Replica or client"}</th>
+          {offered.map((side) => (
+            <th key={side} scope="col" className="to-middle">
+              {side}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {listParticipantAddresses(members).map((address) => (
+          <Row
+            key={address}
+            address={address}
+            detail={[
+              describeMember(address, members),
+              ...(isReplica(address) && findMemberRole(members.controller?.group, address)
+                ? ["controller member"]
+                : []),
+            ].join(", ")}
+            side={sides.get(address) ?? "A"}
+            sides={offered}
+            onChoose={(side) => onChange(new Map([...sides, [address, side]]))}
+          />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Lets the user assign each replica and client to a side of a partition, and previews what each side could do. */
+export function PartitionDialog() {
+  const replicas = useView((state) => state.replicas);
+  const clients = useView((state) => state.clients);
+  const controller = useView((state) => state.controller);
+  const members = { replicas, clients, controller };
+  const cluster = useView((state) => state.config?.cluster);
+  const isPuzzle = useView(isPuzzleOpen);
+  const [sides, setSides] = useSides(members, isPuzzle);
+  const presets = [
+    ...buildRegionPresets(members, cluster?.regions ?? [], cluster?.controller?.region),
+    ...buildPartitionPresets(members),
+  ];
+  // Puzzles have no presets, so clients follow their replica, as they do when a partition is drawn on the stage.
+  const choose = (next: Sides) => setSides(isPuzzle ? moveClientsWithReplicas(sides, next, members) : next);
+  const groups = sidesToGroups(sides);
+  return (
+    <PartitionDialogFrame
+      description={`Put ${controller && !controller.group ? "the controller and " : ""}each replica and client on a side.${controller?.group ? " The controller works only where a majority of its members is." : ""} No messages pass between sides until you heal the network.`}
+      wide
+      groups={groups}
+      outlook={
+        cluster === undefined || isPuzzle
+          ? []
+          : groups.map((group) =>
+              controller
+                ? describeControlledSide(group, groups, cluster, replicas, controller)
+                : describePartitionSide(group, cluster, replicas),
+            )
+      }
+    >
+      {isPuzzle ? null : (
+        <fieldset className="buttons">
+          <legend className="only-read">Presets</legend>
+          {presets.map((preset, at) => (
+            <Button
+              // An election changes the names, and the button has to keep the focus.
+              key={at}
+              className="inverts"
+              aria-pressed={isSameSides(preset.sides, sides)}
+              onClick={() => setSides(preset.sides)}
+            >
+              {preset.name}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+      <div className="dialog-rows scrolls">
+        <SideTable members={members} sides={sides} onChange={choose} />
+      </div>
+    </PartitionDialogFrame>
+  );
+}

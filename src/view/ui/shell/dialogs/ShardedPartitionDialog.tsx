@@ -1,0 +1,131 @@
+/** The dialog that partitions a sharded cluster's machines, and previews which side can still write to each shard. */
+
+import { useState } from "react";
+import { type Address, CONTROLLER, isClient, nameOf } from "../../../../base/ids.ts";
+import { type MachineId, machineName, shardName, sideToJoin } from "../../../../model/protocol/shards.ts";
+import { isOrAre } from "../../../narration/storyPhrases.ts";
+import { formatList } from "../../../store/format.ts";
+import { summarizeController, supposeShardedController } from "../../../store/shardedController.ts";
+import { findPartitionSides, withAttachedClients } from "../../../store/shardedSelectors.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
+import { findWritableShards } from "./partitionOutlook.ts";
+import { listControllerParts } from "./partitionSides.ts";
+
+const QUORUM_WORDING = {
+  none: "no write quorum for any shard",
+  some: "a write quorum for",
+  neither: "Neither side has a write quorum for",
+};
+const CONTROLLER_WORDING: typeof QUORUM_WORDING = {
+  none: "no shard accepts writes",
+  some: "a working leader for",
+  neither: "Neither side accepts writes for",
+};
+
+export function ShardedPartitionDialog() {
+  const sharded = useView((state) => state.sharded);
+  const cluster = useView((state) => state.config?.cluster);
+  const clients = useView((state) => state.clients);
+  const [off, setOff] = useState<readonly MachineId[]>(() =>
+    sharded === undefined ? [] : findPartitionSides(sharded).slice(1).flat(),
+  );
+  const controller = sharded && summarizeController(sharded);
+  const parts = listControllerParts(controller);
+  const [partsOff, setPartsOff] = useState(controller?.fault === "isolated" ? parts : []);
+  if (sharded === undefined || cluster === undefined) return null;
+  const ids = sharded.machines.map(({ id }) => id);
+  const rest = ids.filter((id) => !off.includes(id));
+  const withParts = (side: readonly MachineId[]): readonly Address[] => [
+    ...side,
+    ...parts.filter((part) => partsOff.includes(part) === (side === off)),
+  ];
+  const sides = [off, rest].filter((side) => withParts(side).length > 0);
+  const after = summarizeController(supposeShardedController(sharded, { groups: sides.map(withParts) }));
+  const seat = after?.group === undefined ? CONTROLLER : after.group.leader;
+  const controllerSide = sides.find((side) => withParts(side).some((one) => one === seat));
+  const controllerOn = (side: readonly MachineId[]): readonly Address[] =>
+    side === controllerSide ? [CONTROLLER] : [];
+  const findWritable = (side: readonly MachineId[]) => findWritableShards(cluster, sharded.shards, withParts(side));
+  const wording = controller === undefined ? QUORUM_WORDING : CONTROLLER_WORDING;
+  const shops = clients.map(({ clientId }) => clientId);
+  const joined = formatList(sideToJoin(sides, ids).map(machineName));
+  const isUp = (id: MachineId) => sharded.machines.some((one) => one.id === id && one.isUp);
+  const describeSide = (machines: readonly MachineId[]) => {
+    if (machines.length === 0)
+      return machines === controllerSide
+        ? "The controller reaches no machine, so no shard can fail over."
+        : "The isolated members of the controller have no majority.";
+    const [running, down] = [machines.filter(isUp), machines.filter((id) => !isUp(id))];
+    const shards = findWritable(machines);
+    const what = shards.length === 0 ? wording.none : `${wording.some} ${formatList(shards)}`;
+    const lacksShops = shards.length > 0 && !withAttachedClients(machines, shops, sharded).some(isClient);
+    return [
+      ...(running.length > 0
+        ? [
+            `On ${formatList(running.map(machineName))}${machines === controllerSide ? ", with the controller" : ""}: ${what}${lacksShops ? ", but no client" : ""}.`,
+          ]
+        : []),
+      ...(down.length > 0 ? [`${formatList(down.map(machineName))} ${isOrAre(down)} down.`] : []),
+    ].join(" ");
+  };
+  const kept = sides.flatMap(findWritable);
+  const doubled = kept.filter((name, at) => kept.indexOf(name) < at);
+  const split = sharded.shards.map((_, shard) => shardName(shard)).filter((name) => !kept.includes(name));
+  const cuts = [...off, ...controllerOn(off)].flatMap((from) =>
+    [...rest, ...controllerOn(rest)].map((to) => ({ from, to })),
+  );
+  // The grid marks the side without the controller, or else the smaller side, as isolated. That may not be the
+  // selected side. Existing partitions can change the sides.
+  const [largest = []] = findPartitionSides({ machines: sharded.machines, cuts });
+  const marked = sharded.cuts.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
+  const outlook = [
+    ...sides.map(describeSide),
+    ...(split.length > 0 ? [`${wording.neither} ${formatList(split)}.`] : []),
+    ...(doubled.length > 0 && controller
+      ? [`With a leader on each side, ${formatList(doubled)} can lose acknowledged writes.`]
+      : []),
+    ...(controller && controller.status !== "up" ? [`The controller is ${controller.status}.`] : []),
+    ...(after?.fault === "noMajority" ? ["Neither side has a majority of the controller’s members."] : []),
+    ...(controller ? ["This is the outcome once all timeouts have run out."] : []),
+    ...(marked.length > 0 ? [`The overview will show ${formatList(marked.map(machineName))} as isolated.`] : []),
+    `New machines will join the same side as ${joined}.`,
+  ];
+  return (
+    <PartitionDialogFrame
+      description="Choose the machines to separate from the rest. Their local clients go with them."
+      wide={false}
+      groups={sides.map((side) => [
+        ...withAttachedClients(side, shops, sharded),
+        ...withParts(side).slice(side.length),
+      ])}
+      outlook={outlook}
+    >
+      <fieldset className="line gap-4 wrap">
+        <legend className="only-read">Machines to isolate</legend>
+        {ids.map((id) => (
+          <label key={id} className="row target">
+            <input
+              type="checkbox"
+              checked={off.includes(id)}
+              onChange={({ target }) => setOff(target.checked ? [...off, id] : off.filter((one) => one !== id))}
+            />
+            {machineName(id)}
+          </label>
+        ))}
+        {parts.map((part) => (
+          <label key={part} className="row target">
+            <input
+              type="checkbox"
+              checked={partsOff.includes(part)}
+              onChange={({ target }) =>
+                setPartsOff(target.checked ? [...partsOff, part] : partsOff.filter((one) => one !== part))
+              }
+            />
+            {nameOf(part)}
+          </label>
+        ))}
+      </fieldset>
+    </PartitionDialogFrame>
+  );
+}

@@ -1,0 +1,78 @@
+import { Fragment } from "react";
+import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
+import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { ACTIONS } from "../../shared/actions/actions.ts";
+import type { Action, ActionGroup } from "../../shared/actions/actionTypes.ts";
+import { formatShortcut, getActionName, whyActionUnavailable } from "../../shared/actions/performAction.ts";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { SwitchField } from "../../shared/controls/SwitchField.tsx";
+import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+
+const groups: readonly ActionGroup[] = ["Time", "Faults", "View", "Run"];
+
+interface KeyRow {
+  readonly key: string;
+  readonly name: string;
+}
+
+/** The `kind` action takes two keys: one opens the mode popup, and a digit chooses the mode. */
+function formatActionShortcut({ id, key = "" }: Action): string {
+  return id === "kind" ? `${formatShortcut(key)}, then 1 – ${MODE_DISPLAY_ORDER.length + 1}` : formatShortcut(key);
+}
+
+/** The keys that select a replica, or a machine while all shards are shown. */
+function selectRow(shown: ViewState): KeyRow {
+  const machines = isShardOverview(shown) ? shown.sharded?.machines.length : undefined;
+  const count =
+    machines ?? shown.group?.members.voters.at(-1) ?? shown.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
+  const key = `1 – ${Math.min(count, MAX_INTERFACE_REPLICAS)}`;
+  return { key, name: machines === undefined ? "Select a replica" : "Select a machine" };
+}
+
+/** The shortcuts of a group. The keys that select a replica share one row. */
+function buildRows(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
+  const numbers = shown.dragging?.chosen.length ?? 0;
+  const nameOf = (action: Action) =>
+    action.key === "n" && numbers > 1 ? "Select the other number in the question" : getActionName(action, shown);
+  const rows = ACTIONS.filter((action) => action.group === group && action.key !== undefined)
+    .filter((action) => action.isKeyListed?.(shown) !== false && whyActionUnavailable(action, shown) === undefined)
+    .map((action) => ({ key: formatActionShortcut(action), name: nameOf(action) }));
+  return group === "View" ? [...rows, selectRow(shown)] : rows;
+}
+
+/** The list of all keyboard shortcuts. */
+export function ShortcutsDialog() {
+  const { store } = useServices();
+  const sections = useEqualView((state) => groups.map((group) => ({ group, rows: buildRows(group, state) })));
+  const singleKeys = useView((state) => state.singleKeys);
+  // Focus the dialog rather than the switch, or pressing Space to scroll would disable the shortcuts.
+  return (
+    <DialogFrame title="Keyboard shortcuts" wide focus="dialog">
+      <SwitchField
+        label="Single-key shortcuts"
+        note="Turn these off if you use speech input or often press keys by accident."
+        on={singleKeys}
+        onChange={(on) => store.setState({ singleKeys: on })}
+      />
+      <div className="columns rows gap-4">
+        {sections.map(({ group, rows }) => (
+          <section key={group}>
+            <h3 className="medium bold">{group}</h3>
+            <dl className="pairs rows gap-1">
+              {rows.map(({ key, name }) => (
+                <Fragment key={key}>
+                  <dt>
+                    <kbd className="small unbroken">{key}</kbd>
+                  </dt>
+                  <dd>{name}</dd>
+                </Fragment>
+              ))}
+            </dl>
+          </section>
+        ))}
+      </div>
+    </DialogFrame>
+  );
+}

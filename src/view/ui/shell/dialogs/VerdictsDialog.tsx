@@ -1,0 +1,166 @@
+import { Check, Minus, X } from "lucide-react";
+import { useState } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { GUARANTEE_TITLES, type Verdict } from "../../../../model/protocol/verdict.ts";
+import { canShowViolation, showViolation } from "../../../controllers/showViolation.ts";
+import {
+  describeFailedQueries,
+  describeFailedWrites,
+  describeRecoveredWrites,
+  explainLateLosses,
+} from "../../../narration/counterText.ts";
+import { describeGuarantee, describeStaleAnswers, formatExemptionReason } from "../../../narration/guaranteeText.ts";
+import { formatCount } from "../../../store/format.ts";
+import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { countListedWrites } from "../writeList/listCounts.ts";
+import { GuaranteeTable } from "./GuaranteeTable.tsx";
+
+type VerdictStatus = "broken" | "promised" | "happened" | "notPromised";
+
+function getStatus({ brokenPromise, promised, count: times }: Verdict): VerdictStatus {
+  if (brokenPromise) return "broken";
+  if (times > 0) return "happened";
+  return promised ? "promised" : "notPromised";
+}
+
+function describeStatus(verdict: Verdict, standing: VerdictStatus): string {
+  switch (standing) {
+    case "broken":
+      return `Guaranteed, but violated${times(verdict)}`;
+    case "happened":
+      return `Failed${times(verdict)} while not guaranteed`;
+    case "promised":
+      return "Guaranteed, and has held so far";
+    case "notPromised":
+      return `Not guaranteed: ${formatExemptionReason(verdict.withdrawnBy)}`;
+  }
+}
+
+function times({ count: broken }: Verdict): string {
+  return broken > 1 ? ` ${formatCount(broken)} times` : "";
+}
+
+const STATUS_ICONS = { broken: X, happened: X, promised: Check, notPromised: Minus } as const;
+
+interface VerdictRowProps {
+  readonly verdict: Verdict;
+  /** Acknowledged writes that some disk still has, but that the leader's log will replace. */
+  readonly doomed: number;
+  /** The number of client responses that were missing an acknowledged write. */
+  readonly stale: number;
+  readonly onShow: () => void;
+}
+
+function VerdictRow({ verdict, doomed, stale, onShow }: VerdictRowProps) {
+  const standing = getStatus(verdict);
+  const { at, message, name } = verdict;
+  const missed = describeStaleAnswers(verdict, stale);
+  const Sign = STATUS_ICONS[standing];
+  const colour = standing === "broken" ? "lost" : "";
+  return (
+    <li className="line tops">
+      <Sign className={`sign faint ${colour}`} size={16} aria-hidden="true" />
+      <div className="grow narrow">
+        <p>
+          <strong>{GUARANTEE_TITLES[name]}:</strong> <span>{describeGuarantee(name).promise}</span>
+        </p>
+        <p className={`note ${colour}`}>{describeStatus(verdict, standing)}</p>
+        {at === undefined ? null : (
+          <p className={colour}>
+            First at {formatClock(at)}: {message}
+          </p>
+        )}
+        {missed === undefined ? null : <p className={colour}>{missed}</p>}
+        {name === "AcknowledgedWritesKept" && doomed > 0 ? (
+          <p className={colour}>
+            {formatCount(doomed)} {at === undefined ? (doomed === 1 ? "write" : "writes") : "of them"} will be lost: the
+            leader is missing {doomed === 1 ? "it" : "them"}, and followers adopt its log.
+          </p>
+        ) : null}
+      </div>
+      {canShowViolation(verdict) ? (
+        <Button aria-label={`Show me: ${describeGuarantee(name).broken}`} onClick={onShow}>
+          Show me
+        </Button>
+      ) : null}
+    </li>
+  );
+}
+
+function rankOf(verdict: Verdict): number {
+  return ["broken", "happened", "promised", "notPromised"].indexOf(getStatus(verdict));
+}
+
+function VerdictList() {
+  const services = useServices();
+  const close = useCloseDialog();
+  const verdicts = useView((state) => state.verdicts);
+  const doomed = useView((state) => state.doomedWrites);
+  const stale = useView((state) => state.customers?.stale ?? 0);
+  const show = (verdict: Verdict) => {
+    close();
+    void showViolation(services, verdict);
+  };
+  return (
+    <ul className="rows gap-3">
+      {[...verdicts]
+        .sort((a, b) => rankOf(a) - rankOf(b))
+        .map((verdict) => (
+          <VerdictRow key={verdict.name} verdict={verdict} doomed={doomed} stale={stale} onShow={() => show(verdict)} />
+        ))}
+    </ul>
+  );
+}
+
+/** What the guarantees do not say about the requests. */
+function RequestOutcomes() {
+  const text = useView((state) =>
+    hasOpenQuestion(state)
+      ? ""
+      : [describeFailedWrites, describeFailedQueries, explainLateLosses, describeRecoveredWrites]
+          .flatMap((describe) => describe(state) ?? [])
+          .join(" "),
+  );
+  const openDialog = useView((state) => state.openDialog);
+  const list = useView((state) => {
+    const counts = countListedWrites(state);
+    return hasOpenQuestion(state) ? undefined : (["lost", "failed"] as const).find((name) => counts[name] > 0);
+  });
+  if (list === undefined) return text === "" ? null : <p>{text}</p>;
+  return (
+    <p>
+      {text === "" ? null : <span>{text} </span>}
+      <LinkButton onPress={() => openDialog({ kind: "writes", list })}>
+        {list === "lost" ? "List the writes that are lost or at risk" : "List the failed writes"}
+      </LinkButton>
+    </p>
+  );
+}
+
+const views: readonly SegmentedChoice<"now" | "table">[] = [
+  { value: "now", label: "This run" },
+  { value: "table", label: "Guarantees by setting" },
+];
+
+/**
+ * Lists every checker's verdict on the run, violations first. A second tab shows which settings give which guarantees.
+ */
+export function VerdictsDialog() {
+  const [view, setView] = useState<"now" | "table">("now");
+  return (
+    <DialogFrame
+      title="Guarantees"
+      description="Guarantees depend on the replication mode, safety rules, read policy and faults so far. Each write or read is checked against the guarantees that applied at the time."
+      wide
+    >
+      <SegmentedControl label="What to show" value={view} choices={views} onChoose={setView} />
+      {view === "now" ? <RequestOutcomes /> : null}
+      {view === "now" ? <VerdictList /> : <GuaranteeTable />}
+    </DialogFrame>
+  );
+}

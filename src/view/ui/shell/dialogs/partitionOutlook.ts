@@ -1,0 +1,136 @@
+/** Predicts what each side of a partition can still do, for the partition dialogs. */
+
+import { plural } from "../../../../base/formatText.ts";
+import { type Address, isClient, type ReplicaId, replicaId } from "../../../../base/ids.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config.ts";
+import { supposeController } from "../../../../model/protocol/controllerPrediction.ts";
+import { usesRegionalQuorums } from "../../../../model/protocol/effectiveConfig.ts";
+import type { ShardFrame } from "../../../../model/protocol/frame.ts";
+import {
+  canSustainWrites,
+  countGuaranteedCopies,
+  mayDegrade,
+  meetsQuorum,
+  type QuorumRules,
+  quorumRulesAmong,
+} from "../../../../model/protocol/quorumRules.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatReplicaNames, formatStageNames } from "../../../narration/storyPhrases.ts";
+import { filterVoters, listReplicaIds } from "../../../store/membershipView.ts";
+import type { ReplicaSummary } from "../../../store/runState.ts";
+
+type Voter = Pick<ReplicaSummary, "replicaId" | "alive" | "role" | "conditions" | "quarantined">;
+
+/** The voters on one side that can take part in a quorum. */
+interface SideVoters {
+  readonly running: readonly ReplicaId[];
+  readonly storing: readonly ReplicaId[];
+  readonly leader: ReplicaId | undefined;
+}
+
+export function classifyVoters(voters: readonly Voter[]): SideVoters {
+  const running = voters.filter(({ alive, conditions, quarantined }) => alive && !conditions.paused && !quarantined);
+  return {
+    running: listReplicaIds(running),
+    storing: listReplicaIds(running.filter(({ role, conditions }) => role === "leader" || !conditions.refusesWrites)),
+    leader: running.find(({ role }) => role === "leader")?.replicaId,
+  };
+}
+
+/** Returns a phrase that follows the names of the side's members. */
+type DescribeSide = (config: ClusterConfig, rules: QuorumRules, side: SideVoters, hasClient: boolean) => string;
+
+const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storing, leader }, hasClient) => {
+  const hasEnoughCopies = running.some((id) => rules.canAcknowledge(id, running, storing));
+  if (meetsQuorum(rules.electionQuorum(), running)) {
+    return hasEnoughCopies
+      ? "can elect a leader and acknowledge writes"
+      : `can elect a leader, but a write needs ${plural(countGuaranteedCopies(config), "replica")}`;
+  }
+  if (!hasEnoughCopies) return "can neither elect a leader nor acknowledge writes";
+  if (leader === undefined) return "cannot elect a leader, so writes stop";
+  const name = shownName(leader);
+  if (!rules.canKeepLeading(storing)) return `cannot elect a leader, and ${name} will step down, so writes stop`;
+  if (!hasClient) return `cannot elect a leader, but ${name} still acts as leader, with no clients`;
+  return `cannot elect a leader, but ${name} still acknowledges writes${mayDegrade(config) ? " in degraded mode" : ""}`;
+};
+
+const describeLeaderlessSide: DescribeSide = (config, rules, { running, storing }) => {
+  const describeSize = (size: number): string =>
+    `${plural(size, "replica")}${usesRegionalQuorums(config) ? " in one region" : ""}`;
+  const canRead = running.some((id) => rules.canRead(id, running));
+  const needsCopies = `a write needs ${describeSize(config.writeQuorum)}`;
+  const needsAnswers = `a search needs ${describeSize(config.readQuorum)}`;
+  if (running.some((id) => rules.canAcknowledge(id, running, storing))) {
+    return canRead ? "can write and search" : `can write, but ${needsAnswers}`;
+  }
+  if (canRead) return `can search, but ${needsCopies}`;
+  return running.some((id) => meetsQuorum(rules.writeQuorum(id, storing), storing))
+    ? `can neither write nor search, since both need ${describeSize(config.readQuorum)}`
+    : `can neither write nor search, since ${needsCopies} and ${needsAnswers}`;
+};
+
+const DESCRIBERS: Readonly<Record<ClusterKind, DescribeSide>> = {
+  led: describeLeaderBasedSide,
+  leaderless: describeLeaderlessSide,
+};
+
+/** Notes such as "r2 down" on the voters that do not count in full. */
+function listImpairments(voters: readonly ReplicaSummary[], { running, storing }: SideVoters): readonly string[] {
+  const note = (state: string, applies: (voter: ReplicaSummary) => boolean): readonly string[] =>
+    voters.some(applies) ? [`${formatReplicaNames(voters.filter(applies))} ${state}`] : [];
+  return [
+    ...note("down", ({ alive }) => !alive),
+    ...note("not responding", ({ alive, replicaId: id }) => alive && !running.includes(id)),
+    ...note("refusing writes", ({ replicaId: id }) => running.includes(id) && !storing.includes(id)),
+  ];
+}
+
+/** Says what one side of a partition can still do, such as elect a leader or acknowledge writes. */
+export function describePartitionSide(
+  group: readonly Address[],
+  config: ClusterConfig,
+  summaries: readonly ReplicaSummary[],
+): string {
+  const who = formatStageNames(group);
+  const onSide = summaries.filter(({ replicaId: id }) => group.includes(id));
+  const voters = filterVoters(onSide);
+  if (!onSide.some(({ alive }) => alive)) return `${who}: no replica is running, so requests go unanswered.`;
+  if (!voters.some(({ alive }) => alive)) return `${who}: no voting replica is running, so writes stop.`;
+  const side = classifyVoters(voters);
+  const rules = quorumRulesAmong(config, listReplicaIds(filterVoters(summaries)));
+  const abilities = DESCRIBERS[kindOfCluster(config)](config, rules, side, group.some(isClient));
+  const share = [`${side.running.length} of ${config.replicaCount}`, ...listImpairments(voters, side)];
+  return `${who} ${abilities}: ${share.join(", ")}.`;
+}
+
+/** The names of the shards that would keep acknowledging writes if this side were separated from the rest. */
+export function findWritableShards(
+  config: ClusterConfig,
+  shards: readonly Pick<ShardFrame, "copies" | "controller">[],
+  side: readonly Address[],
+): readonly string[] {
+  return shards.flatMap(({ copies, controller }, shard) => {
+    const voters = filterVoters(
+      copies.map((copy, slot) => ({ ...copy.status, ...copy, replicaId: replicaId(slot + 1) })),
+    );
+    const onSide = voters.filter(({ machine }) => machine !== undefined && side.includes(machine));
+    const { running, storing, leader } = classifyVoters(onSide);
+    const after =
+      controller &&
+      supposeController(
+        controller,
+        copies.map(({ machine }) => machine),
+        { groups: [side] },
+      );
+    const connected = running.filter((id) => after?.connected.includes(id));
+    const rules = quorumRulesAmong(config, listReplicaIds(voters), { controller: after && { ...after, connected } });
+    const appointed = voters.find(({ replicaId: id }) => id === controller?.assignment.leader);
+    // Sticky clients do not follow a failover while their leader is only silent.
+    if (config.controller?.client === "sticky" && appointed?.alive && !onSide.includes(appointed)) return [];
+    // A replaced leader steps down when it hears from the controller.
+    const isDeposed = connected.length > 0 && leader !== controller?.assignment.leader;
+    return canSustainWrites(rules, running, isDeposed ? undefined : leader, storing) ? [shardName(shard)] : [];
+  });
+}

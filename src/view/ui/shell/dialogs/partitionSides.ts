@@ -1,0 +1,176 @@
+/** The logic of the partition dialog: assignments to sides, and presets. */
+
+import { type Address, CONTROLLER, isReplica } from "../../../../base/ids.ts";
+import type { Region } from "../../../../model/protocol/config.ts";
+import type { ControllerFrame } from "../../../../model/protocol/controller.ts";
+import { listOwnMembers } from "../../../../model/protocol/controllerMembers.ts";
+import { countVotesToElect } from "../../../../model/protocol/quorumRules.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { currentLeader } from "../../../store/clusterSelectors.ts";
+import { filterVoters } from "../../../store/membershipView.ts";
+import type { ClientSummary, ReplicaSummary } from "../../../store/runState.ts";
+
+const SIDES = ["A", "B", "C", "D", "E", "F", "G", "H", "I"] as const;
+export type Side = (typeof SIDES)[number];
+
+export type Sides = ReadonlyMap<Address, Side>;
+
+/** Returns the sides in use plus one more. At least three are offered if there are three replicas. */
+export function getAvailableSides(sides: Sides, replicaCount: number): readonly Side[] {
+  const last = SIDES.findLastIndex((side) => [...sides.values()].includes(side));
+  const wanted = Math.max(last + 2, Math.min(3, replicaCount), 2);
+  return SIDES.slice(0, Math.min(wanted, Math.max(2, replicaCount)));
+}
+
+export interface Participants {
+  readonly replicas: readonly ReplicaSummary[];
+  readonly clients: readonly ClientSummary[];
+  readonly controller?: Pick<ControllerFrame, "status" | "group"> | undefined;
+}
+
+/** What a partition can place of the controller. A member on a data machine goes with that machine. */
+export function listControllerParts(controller: Participants["controller"]): readonly Address[] {
+  if (controller === undefined) return [];
+  return controller.group === undefined ? [CONTROLLER] : listOwnMembers(controller.group).map(({ address }) => address);
+}
+
+/** The addresses of the replicas, the controller and the clients. */
+export function listParticipantAddresses({ replicas, clients, controller }: Participants): readonly Address[] {
+  return [
+    ...replicas.map(({ replicaId }) => replicaId),
+    ...listControllerParts(controller),
+    ...clients.map(({ clientId }) => clientId),
+  ];
+}
+
+/** The replicas and clients on each side. Empty sides are omitted. */
+export function sidesToGroups(sides: Sides): readonly (readonly Address[])[] {
+  return SIDES.map((side) => [...sides].filter(([, chosen]) => chosen === side).map(([address]) => address)).filter(
+    (group) => group.length > 0,
+  );
+}
+
+export function isSameSides(one: Sides, other: Sides): boolean {
+  return one.size === other.size && [...one].every(([address, side]) => other.get(address) === side);
+}
+
+/** The sides for the groups of a partition. Replicas and clients in no group are on the first free side. */
+export function groupsToSides(groups: readonly (readonly Address[])[], members: Participants): Sides {
+  const rest = SIDES[Math.min(groups.length, SIDES.length - 1)] ?? "A";
+  return new Map(
+    listParticipantAddresses(members).map((address): [Address, Side] => {
+      // A frame's groups do not list the members, so each joins a machine that it reaches.
+      const beside = members.controller?.group?.members.find((one) => one.address === address && !isReplica(address))
+        ?.reaches[0];
+      const at = groups.findIndex((group) =>
+        group.includes(groups.flat().includes(address) ? address : (beside ?? address)),
+      );
+      return [address, at < 0 ? rest : (SIDES[at] ?? rest)];
+    }),
+  );
+}
+
+/** When a replica changes sides, moves the local clients that were on its side along with it. */
+export function moveClientsWithReplicas(before: Sides, next: Sides, { clients }: Participants): Sides {
+  const moved = clients.flatMap(({ clientId, home }): (readonly [Address, Side])[] => {
+    const side = next.get(home);
+    const follows = side !== before.get(home) && before.get(clientId) === before.get(home);
+    return side !== undefined && follows ? [[clientId, side]] : [];
+  });
+  return new Map([...next, ...moved]);
+}
+
+/** Two sides: A with all replicas and clients for which `inA` returns true, and B with the rest. */
+function splitInTwo(members: Participants, inA: (address: Address) => boolean): Sides {
+  return new Map(
+    listParticipantAddresses(members).map((address): [Address, Side] => [address, inA(address) ? "A" : "B"]),
+  );
+}
+
+export interface PartitionPreset {
+  readonly name: string;
+  readonly sides: Sides;
+}
+
+/**
+ * Suggested partitions, around the leader or else around a running voter. Clients are on the side of the replica beside
+ * them, unless the name says otherwise.
+ */
+export function buildPartitionPresets(members: Participants): readonly PartitionPreset[] {
+  const leading = currentLeader(members.replicas);
+  const hasNoLeader = leading === undefined;
+  const leader = (leading ?? filterVoters(members.replicas).find(({ alive }) => alive) ?? members.replicas[0])
+    ?.replicaId;
+  const one = hasNoLeader && leader !== undefined ? shownName(leader) : "Leader";
+  const voters = filterVoters(members.replicas).map(({ replicaId }) => replicaId);
+  const total = voters.length;
+  const half = new Set<Address>(voters.slice(0, Math.ceil(total / 2)));
+  const inMinority = new Set<Address>(minorityWith(leader, members));
+  const isLeader = (address: Address) => address === leader;
+  const homeOf = (address: Address) => members.clients.find(({ clientId }) => clientId === address)?.home ?? address;
+  const besideHome = (isIn: (address: Address) => boolean) => splitInTwo(members, (address) => isIn(homeOf(address)));
+  const minority = {
+    name: hasNoLeader ? "A minority" : "Leader in the minority",
+    sides: besideHome((address) => inMinority.has(address)),
+  };
+  const isSeparate =
+    members.controller !== undefined && !members.controller.group?.members.some(({ address }) => isReplica(address));
+  const isController = (address: Address) => listControllerParts(members.controller).includes(address);
+  const aroundController = [
+    { name: `${one} and the controller`, sides: besideHome((address) => isLeader(address) || isController(address)) },
+    { name: "Controller alone", sides: splitInTwo(members, isController) },
+  ];
+  return [
+    { name: `${one} alone`, sides: splitInTwo(members, isLeader) },
+    { name: `${one} and its clients`, sides: besideHome(isLeader) },
+    ...(isSeparate ? aroundController : total > 3 ? [minority] : []),
+    ...(members.controller && total <= 2
+      ? []
+      : [{ name: "Halves", sides: besideHome((address) => half.has(address)) }]),
+    ...(total > 2 ? [{ name: "Isolate every replica", sides: isolateAll(members) }] : []),
+  ];
+}
+
+function isolateAll({ replicas, clients, controller }: Participants): Sides {
+  const sideOf = (address: Address): Side => SIDES[replicas.findIndex(({ replicaId }) => replicaId === address)] ?? "A";
+  return new Map([
+    ...replicas.map(({ replicaId }): [Address, Side] => [replicaId, sideOf(replicaId)]),
+    ...listControllerParts(controller).map((part): [Address, Side] => [part, SIDES[replicas.length] ?? "I"]),
+    ...clients.map(({ clientId, home }): [Address, Side] => [clientId, sideOf(home)]),
+  ]);
+}
+
+/** Suggested partitions: each region on its own side, or, with too few sides, one region against all others. */
+export function buildRegionPresets(
+  members: Participants,
+  regions: readonly Region[],
+  controllerRegion?: string,
+): readonly PartitionPreset[] {
+  const groups = regions.map(({ replicas }): Address[] => [
+    ...replicas,
+    ...members.clients.filter(({ home }) => replicas.includes(home)).map(({ clientId }) => clientId),
+  ]);
+  // A controller without a region joins the last one. On a side of its own, it could not help any region.
+  for (const part of listControllerParts(members.controller)) {
+    const region = members.controller?.group?.members.find(({ address }) => address === part)?.zone ?? controllerRegion;
+    groups.at(regions.findIndex(({ name }) => name === region))?.push(part);
+  }
+  const isWhole = members.replicas.every(({ replicaId }) =>
+    regions.some(({ replicas }) => replicas.includes(replicaId)),
+  );
+  const sides = groups.length + (isWhole ? 0 : 1);
+  if (sides < 2) return [];
+  if (sides <= SIDES.length) return [{ name: "By region", sides: groupsToSides(groups, members) }];
+  return regions.map(({ name }, at) => ({
+    name: `${name} alone`,
+    sides: splitInTwo(members, (address) => groups[at]?.includes(address) ?? false),
+  }));
+}
+
+/** The largest minority of the replicas that contains `leader`. */
+function minorityWith(leader: Address | undefined, members: Participants): readonly Address[] {
+  const replicas = filterVoters(members.replicas);
+  const others = replicas.map(({ replicaId }) => replicaId).filter((replicaId) => replicaId !== leader);
+  const size = countVotesToElect(replicas.length) - 1;
+  return leader === undefined ? [] : [leader, ...others].slice(0, size);
+}

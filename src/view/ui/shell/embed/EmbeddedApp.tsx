@@ -1,0 +1,128 @@
+/**
+ * The reduced app shown in an iframe (`?embed=1`), designed for 800×450: the stage, its narration or lesson, and a link
+ * to the full app. It uses no browser storage, so it works where that is blocked.
+ */
+
+import { ExternalLink, Pause, Play } from "lucide-react";
+import { useEffect, useState } from "react";
+import { isDiagramName } from "../../../../model/protocol/diagrams.ts";
+import { isComputingRun } from "../../../narration/selectStory.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { withViews } from "../../../store/openViews.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { actionById } from "../../shared/actions/actions.ts";
+import { performAction } from "../../shared/actions/performAction.ts";
+import { useTheme } from "../../shared/browser/theme.ts";
+import { useFocusRecovery } from "../../shared/browser/useFocusRecovery.ts";
+import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
+import LessonPlayer from "../../teaching/lessons/LessonPlayer.tsx";
+import PuzzlePanel from "../../teaching/puzzle/PuzzlePanel.tsx";
+import { Stage } from "../../views/cluster/stage/Stage.tsx";
+import { Headline } from "../../views/cluster/storyPanel/Headline.tsx";
+import { Diagram } from "../../views/Diagram.tsx";
+import EmbeddingMap from "../../views/map/EmbeddingMap.tsx";
+import Dialogs from "../dialogs/Dialogs.tsx";
+import { FailureBanner } from "../notices/FailureBanner.tsx";
+import { LiveRegion } from "../notices/LiveRegion.tsx";
+import { NoticeCard } from "../notices/NoticeCard.tsx";
+import { RandomFaultsBadge } from "../notices/RandomFaultsBadge.tsx";
+import "./embed.css";
+import { toFullPageUrl } from "../../shared/browser/embedUrl.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import ShardGrid from "../../views/cluster/shards/ShardGrid.tsx";
+import { BackToShards, ShardHeadline } from "../../views/cluster/shards/ShardNarration.tsx";
+import ShardMap from "../../views/map/shardMap/ShardMap.tsx";
+import { installEmbeddedInput } from "./embeddedInput.ts";
+
+/** Allows only the stage, the diagrams and the map. Opening anything else shows a notice that points to the full app. */
+function useBlockPanels({ store }: AppServices): void {
+  useEffect(() => {
+    const block = (state: ViewState): void => {
+      const { sheetOpen, picture, notify } = state;
+      if (!sheetOpen && (picture === "stage" || picture === "map" || isDiagramName(picture))) return;
+      store.setState({ sheetOpen: false, ...withViews([]) });
+      notify(
+        `${picture === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
+      );
+    };
+    // The address may have opened a view already.
+    block(store.getState());
+    return store.subscribe(block);
+  }, [store]);
+}
+
+/** The button for play and pause. It does not appear during a lesson, which has its own buttons. */
+function PlayButton() {
+  const services = useServices();
+  const isPlaying = useView((state) => state.playing);
+  return (
+    <Button className="play" kind="main" onClick={() => void performAction(actionById("playPause"), services)}>
+      {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}
+      {isPlaying ? "Pause" : "Play"}
+    </Button>
+  );
+}
+
+/** The lesson, or else the story of the run. */
+function Narration({ isTaught, isSharded }: { readonly isTaught: boolean; readonly isSharded: boolean }) {
+  if (isTaught) return <LessonPlayer />;
+  return isSharded ? <ShardHeadline /> : <Headline />;
+}
+
+function MainView() {
+  const picture = useView((state) => state.picture);
+  const isOfShards = useView(isShardOverview);
+  if (isDiagramName(picture)) return <Diagram name={picture} />;
+  if (picture === "map") return isOfShards ? <ShardMap /> : <EmbeddingMap />;
+  return isOfShards ? <ShardGrid /> : <Stage />;
+}
+
+export default function EmbeddedApp() {
+  const services = useServices();
+  const isTaught = useView(
+    (state) => selectLessonProgress(state) !== undefined || state.opensLesson?.chapter !== undefined,
+  );
+  const isPuzzle = useView(isPuzzleOpen);
+  const isMap = useView(({ picture }) => picture === "map");
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const isOfShards = useView(isShardOverview);
+  useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);
+  const [whole] = useState(() => toFullPageUrl(location.href));
+  useTheme();
+  useFocusRecovery([isMap, isOfShards].join());
+  useBlockPanels(services);
+  useEffect(() => installEmbeddedInput(services), [services]);
+  return (
+    <div className="embed rows gap-0">
+      <main className="app-stage" data-picture={isMap ? "map" : "stage"}>
+        <h1 className="only-read">Replicascope</h1>
+        <ErrorBoundary name="The picture">
+          <MainView />
+        </ErrorBoundary>
+        <FailureBanner />
+      </main>
+      <section className="embed-side column low" aria-label="What happens">
+        {isPuzzle ? <PuzzlePanel /> : <Narration isTaught={isTaught} isSharded={isSharded} />}
+        <div className="stage-notes">
+          <NoticeCard />
+        </div>
+        <section className="gap-3 pad-y-1 pad-x-4 row wrap fixed" aria-label="This run">
+          {isTaught || isPuzzle ? null : <PlayButton />}
+          {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
+          <RandomFaultsBadge />
+          <a className="row gap-1 ink target" href={whole} target="_blank" rel="noopener">
+            Open full page
+            <ExternalLink size={14} aria-hidden="true" />
+            <span className="only-read">, in a new tab</span>
+          </a>
+        </section>
+      </section>
+      <Dialogs />
+      <LiveRegion />
+    </div>
+  );
+}

@@ -1,0 +1,131 @@
+/** The startup screen. It draws the running cluster without React while the rest of the app loads. */
+import { DEFAULT_LANES, fullRows } from "../../layout/timelineRows.ts";
+import { OPENING_STORY } from "../../narration/openingStory.ts";
+import type { FrameSource } from "../../store/frameSource.ts";
+import { resolveTabStops } from "../drawing/figures/clusterFigure.ts";
+import { readUiScale } from "../drawing/figures/palette.ts";
+import { SPACIOUS_VIEWPORT } from "../shared/browser/breakpoints.ts";
+import { getInitialPanels } from "../shared/browser/panelPreferences.ts";
+import { FIRST_LESSON_INPUT, recordEarlyInput } from "../shared/startup/earlyInput.ts";
+import { StagePainter } from "../views/cluster/stage/stagePainter.ts";
+import { keepTextFitted } from "../views/cluster/storyPanel/fitText.ts";
+import "../shared/styles/page.css";
+import "./app.css";
+import "./aroundStage.css";
+import "../views/cluster/stage/stage.css";
+import "../views/cluster/stage/figures.css";
+import "../views/cluster/stage/nodes.css";
+import "../views/cluster/stage/legend.css";
+import "../views/cluster/storyPanel/steps.css";
+import "./firstPicture.css";
+
+interface StartupScreen {
+  /** Shows a message that the rest of the page could not be loaded. */
+  readonly sayMissing: () => void;
+  /** Stops drawing. The caller then replaces the elements. */
+  readonly end: () => void;
+}
+
+function createElement<Name extends keyof HTMLElementTagNameMap>(
+  name: Name,
+  className: string,
+  ...inside: readonly (Element | string)[]
+): HTMLElementTagNameMap[Name] {
+  const element = document.createElement(name);
+  element.className = className;
+  element.append(...inside);
+  return element;
+}
+
+function button(className: string, words: string, onPress: () => void): HTMLButtonElement {
+  const element = createElement("button", className, words);
+  element.type = "button";
+  element.addEventListener("click", onPress);
+  return element;
+}
+
+/** Builds the same opening text that `StoryPanel` shows once React has loaded. */
+function createOpeningText(): HTMLElement {
+  const { sentence, reason, question, label, key } = OPENING_STORY;
+  const step = button("steps-button", label, () => {
+    recordEarlyInput(key);
+    step.setAttribute("aria-busy", "true");
+  });
+  step.append(createElement("kbd", "", key.toUpperCase()));
+  const lesson = button("link-button", "take the first lesson", () => recordEarlyInput(FIRST_LESSON_INPUT));
+  return createElement(
+    "section",
+    "steps",
+    createElement(
+      "div",
+      "steps-narration",
+      createElement("h2", "steps-sentence", sentence),
+      createElement("p", "steps-reason", reason),
+    ),
+    createElement(
+      "div",
+      "steps-next",
+      createElement("p", "steps-question", question),
+      step,
+      createElement("p", "steps-note", "or ", lesson),
+    ),
+  );
+}
+
+/** Renders the startup screen into `root`, and redraws the stage on every frame until `end` is called. */
+export function showStartupScreen(root: HTMLElement, frames: FrameSource): StartupScreen {
+  const isDark = matchMedia("(prefers-color-scheme: dark)").matches;
+  document.documentElement.dataset.theme = isDark ? "dark" : "light";
+  const { all, panel, foot: isFootOpen } = getInitialPanels(location);
+  const scope = all ? "all" : "plain";
+  const plane = createElement("div", "stage-plane");
+  const surface = createElement("div", "stage-figure");
+  const canvas = createElement("canvas", "stage-flights");
+  plane.append(surface, canvas);
+  const field = createElement("div", "stage", createElement("div", "stage-window", plane));
+  field.inert = true;
+  const words = createOpeningText();
+  // The legend is empty, but reserves its row.
+  const cells = createElement("div", "app-stage", words, field, ...(all ? [createElement("div", "stage-legend")] : []));
+  cells.dataset.picture = "stage";
+  const stage = createElement("div", "app-middle", cells);
+  const note = createElement("p", "first-picture-note", "The cluster is running. Loading the controls…");
+  note.setAttribute("role", "status");
+  const time = createElement("div", "app-time", ...(isFootOpen ? [] : [createElement("div", "foot")]));
+  const page = createElement("main", "app", createElement("div", "app-bar", note), stage, time);
+  Object.assign(page.dataset, { words: all ? "small" : "large", boot: "picture" });
+  root.replaceChildren(page);
+  if (panel) {
+    const side = createElement("div", "app-side");
+    side.dataset.open = "";
+    page.append(side);
+  }
+  if (isFootOpen) {
+    const { height } = fullRows(DEFAULT_LANES.led, readUiScale(time), matchMedia(SPACIOUS_VIEWPORT).matches);
+    time.style.setProperty("--axis-height", `${height}px`);
+  }
+  const stopFitting = keepTextFitted(words);
+  const painter = new StagePainter({
+    elements: { field, plane, surface, canvas },
+    frames,
+    interestIn: (frame) => ({
+      selection: undefined,
+      hovered: undefined,
+      message: undefined,
+      focusStops: resolveTabStops(frame),
+      threatened: new Set(),
+      readsLogs: false,
+      scope,
+    }),
+  });
+  return {
+    sayMissing: () => {
+      note.dataset.missing = "";
+      note.textContent = "The controls could not be loaded. Wait while the page retries, or reload it.";
+    },
+    end: () => {
+      stopFitting();
+      painter.destroy();
+    },
+  };
+}

@@ -1,0 +1,44 @@
+/** Shows the progress of building search indexes, with a button to stop. */
+
+import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { formatCount } from "../../../store/format.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { ProgressCard } from "./ProgressCard.tsx";
+
+/** Cancels the pending change if possible. Otherwise removes the indexes, so that the run uses exact search. */
+async function cancelIndexing(services: AppServices, canCancel: boolean): Promise<void> {
+  if (canCancel) {
+    await notifyOnError(services, () => services.session.cancelOpening());
+    return;
+  }
+  if (!(await dispatchCommand(services, { kind: "setSearchIndex", index: undefined }))) return;
+  services.store.getState().notify("Indexing was cancelled. Every replica now uses exact search.", "undo");
+}
+
+export default function IndexingCard() {
+  const services = useServices();
+  const indexing = useView((state) => state.indexing);
+  // While a run is loading, its own progress card has the Cancel button.
+  const isOpening = useView((state) => state.opening !== undefined);
+  if (indexing === undefined) return null;
+  const { done, total, canCancel } = indexing;
+  const words = `${formatCount(done)} of ${formatCount(total)} items`;
+  return (
+    <ProgressCard
+      name="Building search indexes"
+      lead="Indexing"
+      measure="Items indexed"
+      words={words}
+      done={done}
+      total={total}
+    >
+      {isOpening ? null : (
+        <Button onClick={() => void cancelIndexing(services, canCancel)}>
+          {canCancel ? "Cancel" : "Use exact search"}
+        </Button>
+      )}
+    </ProgressCard>
+  );
+}

@@ -1,0 +1,143 @@
+/**
+ * Announces the story to screen readers at most every two seconds, along with key events while the event list is open.
+ * Outdated text is cleared, because a screen reader could otherwise read it later as if it were still true.
+ */
+import { useEffect, useState } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { ClusterEvent } from "../../../../model/protocol/events.ts";
+import { describeEvent, getEventImportance } from "../../../narration/eventText.ts";
+import { getEventContext } from "../../../store/clusterKind.ts";
+import type { RunState } from "../../../store/runState.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { getCurrentStory } from "../../shared/hooks/shownStory.ts";
+import type { UserRequests } from "./requestAnnouncements.ts";
+
+/**
+ * Drops noise such as repeated failed elections. `announced` holds the replicas whose election has been announced since
+ * the last command or new leader, and is updated in place.
+ */
+export function filterAnnounceableEvents(
+  keyEvents: readonly ClusterEvent[],
+  announced: Set<ReplicaId>,
+): readonly ClusterEvent[] {
+  return keyEvents.filter((event) => {
+    const { fact } = event;
+    if (fact.kind === "becameLeader" || fact.kind === "commandDone") announced.clear();
+    // Skip anomalies that the settings allow. Their consequences are announced instead.
+    if (fact.kind === "verdictBroken" && !fact.promised) return false;
+    if (event.source !== "replica") return true;
+    // A candidate that gives up is not announced, because its election was.
+    if (fact.kind === "steppedDown" && fact.was !== "leader") return false;
+    if (fact.kind !== "electionStarted") return true;
+    const isNew = !announced.has(event.replicaId);
+    announced.add(event.replicaId);
+    return isNew;
+  });
+}
+
+const ANNOUNCE_INTERVAL_MS = 2_000;
+
+/** An announcement keeps only the newest sentences. */
+const MAX_SENTENCES = 3;
+
+export function findKeyEventsSince(feed: readonly ClusterEvent[], sequence: number): readonly ClusterEvent[] {
+  return feed.filter((event) => event.sequence > sequence && getEventImportance(event) === "turn");
+}
+
+/** Combines several sentences into one announcement for screen readers. */
+export function joinAnnouncement(sentences: readonly string[]): string {
+  const left = sentences.length - MAX_SENTENCES;
+  const said = sentences.slice(-MAX_SENTENCES).join(". ");
+  return left > 0 ? `${plural(left, "more event")}, then: ${said}.` : `${said}.`;
+}
+
+/** Describes key events and the user's own requests. Falls back to simpler sentences if the code fails to load. */
+async function buildSentences(
+  keyEvents: readonly ClusterEvent[],
+  state: () => ViewState,
+  before: UserRequests,
+  now: UserRequests,
+): Promise<readonly string[]> {
+  try {
+    // Loaded lazily, because it needs the catalogue for item names.
+    const { describeFinishedRequests, describeKeyEvents } = await import("./eventAnnouncements.ts");
+    // The user's own requests go last, so that they survive truncation.
+    return [...describeKeyEvents(keyEvents, state), ...describeFinishedRequests(before, now)];
+  } catch {
+    return keyEvents.map((event) => describeEvent(event, getEventContext(state())));
+  }
+}
+
+/** Identifies the run, branch and shard, each of which numbers its events separately. */
+function getHistoryKey({ runId, travelled, sharded }: Pick<RunState, "runId" | "travelled" | "sharded">): string {
+  return `${runId} ${travelled.branch} ${sharded?.shown}`;
+}
+
+/** True if the run, branch, shard or search query has changed. */
+function hasContextChanged(now: ViewState, before: ViewState): boolean {
+  return now.question !== before.question || getHistoryKey(now) !== getHistoryKey(before);
+}
+
+/** The story as shown on the page. Empty during a presentation, which announces its own text. */
+function getStoryText(state: ViewState): string {
+  const story = state.presents ? undefined : getCurrentStory(state);
+  return story === undefined ? "" : [story.sentence, story.reason, story.question].filter(Boolean).join(" ");
+}
+
+/** The shard overview has no event list. */
+function isEventListOpen(state: ViewState): boolean {
+  return state.sheetOpen && state.panel === "events" && !isShardOverview(state);
+}
+
+/** The invisible element with announcements for screen readers. */
+export function LiveRegion() {
+  const { store } = useServices();
+  const [text, setText] = useState("");
+  useEffect(() => {
+    let heardTo = store.getState().feed.at(-1)?.sequence ?? -1;
+    let place = getHistoryKey(store.getState());
+    let asked: UserRequests = store.getState();
+    let story = getStoryText(store.getState());
+    const announced = new Set<ReplicaId>();
+    const timer = setInterval(() => {
+      const { feed, receipts, searches } = store.getState();
+      const now = getHistoryKey(store.getState());
+      const newest = feed.at(-1)?.sequence ?? heardTo;
+      const isSame = now === place;
+      const keyEvents =
+        isSame && isEventListOpen(store.getState())
+          ? filterAnnounceableEvents(findKeyEventsSince(feed, heardTo), announced)
+          : [];
+      const [before, after] = [asked, { receipts, searches }];
+      place = now;
+      heardTo = newest;
+      asked = after;
+      const hasOwn = isSame && (before.receipts !== receipts || before.searches !== searches);
+      const shown = getStoryText(store.getState());
+      const news = shown === story ? "" : shown;
+      story = shown;
+      if (keyEvents.length === 0 && !hasOwn) return setText(news);
+      setText("");
+      const asOf = store.getState();
+      void buildSentences(keyEvents, store.getState, before, after).then((sentences) => {
+        const isValid = sentences.length > 0 && !hasContextChanged(store.getState(), asOf);
+        setText(isValid ? `${news} ${joinAnnouncement(sentences)}`.trim() : news);
+      });
+    }, ANNOUNCE_INTERVAL_MS);
+    const leave = store.subscribe((state, previous) => {
+      if (hasContextChanged(state, previous)) setText("");
+    });
+    return () => {
+      clearInterval(timer);
+      leave();
+    };
+  }, [store]);
+  return (
+    <div className="only-read" aria-live="polite">
+      {text}
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+/** Cards that show the progress of a long computation, such as replaying a run before it opens. */
+import type { ReactNode } from "react";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { formatElapsed } from "../../../store/format.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+interface ProgressCardProps {
+  /** A name such as "Computing a run". Screen readers announce only this, not each step of the progress. */
+  readonly name: string;
+  /** The first word of the visible text. */
+  readonly lead: string;
+  readonly words: string;
+  readonly done: number;
+  readonly total: number;
+  /** The name of the progress bar for screen readers. */
+  readonly measure: string;
+  /** The button that cancels the computation. */
+  readonly children: ReactNode;
+}
+
+/** A card with the progress of a long computation as text and as a bar, with a button that cancels it. */
+export function ProgressCard({ name, lead, words, done, total, measure, children }: ProgressCardProps) {
+  return (
+    <section className="card opening row gap-3 box pad-y-1 pad-x-2" aria-label={name}>
+      <p className="only-read" role="status">
+        {name}
+      </p>
+      <div className="grow">
+        <p aria-hidden="true">
+          {lead} {words}
+        </p>
+        <progress className="wide block" max={Math.max(1, total)} value={done} aria-label={measure} />
+      </div>
+      {children}
+    </section>
+  );
+}
+
+/** The card with the progress of a run that is being computed before it opens; empty otherwise. */
+export function RunLoadingCard() {
+  const services = useServices();
+  const opening = useView((state) => state.opening);
+  if (opening === undefined) return null;
+  const { reached, end } = opening;
+  const words = `${formatElapsed(reached)} of ${formatElapsed(end)}`;
+  return (
+    <ProgressCard
+      name="Computing a run"
+      lead="Computing"
+      measure="Computation progress"
+      words={words}
+      done={reached}
+      total={end}
+    >
+      <Button onClick={() => void notifyOnError(services, () => services.session.cancelOpening())}>Cancel</Button>
+    </ProgressCard>
+  );
+}

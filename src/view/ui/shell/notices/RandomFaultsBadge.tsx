@@ -1,0 +1,26 @@
+/** The badge shown beside the stage while random faults are active. */
+import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { describeRandomFault } from "../../../narration/commandText.ts";
+import { describeDuration } from "../../../store/format.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+/** Clicking the badge stops the faults. */
+export function RandomFaultsBadge() {
+  const services = useServices();
+  const gameDay = useView((state) => state.gameDay);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  if (gameDay === undefined) return null;
+  const { plan, struck } = gameDay;
+  const what = `${struck} so far: ${describeRandomFault(plan, isSharded)} every ${describeDuration(plan.every)}`;
+  return (
+    <button
+      type="button"
+      className="random-faults box row gap-3 small ink unbroken pad-x-2"
+      aria-label={`Stop random faults, ${what}`}
+      title={what}
+      onClick={() => void dispatchCommand(services, { kind: "setGameDay", plan: undefined })}
+    >
+      <span className="stage-tag-action">stop</span> <strong>Random faults</strong>
+    </button>
+  );
+}

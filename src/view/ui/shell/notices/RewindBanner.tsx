@@ -1,0 +1,40 @@
+/** The banner shown after the run has been rewound to a guarantee violation. */
+import { Undo2 } from "lucide-react";
+import { useEffect, useRef } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { returnToLive } from "../../../controllers/showViolation.ts";
+import { describeGuarantee } from "../../../narration/guaranteeText.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+/** Names the violated guarantee, and offers a button that returns to the user's previous position. */
+export function RewindBanner() {
+  const services = useServices();
+  const lookBack = useView((state) => state.lookBack);
+  const isHere = useView((state) => state.virtualNow === state.lookBack?.at && !state.playing);
+  const message = useView(
+    ({ verdicts, lookBack: shown }) => verdicts.find(({ name }) => name === shown?.verdict)?.message,
+  );
+  const button = useRef<HTMLButtonElement>(null);
+  // The button gets the focus, so that users who use the keyboard can return immediately.
+  useEffect(() => {
+    if (lookBack !== undefined) button.current?.focus();
+  }, [lookBack]);
+  if (lookBack === undefined) return null;
+  const { verdict, at, from } = lookBack;
+  return (
+    <section className="row box wrap apart gap-4 pad-y-1 pad-x-4" aria-labelledby="look-back-title">
+      <div className="spreads">
+        <h2 id="look-back-title">
+          {isHere ? "Paused at" : "Replaying from"} {formatClock(at)}, just after the violation of “
+          {describeGuarantee(verdict).promise.replace(/\.$/, "")}”
+        </h2>
+        <p className="small quiet">{message || lookBack.message}</p>
+      </div>
+      <Button ref={button} kind="main" onClick={() => void returnToLive(services)}>
+        <Undo2 size={16} aria-hidden="true" />
+        Return to the run at {formatClock(from)}
+      </Button>
+    </section>
+  );
+}

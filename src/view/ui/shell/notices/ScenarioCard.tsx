@@ -1,0 +1,41 @@
+/** A card with the loaded scenario's title, which expands to show its description. */
+import { ChevronDown, ChevronUp, X } from "lucide-react";
+import { useState } from "react";
+import { leaveLessons } from "../../../controllers/runLifecycle.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+/** Renders nothing if no scenario is loaded or the user has hidden the card. */
+export function ScenarioCard() {
+  const services = useServices();
+  const lesson = useView((state) => (state.hidesLesson ? undefined : state.lesson));
+  const [isOpen, setOpen] = useState(false);
+  if (lesson === undefined) return null;
+  const hide = () => services.store.setState({ hidesLesson: true });
+  return (
+    <aside className="card scenario-card rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
+      <div className="row apart">
+        <button
+          type="button"
+          className="row strong grow narrow target"
+          aria-expanded={isOpen}
+          aria-controls="scenario-card-about"
+          onClick={() => setOpen(!isOpen)}
+        >
+          <span className={isOpen ? undefined : "one-line"}>{lesson.title}</span>
+          {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
+        </button>
+        <div className="scenario-card-buttons row">
+          <Button onClick={() => void leaveLessons(services)}>Leave lesson</Button>
+          <IconButton className="fixed" name="Dismiss this note" Icon={X} size={16} onClick={hide} />
+        </div>
+      </div>
+      {isOpen ? (
+        <p className="scenario-card-about quiet scroller pad-x-1" id="scenario-card-about">
+          {lesson.about}
+        </p>
+      ) : null}
+    </aside>
+  );
+}

@@ -1,0 +1,139 @@
+/** Turns the action registry and the replica, machine, zone and controller menus into palette items. */
+
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import { machineName } from "../../../../model/protocol/shards.ts";
+import { buildClusterMembershipItems } from "../../../controllers/membershipMenu.ts";
+import { showSearchPair } from "../../../controllers/viewNavigation.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { canRemoveMachine } from "../../../narration/rebalancePlan.ts";
+import { isAwaitingGuess, isLessonOpen } from "../../../store/lessonProgress.ts";
+import { summarizeMachines } from "../../../store/shardedSelectors.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { VIEW_NAMES, VIEWS } from "../../../store/views.ts";
+import { getUnavailableReason, hasPresenterControls } from "../../shared/actions/actionAvailability.ts";
+import { actionById } from "../../shared/actions/actions.ts";
+import { ACTION_IDS, type Action } from "../../shared/actions/actionTypes.ts";
+import { getViewAction, openView } from "../../shared/actions/mainViewActions.ts";
+import { formatShortcut, getActionName, performAction } from "../../shared/actions/performAction.ts";
+import { UNAVAILABLE } from "../../shared/actions/unavailableReasons.ts";
+import { buildMachineMenu, buildZoneMenu, rollingRestartWarning } from "../../views/cluster/shards/machineMenus.ts";
+import { buildControllerMenu } from "../../views/cluster/stage/controllerMenu.ts";
+import type { MenuEntry, MenuGroup } from "../../views/cluster/stage/menuEntry.ts";
+import { buildReplicaMenu } from "../../views/cluster/stage/replicaMenu.ts";
+import { MENU_ENTRY_HELP } from "./menuEntryHelp.ts";
+import type { PaletteItem } from "./paletteItem.ts";
+
+function buildRegisteredItems(action: Action, state: ViewState): readonly PaletteItem[] {
+  if (action.help === undefined) return [];
+  return [
+    {
+      title: getActionName(action, state),
+      ...action.help,
+      badge: action.key === undefined || hasPresenterControls(state) ? undefined : formatShortcut(action.key),
+      unavailable: getUnavailableReason(action, state),
+      perform: (services) => performAction(action, services),
+    },
+  ];
+}
+
+/** Unlike a view's key, its item never closes it. */
+export function buildViewItems(state: ViewState): readonly PaletteItem[] {
+  return VIEW_NAMES.flatMap((name) =>
+    buildRegisteredItems(getViewAction(name), state).map(
+      (item): PaletteItem => ({
+        ...item,
+        perform: (services) => openView(services, VIEWS[name].picture),
+      }),
+    ),
+  );
+}
+
+export function buildSearchPairItem(state: ViewState): PaletteItem {
+  const [first, second] = state.replicas.map(({ replicaId }) => replicaId);
+  const pair: ReplicaPair | undefined = first && second && !isShardOverview(state) ? [first, second] : undefined;
+  return {
+    title: "One search on two replicas",
+    description: "Draw the path and the results of each search",
+    synonyms: ["compare replicas", "side by side", "HNSW", "index", "disagree"],
+    unavailable:
+      pair === undefined
+        ? "This needs two replicas. With shards, open a shard first."
+        : isLessonOpen(state)
+          ? "Leave the lesson first."
+          : undefined,
+    perform: (services) => pair && showSearchPair(services, pair),
+  };
+}
+
+/** Submenus whose entries make sense without the submenu's name. */
+const UNNAMED_SUBMENUS = ["network", "process", "membership"];
+
+/** Returns a title such as "Isolate r2" or "r2: Clock › Correct". */
+function formatTitle(path: readonly MenuEntry[], target: string | undefined): string {
+  const name = path
+    .filter(({ id }) => !UNNAMED_SUBMENUS.includes(id))
+    .map((entry) => entry.name)
+    .join(" › ");
+  if (target === undefined || name.endsWith(` ${target}`)) return name;
+  return /^\w+$/.test(name) ? `${name} ${target}` : `${target}: ${name}`;
+}
+
+function flattenEntry(entry: MenuEntry, target?: string, parents: readonly MenuEntry[] = []): readonly PaletteItem[] {
+  const { id, note, perform, choices = [] } = entry;
+  const path = [...parents, entry];
+  if (perform === undefined) return choices.flatMap((choice) => flattenEntry(choice, target, path));
+  const [description = "", synonyms = []] =
+    path.map((step) => MENU_ENTRY_HELP[step.id]).findLast((help) => help !== undefined) ?? [];
+  return [
+    { title: formatTitle(path, target), description: note ?? description, synonyms, family: target && id, perform },
+  ];
+}
+
+/** Healing affects the whole network, and is already a registered action. */
+function flattenMenu(menu: readonly MenuGroup[], target: string): readonly PaletteItem[] {
+  return menu
+    .flat()
+    .flatMap((entry) =>
+      entry.id === "heal" ? [] : flattenEntry(entry, entry.id === "restartAll" ? undefined : target),
+    );
+}
+
+function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {
+  const { sharded, config, replicas } = state;
+  if (sharded === undefined || !isShardOverview(state)) {
+    return [
+      ...buildClusterMembershipItems(state).flatMap((entry) => flattenEntry(entry)),
+      ...replicas.flatMap(({ replicaId }) =>
+        flattenMenu(buildReplicaMenu(replicaId, state, frame), shownName(replicaId)),
+      ),
+    ];
+  }
+  const warning = rollingRestartWarning(sharded);
+  const machines = summarizeMachines(sharded).flatMap((machine) => {
+    const canLeave = canRemoveMachine(sharded, config?.cluster, machine.id);
+    return flattenMenu(buildMachineMenu(machine, { isHealable: false, canLeave, warning }), machineName(machine.id));
+  });
+  const zones = (sharded.config.zones ?? []).flatMap(({ name }) =>
+    flattenMenu(buildZoneMenu(sharded, name), `zone ${name}`),
+  );
+  return [...machines, ...zones.map((item) => ({ ...item, family: undefined }))];
+}
+
+/** These belong to no family, so that a replica's "Kill" does not hide the controller's. */
+function buildControllerItems(state: ViewState): readonly PaletteItem[] {
+  if (state.controller === undefined) return [];
+  const menu = buildControllerMenu(state.controller, state, []);
+  return flattenMenu(menu, "the controller").map((item) => ({ ...item, family: undefined }));
+}
+
+export function buildActionItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {
+  const waiting = isAwaitingGuess(state) ? "Answer the lesson’s question first." : undefined;
+  const unavailable = state.failure === undefined ? waiting : UNAVAILABLE.noRun;
+  const fromMenus = [...buildMenuItems(state, frame), ...buildControllerItems(state)];
+  return [
+    ...ACTION_IDS.flatMap((id) => buildRegisteredItems(actionById(id), state)),
+    ...fromMenus.map((item) => ({ ...item, unavailable })),
+  ];
+}

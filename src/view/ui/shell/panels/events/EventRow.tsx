@@ -1,0 +1,71 @@
+/** One row of the Events tab: a timestamp, a sentence and a button that explains why the event happened. */
+import { X } from "lucide-react";
+import type { ReactNode } from "react";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import type { ClusterEvent, WorldEvent } from "../../../../../model/protocol/events.ts";
+import {
+  describeEvent,
+  getEventImportance,
+  isLossOrViolation,
+  type NarrationContext,
+} from "../../../../narration/eventText.ts";
+import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
+
+const UNEXPLAINED_KINDS: ReadonlySet<string> = new Set<WorldEvent["kind"]>([
+  "commandDone",
+  "commandIgnored",
+  "cutEnded",
+  "stepLeftOut",
+]);
+
+/** Commands from the user or a script have no cause within the simulation to explain. */
+function isExplainable({ fact }: ClusterEvent): boolean {
+  return !UNEXPLAINED_KINDS.has(fact.kind);
+}
+
+/** A cross before the sentence about a lost write, for users who cannot see that it is red. */
+export function LossIcon() {
+  return <X size={16} strokeWidth={3} aria-hidden="true" />;
+}
+
+interface EventLineProps {
+  readonly event: ClusterEvent;
+  /** True if the event is after the playhead. */
+  readonly isLater: boolean;
+  readonly children: ReactNode;
+}
+
+/** Lost writes are red instead. */
+const CLASS_BY_IMPORTANCE = { turn: "ink strong", step: "quiet", routine: "faint" } as const;
+
+/** A row in the list of events: the time of `event`, followed by `children`. */
+export function EventLine({ event, isLater, children }: EventLineProps) {
+  return (
+    <li
+      className={`rows pairs small ${isLater ? "faint" : isLossOrViolation(event) ? "lost strong" : CLASS_BY_IMPORTANCE[getEventImportance(event)]}`}
+    >
+      {isLater ? <span className="only-read">Upcoming: </span> : null}
+      <span className="faint to-right">{formatClock(event.at)}</span>
+      {children}
+    </li>
+  );
+}
+
+interface RowProps extends Pick<EventLineProps, "event" | "isLater"> {
+  readonly context: NarrationContext;
+}
+
+export function EventRow({ event, context, isLater }: RowProps) {
+  const words = describeEvent(event, context);
+  return (
+    <EventLine event={event} isLater={isLater}>
+      <span>
+        {isLossOrViolation(event) ? <LossIcon /> : null}
+        {words}
+        {isExplainable(event) ? (
+          <WhyButton question={{ kind: "fact", at: event.at, sequence: event.sequence }} about={words} />
+        ) : null}
+      </span>
+    </EventLine>
+  );
+}

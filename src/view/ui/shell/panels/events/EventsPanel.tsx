@@ -1,0 +1,114 @@
+/** The Events tab: lists the run's events, newest first. Routine events are hidden by default. */
+import { Fragment, useRef } from "react";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import { getEventImportance, type NarrationContext } from "../../../../narration/eventText.ts";
+import { buildFeedRows, type FeedRow, getRowBounds, sliceRowsAround } from "../../../../narration/feedRows.ts";
+import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
+import { formatCount } from "../../../../store/format.ts";
+import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useNarrationContext } from "../../../shared/hooks/narrationContext.ts";
+import { ElectionsRow } from "./ElectionsRow.tsx";
+import { EventRow } from "./EventRow.tsx";
+import { useScrollToPlayhead } from "./useScrollToPlayhead.ts";
+import { WritesRow } from "./WritesRow.tsx";
+
+const MAX_VISIBLE_ROWS = 200;
+
+function Omitted({ left, which }: { readonly left: number; readonly which: "older" | "newer" }) {
+  if (left === 0) return null;
+  return (
+    <p className="note">
+      {formatCount(left)} {which} {left === 1 ? "event was" : "events were"} omitted.
+    </p>
+  );
+}
+
+/** The line that marks the playhead among the events, while it is before the end of the run. */
+function PlayheadMarker() {
+  const now = useView((state) => formatClock(state.virtualNow));
+  return (
+    <li className="event-now inverts round strong small pad-y-1 pad-x-2" data-chosen="">
+      You are here, at {now}
+    </li>
+  );
+}
+
+/** Sequence number of the last event before the playhead; undefined while the playhead is at the end of the run. */
+function useSequenceAtPlayhead(): number | undefined {
+  return useView(({ virtualNow, travelled }) => (virtualNow < travelled.end ? travelled.fact : undefined));
+}
+
+interface RowProps {
+  readonly row: FeedRow;
+  readonly context: NarrationContext;
+  readonly isLater: boolean;
+}
+
+function Row({ row, context, isLater }: RowProps) {
+  switch (row.kind) {
+    case "event":
+      return <EventRow event={row.event} context={context} isLater={isLater} />;
+    case "losses":
+    case "unknown":
+      return <WritesRow row={row} context={context} isLater={isLater} />;
+    case "elections":
+      return <ElectionsRow row={row} context={context} isLater={isLater} />;
+  }
+}
+
+interface RowsProps {
+  readonly rows: readonly FeedRow[];
+  readonly fact: number | undefined;
+}
+
+function Rows({ rows, fact }: RowsProps) {
+  const list = useRef<HTMLOListElement>(null);
+  const context = useNarrationContext();
+  const now = useView((state) => state.virtualNow);
+  const playing = useView((state) => state.playing);
+  useScrollToPlayhead(list, { now, playing, isBack: fact !== undefined });
+  const isLater = (row: FeedRow) => getRowBounds(row).last.sequence > (fact ?? Number.POSITIVE_INFINITY);
+  const firstPast = rows.findIndex((row) => !isLater(row));
+  return (
+    <ol className="rows gap-1 pad-y-2" aria-label="Events, newest first" ref={list}>
+      {rows.map((row, at) => (
+        <Fragment key={getRowBounds(row).first.sequence}>
+          {fact !== undefined && at === firstPast ? <PlayheadMarker /> : null}
+          <Row row={row} context={context} isLater={isLater(row)} />
+        </Fragment>
+      ))}
+      {fact !== undefined && firstPast === -1 ? <PlayheadMarker /> : null}
+    </ol>
+  );
+}
+
+export default function EventsPanel() {
+  const feed = useView((state) => state.feed);
+  const feedOmitted = useView((state) => state.feedOmitted);
+  const { store } = useServices();
+  const { firstFault } = useView(selectClusterKindText);
+  const fact = useSequenceAtPlayhead();
+  const showsRoutine = useView((state) => state.showsRoutine);
+  const showRoutine = (shown: boolean) => store.setState({ showsRoutine: shown });
+  const lacksElections = useView((state) => state.lacksElections);
+  const events = showsRoutine ? feed : feed.filter((event) => getEventImportance(event) !== "routine");
+  const rows = buildFeedRows(events, { fact, lacksElections });
+  const { shown, older, newer } = sliceRowsAround(rows, fact, MAX_VISIBLE_ROWS);
+  return (
+    <>
+      <div className="line-below">
+        <SwitchField label="Include acknowledgements and responses" on={showsRoutine} onChange={showRoutine} />
+      </div>
+      {shown.length === 0 ? (
+        <p className="rows quiet starts pad-y-2">No notable events yet. {firstFault} to see what happens.</p>
+      ) : (
+        <>
+          <Omitted left={newer} which="newer" />
+          <Rows rows={shown.toReversed()} fact={fact} />
+        </>
+      )}
+      <Omitted left={feedOmitted + older} which="older" />
+    </>
+  );
+}

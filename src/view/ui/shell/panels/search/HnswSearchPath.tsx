@@ -1,0 +1,132 @@
+/** Shows the path of the current query through the layers of a replica's HNSW index, as a diagram and as text. */
+import { explainMissingPath, PathSteps, summarizePath } from "../../../views/parts/search/PathSteps.tsx";
+import "./searchPath.css";
+import { useEffect, useMemo, useState } from "react";
+import { errorMessage } from "../../../../../base/formatText.ts";
+import type { ReplicaId } from "../../../../../base/ids.ts";
+import { indexSettingsOf } from "../../../../../model/protocol/effectiveConfig.ts";
+import type { SearchPath } from "../../../../../model/protocol/indexReports.ts";
+import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import { type LayerMark, layoutHnswDiagram } from "../../../../layout/hnswDiagram.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
+
+/** Width of the picture, in units of the SVG. */
+const WIDTH = 284;
+
+type PathState =
+  | { readonly kind: "loading" }
+  | { readonly kind: "failed"; readonly problem: string }
+  | { readonly kind: "exact" }
+  | { readonly kind: "path"; readonly path: SearchPath };
+
+const LOADING: PathState = { kind: "loading" };
+
+/** Fetches the query's path through a replica's index. The previous path stays visible while loading. */
+function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison): PathState {
+  const { session } = useServices();
+  const vector = useView((state) => state.question.vector);
+  const [asked, setAsked] = useState<{ readonly of: ReplicaId; readonly answer: PathState }>();
+  useEffect(() => {
+    let isOver = false;
+    if (replicaId === undefined || vector === undefined) return undefined;
+    const tell = (answer: PathState) => isOver || setAsked({ of: replicaId, answer });
+    session.ask("searchPath", replicaId, vector, comparison.k).then(
+      (path) => tell(path === undefined ? { kind: "exact" } : { kind: "path", path }),
+      (error: unknown) => tell({ kind: "failed", problem: errorMessage(error) }),
+    );
+    return () => {
+      isOver = true;
+    };
+  }, [session, replicaId, vector, comparison]);
+  return (asked?.of === replicaId ? asked?.answer : undefined) ?? LOADING;
+}
+
+function Mark({ mark }: { readonly mark: LayerMark }) {
+  const { x, y, kind, id, score } = mark;
+  return (
+    <g className="search-path-mark" data-kind={kind} transform={`translate(${x} ${y})`}>
+      {kind === "entry" ? <rect x={-4.5} y={-4.5} width={9} height={9} /> : <circle r={kind === "answer" ? 4 : 3} />}
+      {kind === "dead" ? <path d="M-3 -3L3 3M-3 3L3 -3" /> : null}
+      <title>{`${id}, ${score.toFixed(3)}`}</title>
+    </g>
+  );
+}
+
+function LayerDiagram({ path }: { readonly path: SearchPath }) {
+  const picture = useMemo(() => layoutHnswDiagram(path, WIDTH), [path]);
+  return (
+    <svg
+      className="search-path-picture wide block"
+      viewBox={`0 0 ${picture.width} ${picture.height}`}
+      role="img"
+      aria-label={summarizePath(path)}
+    >
+      {picture.bands.map(({ layer, top, height }) => (
+        <rect
+          key={layer}
+          className="search-path-band"
+          x={0.5}
+          y={top + 1.5}
+          width={picture.width - 1}
+          height={height - 3}
+          rx={3}
+        />
+      ))}
+      {picture.descent === "" ? null : <path className="search-path-descent" d={picture.descent} />}
+      {picture.bands.map(({ layer, nodes, top }) => (
+        <text key={layer} className="search-path-label fine" x={8} y={top + 15}>
+          {`Layer ${layer}, ${nodes.toLocaleString("en-US")} ${nodes === 1 ? "node" : "nodes"}`}
+        </text>
+      ))}
+      {picture.marks.map((mark, at) => (
+        <Mark key={at} mark={mark} />
+      ))}
+    </svg>
+  );
+}
+
+function describeState(name: string, asked: Exclude<PathState, { kind: "path" }>, isAlive: boolean): string {
+  if (isAlive && asked.kind === "loading") return `Loading ${name}’s search path…`;
+  if (isAlive && asked.kind === "failed") return `Could not load ${name}’s search path: ${asked.problem}`;
+  return explainMissingPath(name, isAlive);
+}
+
+export default function HnswSearchPath({ comparison }: { readonly comparison: SearchComparison }) {
+  const cluster = useView((state) => state.config?.cluster);
+  const present = useReplicaIds();
+  const indexed = cluster === undefined ? [] : present.filter((id) => indexSettingsOf(cluster, id) !== undefined);
+  const [wanted, setWanted] = useState<string>();
+  const chosen = indexed.find((id) => shownName(id) === wanted) ?? indexed[0];
+  const asked = usePath(chosen, comparison);
+  const isAlive = comparison.answers.find((answer) => answer.replicaId === chosen)?.alive !== false;
+  if (chosen === undefined) return null;
+  return (
+    <section className="part rows" aria-label="Search path">
+      <SelectField
+        label="Index of replica"
+        row
+        value={shownName(chosen)}
+        choices={indexed.map(shownName)}
+        onChoose={setWanted}
+      />
+      {asked.kind !== "path" ? (
+        <p className="note">{describeState(shownName(chosen), asked, isAlive)}</p>
+      ) : (
+        <>
+          <LayerDiagram path={asked.path} />
+          <p className="note">
+            {summarizePath(asked.path)} Nodes further right are closer to the query. The square is the entry point,
+            filled nodes were returned, and crossed nodes are deleted or replaced.
+          </p>
+          <details className="small">
+            <summary>Step by step</summary>
+            <PathSteps steps={asked.path.steps} />
+          </details>
+        </>
+      )}
+    </section>
+  );
+}

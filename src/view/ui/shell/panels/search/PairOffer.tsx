@@ -1,0 +1,42 @@
+/** Offers to show the search on two replicas side by side, when their answers differ. */
+
+import { type ReactNode, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { ReplicaId } from "../../../../../base/ids.ts";
+import type { ReplicaPair, SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import { showSearchPair } from "../../../../controllers/viewNavigation.ts";
+import { formatNames } from "../../../../store/format.ts";
+import { findDisagreeingReplicas } from "../../../../store/searchPair.ts";
+import { CRAMPED_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
+
+/**
+ * Under a steady load of writes, answers differ only briefly. The offer therefore stays until the query, the run or
+ * the shard changes.
+ */
+export function PairOffer({ comparison }: { readonly comparison: SearchComparison }): ReactNode {
+  const { store } = useServices();
+  const subject = useView(useShallow(({ question, runId, shard }) => [question.vector, runId, shard]));
+  const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
+  const [last, setLast] = useState<{
+    readonly comparison: SearchComparison;
+    readonly subject: typeof subject;
+    readonly pair: ReplicaPair | undefined;
+  }>();
+  const isMember = (id: ReplicaId): boolean => comparison.answers.some(({ replicaId }) => replicaId === id);
+  const kept = last?.subject === subject && last.pair?.every(isMember) ? last.pair : undefined;
+  if (last?.comparison !== comparison)
+    setLast({ comparison, subject, pair: findDisagreeingReplicas(comparison) ?? kept });
+  if (kept === undefined) return null;
+  const open = (): void => {
+    showSearchPair({ store }, kept);
+    if (isCramped) store.setState({ sheetOpen: false });
+  };
+  return (
+    <LinkButton isTarget onPress={open}>
+      Compare {formatNames(kept)} side by side
+    </LinkButton>
+  );
+}

@@ -1,0 +1,50 @@
+/** Announces search results to screen readers once per query, even though the table keeps updating. */
+
+import { useEffect, useRef, useState } from "react";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { buildSearchTable, summarizeSearchFaults } from "../../../../store/searchTable.ts";
+import type { SearchQuery } from "../../../../store/uiState.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+
+const MAX_ANNOUNCED_ITEMS = 3;
+
+/** An announcement such as "Results for “warm jacket” at 5.000 s: r1 correct; r3 2 missing." */
+function formatAnnouncement(label: string, comparison: SearchComparison): string {
+  const { columns, rows } = buildSearchTable(comparison);
+  const found = columns.map((column) => `${shownName(column.replicaId)} ${summarizeSearchFaults(column)}`);
+  const named = rows.slice(0, MAX_ANNOUNCED_ITEMS).map(({ item }) => item.payload.name);
+  const truth = named.length === 0 ? "" : ` The correct results start with ${named.join(", ")}.`;
+  return `Results for “${label}” at ${formatClock(comparison.at)}: ${found.join("; ")}.${truth}`;
+}
+
+interface Announcement {
+  readonly question: SearchQuery;
+  readonly branch: number;
+  readonly text: string;
+}
+
+export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchComparison }) {
+  const question = useView((state) => state.question);
+  const branch = useView((state) => state.travelled.branch);
+  const [said, setSaid] = useState<Announcement>();
+  /** The last query announced. `stale` holds results that belong to the previous query. */
+  const told = useRef<typeof question>(undefined);
+  const stale = useRef<SearchComparison>(undefined);
+  const asked = useRef(question);
+  useEffect(() => {
+    if (asked.current !== question) {
+      asked.current = question;
+      stale.current = comparison;
+    }
+    if (told.current === question || stale.current === comparison || question.vector === undefined) return;
+    told.current = question;
+    setSaid({ question, branch, text: formatAnnouncement(question.label, comparison) });
+  }, [question, branch, comparison]);
+  return (
+    <p className="only-read" role="status">
+      {said?.question === question && said.branch === branch ? said.text : ""}
+    </p>
+  );
+}

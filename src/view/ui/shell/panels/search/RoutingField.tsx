@@ -1,0 +1,26 @@
+/** A dropdown for how clients pick the replica to query in each shard. */
+import { effectiveReadPolicy } from "../../../../../model/protocol/effectiveConfig.ts";
+import type { Routing } from "../../../../../model/protocol/shards.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { ROUTING_LABELS } from "../../../../narration/commandText.ts";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+const ROUTINGS: readonly Routing[] = ["nearest", "random", "leastBusy", "next"];
+
+export function RoutingField() {
+  const services = useServices();
+  const routing = useView(({ sharded }) => sharded?.config.routing);
+  const policy = useView(({ config }) => config && effectiveReadPolicy(config.cluster));
+  if (routing === undefined) return null;
+  if (policy === "leader" || policy === "linearizable")
+    return <p className="note">The leader of each shard answers.</p>;
+  return (
+    <SelectField
+      label="Route searches to"
+      value={routing}
+      choices={ROUTINGS.map((value) => ({ value, label: ROUTING_LABELS[value] }))}
+      onChoose={(chosen) => void dispatchCommand(services, { kind: "setRouting", routing: chosen })}
+    />
+  );
+}

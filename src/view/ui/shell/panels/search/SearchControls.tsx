@@ -1,0 +1,76 @@
+/** Controls for the results table: the number of neighbours (k) and a "differences only" filter. */
+import { Maximize2 } from "lucide-react";
+import { useState } from "react";
+import { IconButton } from "../../../shared/controls/IconButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+export const MAX_SEARCH_K = 50;
+
+function parseResultCount(text: string): number | undefined {
+  const value = Number(text);
+  return Number.isInteger(value) && value >= 1 && value <= MAX_SEARCH_K ? value : undefined;
+}
+
+function NeighbourCount() {
+  const { store } = useServices();
+  const k = useView((state) => state.searchK ?? state.config?.workload.k ?? 5);
+  const [typed, setTyped] = useState<string>();
+  const isWrong = typed !== undefined && parseResultCount(typed) === undefined;
+  const type = (text: string) => {
+    setTyped(text);
+    const value = parseResultCount(text);
+    if (value !== undefined) store.setState({ searchK: value });
+  };
+  return (
+    <label className="field-with-unit row target">
+      top
+      <input
+        className="field-input"
+        type="number"
+        min={1}
+        max={MAX_SEARCH_K}
+        aria-label="Number of results, 1 to 50"
+        aria-invalid={isWrong}
+        value={typed ?? String(k)}
+        onChange={({ target }) => type(target.value)}
+        onBlur={() => setTyped(undefined)}
+      />
+      {isWrong ? <span role="status">1 to {MAX_SEARCH_K}</span> : null}
+    </label>
+  );
+}
+
+interface SearchControlsProps {
+  /** True in the dialog with the enlarged table, which needs no button to open it. */
+  readonly wide?: boolean;
+}
+
+export function SearchControls({ wide = false }: SearchControlsProps) {
+  const { store } = useServices();
+  const onlyDifferences = useView((state) => state.onlyDifferences);
+  const openDialog = useView((state) => state.openDialog);
+  return (
+    <div className="gap-3 pad-y-1 row wrap quiet fine">
+      <NeighbourCount />
+      <label className="row target">
+        <input
+          type="checkbox"
+          checked={onlyDifferences}
+          onChange={({ target }) => store.setState({ onlyDifferences: target.checked })}
+        />
+        differences only
+      </label>
+      {wide ? null : (
+        <IconButton
+          className="last"
+          name="Show the results at full width"
+          Icon={Maximize2}
+          size={16}
+          aria-haspopup="dialog"
+          title="Wide view"
+          onClick={() => openDialog({ kind: "answers" })}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,289 @@
+/**
+ * The search results table, with a row per item and a column per replica. Items outside the true top k are listed below
+ * a divider.
+ */
+
+import type { Ref } from "react";
+import type { WhyQuestion } from "../../../../../model/protocol/chronicle.ts";
+import type { ClusterEvent } from "../../../../../model/protocol/events.ts";
+import { compareVersions, type Item, type Version } from "../../../../../model/protocol/item.ts";
+import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import {
+  buildSearchTable,
+  describeHiddenRows,
+  isAnswerWrong,
+  rowHasDifference,
+  type SearchCell,
+  type SearchColumn,
+  type SearchRow,
+  summarizeSearchFaults,
+} from "../../../../store/searchTable.ts";
+import { Swatch } from "../../../drawing/productImages/Swatch.tsx";
+import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
+import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import {
+  MARK_NAMES,
+  MarkBox,
+  MovedArrow,
+  SearchLegend,
+  ShiftedArrow,
+} from "../../../views/parts/search/SearchLegend.tsx";
+
+function lossQuestion(feed: readonly ClusterEvent[], id: string, version: Version): WhyQuestion | undefined {
+  const loss = feed.findLast(
+    ({ fact }) => fact.kind === "writeLost" && fact.id === id && compareVersions(fact.version, version) === 0,
+  );
+  return loss === undefined ? undefined : { kind: "fact", at: loss.at, sequence: loss.sequence };
+}
+
+/** Number of columns above which the name of a row is on a line of its own. */
+const STACK_ABOVE_COLUMNS = 5;
+
+/** The "Why" query for a marked cell, about the lost or unapplied write. Undefined if there is nothing to explain. */
+function whyQuestion(
+  { at, standing, answers }: SearchComparison,
+  { replicaId, mark }: SearchCell,
+  id: string,
+  feed: readonly ClusterEvent[],
+): WhyQuestion | undefined {
+  const version = standing.find((known) => known.id === id)?.version;
+  if (mark === "lost") return version === undefined ? undefined : lossQuestion(feed, id, version);
+  if (mark === "unsearchable")
+    return version && { kind: "unapplied", at, replicaId, version, id, isUnsearchable: true };
+  const isBehind = mark === "missing" || mark === "outdated" || mark === "ghost";
+  const isHeld = answers.find((answer) => answer.replicaId === replicaId)?.unanswered?.includes(id) === true;
+  return version !== undefined && isBehind && !isHeld ? { kind: "unapplied", at, replicaId, version, id } : undefined;
+}
+
+interface CellProps {
+  readonly cell: SearchCell;
+  readonly why: WhyQuestion | undefined;
+}
+
+function Move({ shift, moved }: SearchCell) {
+  if (!moved && shift === 0) return null;
+  const Sign = moved ? MovedArrow : ShiftedArrow;
+  return (
+    <>
+      <Sign down={shift > 0} />
+      <span className="only-read"> {moved ? "moved" : "shifted by a result above"}</span>
+    </>
+  );
+}
+
+function Mark({ cell, why }: CellProps) {
+  if (cell.mark === undefined) return cell.rank ?? "";
+  const box = <MarkBox mark={cell.mark} text={cell.rank === undefined ? "" : String(cell.rank)} />;
+  if (why === undefined) return box;
+  const item = cell.rank === undefined ? "The item" : `Rank ${cell.rank}`;
+  return (
+    <WhyButton question={why} about={`${item} is ${MARK_NAMES[cell.mark]} on ${shownName(cell.replicaId)}`}>
+      {box}
+    </WhyButton>
+  );
+}
+
+function Cell({ cell, why }: CellProps) {
+  if (!cell.alive) {
+    return (
+      <td className="search-cell to-middle quiet">
+        <span aria-hidden="true">·</span>
+        <span className="only-read">down</span>
+      </td>
+    );
+  }
+  return (
+    <td className="search-cell to-middle quiet">
+      <Mark cell={cell} why={why} />
+      <Move {...cell} />
+      {cell.mark === undefined ? null : <span className="only-read"> {MARK_NAMES[cell.mark]}</span>}
+    </td>
+  );
+}
+
+function ItemName({ item }: { readonly item: Item }) {
+  const ask = useView((state) => state.ask);
+  return (
+    <button
+      type="button"
+      className="search-item row wide ink"
+      title={item.payload.name}
+      onClick={() => ask(createSimilarItemsQuery(item))}
+    >
+      <Swatch payload={item.payload} />
+      <span className="one-line">{item.payload.name}</span>
+      <span className="only-read">: find similar items</span>
+    </button>
+  );
+}
+
+/** A stable reference, so that rows without a lost write do not re-render on every event. */
+const NO_FEED: readonly ClusterEvent[] = [];
+
+interface RowProps {
+  readonly row: SearchRow;
+  readonly isStacked: boolean;
+  readonly comparison: SearchComparison;
+}
+
+function Row({ row, isStacked, comparison }: RowProps) {
+  const pointing = useItemHighlight(row.item.id);
+  const feed = useView((state) => (row.cells.some(({ mark }) => mark === "lost") ? state.feed : NO_FEED));
+  const cells = row.cells.map((cell) => (
+    <Cell key={cell.replicaId} cell={cell} why={whyQuestion(comparison, cell, row.item.id, feed)} />
+  ));
+  if (!isStacked) {
+    return (
+      <tr {...pointing}>
+        <td className="faint pad-x-1">{row.rank}</td>
+        <th className="search-name plain" scope="row">
+          <ItemName item={row.item} />
+        </th>
+        {cells}
+      </tr>
+    );
+  }
+  return (
+    <>
+      <tr {...pointing}>
+        <th className="search-name plain" scope="row" colSpan={row.cells.length + 2}>
+          <div className="row">
+            <span className="faint">{row.rank}</span>
+            <ItemName item={row.item} />
+          </div>
+        </th>
+      </tr>
+      <tr>
+        <td colSpan={2} />
+        {cells}
+      </tr>
+    </>
+  );
+}
+
+interface HeadProps {
+  readonly columns: readonly SearchColumn[];
+  readonly outOf: number;
+  readonly isNarrow: boolean;
+  /** True to say below each replica what differs in its answer. */
+  readonly hasFaults: boolean;
+}
+
+function Head({ columns, outOf, isNarrow, hasFaults }: HeadProps) {
+  return (
+    <thead>
+      <tr>
+        <th className="plain faint" colSpan={2} scope="col">
+          {isNarrow ? "top" : "correct top"} {outOf}
+        </th>
+        {columns.map(({ replicaId, alive }) => (
+          <th key={replicaId} className="search-cell strong to-middle" scope="col">
+            {alive ? shownName(replicaId) : <s>{shownName(replicaId)}</s>}
+            {alive ? null : <span className="only-read"> down</span>}
+          </th>
+        ))}
+      </tr>
+      <tr>
+        <th className="faint strong" colSpan={2} scope="row">
+          recall@{outOf}
+        </th>
+        {columns.map(({ replicaId, alive, recall }) => (
+          <td
+            key={replicaId}
+            className={`to-middle ${isNarrow ? "" : "pad-x-1"} ${recall === outOf ? "quiet" : "bold"}`}
+          >
+            {alive ? (isNarrow || outOf > 9 ? recall : `${recall}/${outOf}`) : "–"}
+          </td>
+        ))}
+      </tr>
+      {hasFaults ? (
+        <tr>
+          <th className="faint strong" colSpan={2} scope="row">
+            differences
+          </th>
+          {columns.map((column) => (
+            <td key={column.replicaId} className={`to-middle pad-x-1 ${isAnswerWrong(column) ? "strong" : "quiet"}`}>
+              {summarizeSearchFaults(column)}
+            </td>
+          ))}
+        </tr>
+      ) : null}
+    </thead>
+  );
+}
+
+function differs(column: SearchColumn): boolean {
+  return column.alive && summarizeSearchFaults(column) !== "correct";
+}
+
+function Differences({ columns }: { readonly columns: readonly SearchColumn[] }) {
+  return (
+    <ul className="columns gap-1 rows small faint pad-y-1" aria-label="Differences">
+      {columns.map((column) => (
+        <li key={column.replicaId} className={isAnswerWrong(column) ? "ink" : undefined}>
+          <b>{shownName(column.replicaId)}</b>: {summarizeSearchFaults(column)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface SearchResultsProps {
+  readonly comparison: SearchComparison;
+  readonly similarity: string;
+  /** True in the dialog with the enlarged table. */
+  readonly wide?: boolean;
+  readonly tableRef?: Ref<HTMLTableElement>;
+}
+
+export function SearchResults({ comparison, similarity, wide = false, tableRef }: SearchResultsProps) {
+  const onlyDifferences = useView((state) => state.onlyDifferences);
+  const table = buildSearchTable(comparison);
+  const { columns, strangers, outOf, marks } = table;
+  if (table.rows.length === 0 && strangers.length === 0) {
+    return <p className="rows quiet starts pad-y-2">There are no acknowledged items to find.</p>;
+  }
+  const rows = onlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
+  const hidden = table.rows.length - rows.length;
+  const isNarrow = !wide && columns.length > STACK_ABOVE_COLUMNS;
+  const hasFaults = columns.some(differs);
+  const answering = columns.filter((column) => column.alive).length;
+  return (
+    <>
+      {hasFaults && !wide ? <Differences columns={columns} /> : null}
+      <table ref={tableRef} className={`search-table wide ${wide ? "large" : "small"}`}>
+        <caption className="only-read">Rank of each item in each replica’s results</caption>
+        <Head columns={columns} outOf={outOf} isNarrow={isNarrow} hasFaults={hasFaults && wide} />
+        <tbody>
+          {rows.map((row) => (
+            <Row key={row.item.id} row={row} isStacked={isNarrow} comparison={comparison} />
+          ))}
+          {hidden === 0 ? null : (
+            <tr>
+              <td className="faint" colSpan={columns.length + 2}>
+                {describeHiddenRows(hidden, answering)}
+              </td>
+            </tr>
+          )}
+        </tbody>
+        {strangers.length === 0 ? null : (
+          <tbody className="line-above">
+            <tr>
+              <th className="quiet plain" colSpan={columns.length + 2} scope="rowgroup">
+                Not in the correct top {outOf}
+              </th>
+            </tr>
+            {strangers.map((row) => (
+              <Row key={row.item.id} row={row} isStacked={isNarrow} comparison={comparison} />
+            ))}
+          </tbody>
+        )}
+      </table>
+      <SearchLegend marks={marks} moves={table} answering={answering} asked={columns.length} />
+      <p className="note pad-y-1">Ranked by {similarity}. Click an item to find similar ones.</p>
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+/** Settings for migrating clients to a second embedding model, all at once or region by region. */
+
+import { plural } from "../../../../../base/formatText.ts";
+import { type ClientId, clientIds, nameOf } from "../../../../../base/ids.ts";
+import type { RunConfig } from "../../../../../model/protocol/config.ts";
+import type { EmbeddingFrame } from "../../../../../model/protocol/frame.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { replayWithLexicalEmbeddings } from "../../../../controllers/lexicalReplay.ts";
+import { formatList } from "../../../../store/format.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useUnsupportedReason } from "../../../shared/hooks/useUnsupportedReason.ts";
+
+/** Target time for re-embedding every item, in virtual seconds. */
+const REEMBED_SECONDS = 10;
+
+interface Group {
+  readonly name: string;
+  readonly clients: readonly ClientId[];
+}
+
+function listUnmigratedGroups(
+  { cluster, workload }: RunConfig,
+  homes: ReadonlyMap<ClientId, number>,
+  second: readonly ClientId[],
+): readonly Group[] {
+  const left = clientIds(workload.clients).filter((id) => !second.includes(id));
+  const regions = cluster.regions.map(({ name, replicas }) => {
+    return { name, clients: left.filter((id) => replicas.some((replica) => replica === homes.get(id))) };
+  });
+  const parts = regions.filter(({ clients }) => clients.length > 0 && clients.length < left.length);
+  return left.length === 0 ? [] : [{ name: "everybody", clients: left }, ...parts];
+}
+
+function describeMigrationProgress({ second, left }: EmbeddingFrame): string {
+  const who = formatList(second.map(nameOf));
+  const verb = second.length === 1 ? "uses" : "use";
+  const waiting = plural(left, "item still has", "items still have");
+  const rest = left === 0 ? "All items have been re-embedded." : `${waiting} to be re-embedded.`;
+  return `${who} ${verb} the second embedding model. ${rest}`;
+}
+
+function explainMigration({ dataset, embedding }: RunConfig["workload"]): string {
+  const meanwhile = "Until every item is re-embedded, searches that mix the two models return poor results.";
+  if (dataset === "products" && embedding === "letters") {
+    return `This shop matches text by spelling. A semantic model finds more of what people are looking for. ${meanwhile}`;
+  }
+  return `A second model gives the same text a different embedding. ${meanwhile}`;
+}
+
+/**
+ * Shown when the run already uses semantic embeddings. Offers to restart with the letter-based model, so that the user
+ * can watch the migration.
+ */
+function RestartWithLetterModel() {
+  const services = useServices();
+  return (
+    <Section title="Embedding model">
+      <p className="note">
+        This shop matches text by meaning. To try a live migration, start with a model that matches by spelling.
+      </p>
+      <Button onClick={() => void replayWithLexicalEmbeddings(services)}>Start with spelling</Button>
+    </Section>
+  );
+}
+
+export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
+  const services = useServices();
+  const embedding = useView((state) => state.embedding);
+  const clients = useView((state) => state.clients);
+  const items = useView((state) => Math.max(0, ...state.replicas.map(({ vectorCount }) => vectorCount)));
+  const unsupported = useUnsupportedReason("reembedding");
+  if (unsupported !== undefined)
+    return (
+      <Section title="Embedding model">
+        <p className="note">{unsupported}</p>
+      </Section>
+    );
+  const homes = new Map(clients.map(({ clientId, home }) => [clientId, home]));
+  const perSecond = Math.min(1_000, Math.max(1, Math.round(items / REEMBED_SECONDS)));
+  const { dataset, embedding: beganWith } = config.workload;
+  if (dataset === "products" && beganWith === "meaning" && embedding === undefined) return <RestartWithLetterModel />;
+  const change = (group: Group) =>
+    void dispatchCommand(services, { kind: "reembed", clients: group.clients, perSecond });
+  return (
+    <Section title="Embedding model">
+      <p className="note">
+        {embedding === undefined ? explainMigration(config.workload) : describeMigrationProgress(embedding)}
+      </p>
+      {listUnmigratedGroups(config, homes, embedding?.second ?? []).map((group) => (
+        <Button key={group.name} onClick={() => change(group)}>
+          Change {group.name}
+        </Button>
+      ))}
+    </Section>
+  );
+}

@@ -1,0 +1,219 @@
+/** Settings for exact or HNSW search, with a report of each replica's recall. */
+
+import { describeIndexMemory } from "../../../../../data/memoryEstimate.ts";
+import { DEFAULT_INDEX, type RunConfig, type SearchIndexConfig } from "../../../../../model/protocol/config.ts";
+import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
+import type { DivergentQuery, IndexReport, ReplicaIndexReport } from "../../../../../model/protocol/indexReports.ts";
+import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { createVectorQuery } from "../../../../controllers/searchQueries.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
+import { buildSetIndexCommand, INDEX_SETTINGS, indexedReplicas, toggleIndexedReplica } from "./indexSettings.ts";
+import { NumberSettingField } from "./NumberSettingField.tsx";
+import { RebuildField } from "./RebuildField.tsx";
+import { useIndexReport } from "./useIndexReport.ts";
+
+const KINDS = [
+  { value: "exact", label: "Exact" },
+  { value: "hnsw", label: "HNSW" },
+] as const;
+
+interface IndexProps {
+  readonly index: SearchIndexConfig;
+}
+
+function ReplicaChoice({ index }: IndexProps) {
+  const services = useServices();
+  const present = useReplicaIds();
+  const chosen = indexedReplicas(index, present);
+  return (
+    <fieldset className="line wrap">
+      <legend className="small quiet">Indexed replicas</legend>
+      {present.map((id) => {
+        const isOn = chosen.includes(id);
+        const next = toggleIndexedReplica(index, id, present);
+        return (
+          <Button
+            key={id}
+            className="inverts"
+            aria-pressed={isOn}
+            {...ariaButtonProps(
+              next !== undefined,
+              () =>
+                void changeConfig(services, ({ cluster: { searchIndex } }) => {
+                  const changed = searchIndex && toggleIndexedReplica(searchIndex, id, present);
+                  return changed && buildSetIndexCommand(changed);
+                }),
+            )}
+          >
+            {shownName(id)}
+          </Button>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+function formatRecall({ alive, recall }: ReplicaIndexReport): string {
+  if (!alive) return "down";
+  return recall === undefined ? "empty" : recall.toFixed(3);
+}
+
+function formatLayers({ alive, index }: ReplicaIndexReport): string {
+  if (!alive) return "";
+  if (index === undefined) return "exact";
+  const { layers, dead } = index;
+  return `${layers.toReversed().join(" / ")}${dead === 0 ? "" : `, ${dead} deleted`}`;
+}
+
+function describeAgreement({ converged, queries }: IndexReport): string {
+  if (converged === undefined) return "No two replicas hold the same items right now.";
+  const names = converged.replicas.map(shownName).join(", ");
+  const many = converged.differing.length;
+  if (many === 0) return `${names} hold the same items and return the same results.`;
+  return `${names} hold the same items but return different results for ${many} of ${queries} queries.`;
+}
+
+/** The announcement for screen readers: a few fixed words, so that only a changed result is announced. */
+function announceAgreement({ converged }: IndexReport): string {
+  if (converged === undefined) return "";
+  return converged.differing.length === 0 ? "Identical replicas agree" : "Identical replicas disagree";
+}
+
+/** Says whether replicas with identical data return the same results, and lists the queries for which they do not. */
+function Agreement({ report }: { readonly report: IndexReport }) {
+  const { store } = useServices();
+  const { converged, k } = report;
+  const sentence = describeAgreement(report);
+  if (converged === undefined || converged.differing.length === 0) return <p className="note">{sentence}</p>;
+  const ask = ({ id, payload, vector }: DivergentQuery, byKey: boolean) => {
+    const { ask: put, focusSearch, setPanel } = store.getState();
+    store.setState({ searchK: k });
+    put(createVectorQuery({ id, payload, values: vector }));
+    // The search field gets the focus only after a key press. After a click, a phone would open its keyboard.
+    if (byKey) focusSearch();
+    else setPanel("search");
+  };
+  return (
+    <details>
+      <summary className="small quiet target">{sentence}</summary>
+      <ul className="pad-x-4" aria-label="Queries with different results">
+        {converged.differing.map((question) => (
+          <li key={question.id}>
+            <button
+              type="button"
+              className="link-button target"
+              title="Search all replicas"
+              onClick={({ detail }) => ask(question, detail === 0)}
+            >
+              {question.payload.name}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function Report() {
+  const report = useIndexReport();
+  if (report === undefined) return <p className="note">Querying all replicas…</p>;
+  return (
+    <>
+      <table className="facts small wide digits">
+        <caption className="note">
+          {report.queries} sample queries, compared with an exact search of the same items
+        </caption>
+        <thead>
+          <tr>
+            <th scope="col">Replica</th>
+            <th scope="col">recall@{report.k}</th>
+            <th scope="col">Nodes, top layer first</th>
+          </tr>
+        </thead>
+        <tbody>
+          {report.replicas.map((replica) => (
+            <tr key={replica.replicaId}>
+              <th scope="row">{shownName(replica.replicaId)}</th>
+              <td>{formatRecall(replica)}</td>
+              <td>{formatLayers(replica)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <Agreement report={report} />
+      {/* Screen readers announce whether the replicas agree, but not each new number. */}
+      <p className="only-read" role="status">
+        {announceAgreement(report)}
+      </p>
+    </>
+  );
+}
+
+const REPORT_K = 10;
+
+function IndexSettings({ index, config }: IndexProps & { readonly config: RunConfig }) {
+  const searchK = useView((state) => state.searchK);
+  const k = Math.max(REPORT_K, searchK ?? config.workload.k);
+  return (
+    <>
+      <ReplicaChoice index={index} />
+      {INDEX_SETTINGS.map((setting) => (
+        <NumberSettingField key={setting.label} setting={setting} config={config} />
+      ))}
+      {index.ef < k ? (
+        <p className="note" role="status">
+          ef is below {k}, but a search for {k} results still keeps {k} candidates. If the graph is disconnected, it may
+          find fewer.
+        </p>
+      ) : null}
+      <p className="note">
+        A search keeps the best ef candidates, and never fewer than the number of results requested. It is exact once ef
+        reaches the number of items. Each replica picks its own random levels, so identical data produces different
+        graphs. Recall is nearly perfect on clustered data. On uniform random vectors in many dimensions, M 16 and ef 64
+        give about 0.6.
+      </p>
+      <RebuildField config={config} />
+      <Report />
+    </>
+  );
+}
+
+function Memory({ config: { cluster, workload } }: { readonly config: RunConfig }) {
+  const { replicaCount, searchIndex = DEFAULT_INDEX } = cluster;
+  const { dataset } = workload;
+  return isImportedDataset(dataset) ? (
+    <p className="note">{describeIndexMemory(dataset, replicaCount, searchIndex)}</p>
+  ) : null;
+}
+
+export function IndexSection({ config }: { readonly config: RunConfig }) {
+  const services = useServices();
+  const { cluster } = config;
+  const index = cluster.searchIndex;
+  const choose = (kind: (typeof KINDS)[number]["value"]) =>
+    void dispatchCommand(services, buildSetIndexCommand(kind === "exact" ? undefined : DEFAULT_INDEX));
+  return (
+    <Section title="Search index">
+      <SegmentedControl
+        label="Search"
+        value={index === undefined ? "exact" : "hnsw"}
+        choices={KINDS}
+        onChoose={choose}
+      />
+      <Memory config={config} />
+      {index === undefined ? (
+        <p className="note">
+          Exact search scans every item. HNSW, an approximate index, visits only a few and may miss some.
+        </p>
+      ) : (
+        <IndexSettings index={index} config={config} />
+      )}
+    </Section>
+  );
+}

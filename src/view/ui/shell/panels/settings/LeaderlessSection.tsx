@@ -1,0 +1,147 @@
+/**
+ * Settings for a leaderless cluster: conflict resolution, read repair, hinted handoff and anti-entropy, each with its
+ * trade-off.
+ */
+
+import { seconds, toSeconds } from "../../../../../base/units.ts";
+import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config.ts";
+import { leaderlessConfigOf } from "../../../../../model/protocol/effectiveConfig.ts";
+import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../../../model/protocol/leaderless.ts";
+import { inSeconds, LIMITS } from "../../../../../model/protocol/limits.ts";
+import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
+import { CONFLICT_RULE_TEXT } from "../../../../narration/leaderlessSettingsText.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { DatabasesButton } from "./DatabasesButton.tsx";
+import { NumberSettingField } from "./NumberSettingField.tsx";
+import type { NumberSetting } from "./numberSettings.ts";
+
+const rules: readonly ConflictRule[] = ["lastWrite", "siblings", "newestModel", "mean"];
+
+const RULE_COSTS: Readonly<Record<ConflictRule, string>> = {
+  lastWrite: "Simple and fast, but the other write is discarded even though it was acknowledged.",
+  siblings: "Nothing is lost. A reader gets both versions and has to choose.",
+  newestModel: "Searches stay within one model, but a later edit may lose to an earlier one.",
+  mean: "Searches find the item near both versions, but nobody wrote the merged vector.",
+};
+
+const repairs: readonly { readonly value: ReadRepair; readonly label: string; readonly note: string }[] = [
+  {
+    value: "off",
+    label: "off",
+    note: "Reads send no extra messages. Stale replicas stay stale until anti-entropy repairs them.",
+  },
+  {
+    value: "background",
+    label: "in the background",
+    note: "Stale replicas are updated without delaying the client. A later read can still return older data.",
+  },
+  {
+    value: "blocking",
+    label: "before replying",
+    note: "Single-item reads never go back in time. A read that finds a difference takes an extra round trip.",
+  },
+];
+
+interface LeaderlessSwitch {
+  readonly name: "askBeforeWriting" | "hintedHandoff" | "antiEntropy" | "confirmNeighbours";
+  readonly label: string;
+  readonly note: string;
+}
+
+const SWITCHES: readonly LeaderlessSwitch[] = [
+  {
+    name: "askBeforeWriting",
+    label: "Read before writing",
+    note: "A write gets a later timestamp than any on R replicas, so clock skew does not matter. Costs an extra round trip.",
+  },
+  {
+    name: "hintedHandoff",
+    label: "Hinted handoff",
+    note: "Other replicas keep the writes that an unreachable replica misses, and deliver them when it returns. Hints use disk space and do not count towards W.",
+  },
+  {
+    name: "antiEntropy",
+    label: "Anti-entropy",
+    note: "Replicas compare and repair their data in the background. This costs messages even when nothing differs.",
+  },
+  {
+    name: "confirmNeighbours",
+    label: "Confirm search results",
+    note: "Each result is checked with R replicas to filter out deleted and stale items. Costs an extra round trip.",
+  },
+];
+
+function numberSetting(name: "antiEntropyInterval" | "tombstoneGrace", label: string): NumberSetting {
+  return {
+    label,
+    ...inSeconds(LIMITS[name]),
+    read: ({ cluster }) => toSeconds(leaderlessConfigOf(cluster)[name]),
+    change: ({ cluster }, value) => ({
+      kind: "setLeaderless",
+      settings: { ...leaderlessConfigOf(cluster), [name]: seconds(value) },
+    }),
+  };
+}
+
+const INTERVAL = numberSetting("antiEntropyInterval", "Compare every");
+const GRACE = numberSetting("tombstoneGrace", "Tombstone lifetime");
+
+/** True when quorums within a region are possible: every replica has a region, and each region has at least two. */
+function hasRegionQuorums({ regions, replicaCount }: ClusterConfig): boolean {
+  const placed = regions.reduce((sum, { replicas }) => sum + replicas.length, 0);
+  return regions.length > 1 && placed === replicaCount && regions.every(({ replicas }) => replicas.length >= 2);
+}
+
+export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
+  const services = useServices();
+  const showPicture = useView((state) => state.showPicture);
+  const { cluster } = config;
+  const settings = leaderlessConfigOf(cluster);
+  const set = (part: Partial<LeaderlessConfig>) =>
+    void changeConfig(services, ({ cluster: newest }) => ({
+      kind: "setLeaderless",
+      settings: { ...leaderlessConfigOf(newest), ...part },
+    }));
+  const isRegional = settings.quorumOf === "region";
+  return (
+    <Section title="Leaderless replication">
+      <SelectField
+        label="Conflict rule"
+        value={settings.conflictRule}
+        choices={rules.map((value) => ({ value, label: CONFLICT_RULE_TEXT[value] }))}
+        onChoose={(conflictRule) => set({ conflictRule })}
+      />
+      <p className="note">{RULE_COSTS[settings.conflictRule]}</p>
+      <FeatureFields feature="conflictView">
+        <Button onClick={() => showPicture("rules")}>Conflict resolution…</Button>
+      </FeatureFields>
+      <SelectField
+        label="Read repair"
+        value={settings.readRepair}
+        choices={repairs}
+        onChoose={(readRepair) => set({ readRepair })}
+      />
+      <p className="note">{repairs.find(({ value }) => value === settings.readRepair)?.note}</p>
+      {SWITCHES.map(({ name, label, note }) => (
+        <SwitchField key={name} label={label} note={note} on={settings[name]} onChange={(on) => set({ [name]: on })} />
+      ))}
+      {settings.antiEntropy ? <NumberSettingField setting={INTERVAL} config={config} /> : null}
+      <NumberSettingField setting={GRACE} config={config} />
+      <p className="note">A replica that is offline for longer than this can resurrect a deleted item.</p>
+      {hasRegionQuorums(cluster) || isRegional ? (
+        <SwitchField
+          label="Local quorums"
+          note="W and R count only replicas in the same region. A read in another region may miss the write."
+          on={isRegional}
+          onChange={(on) => set({ quorumOf: on ? "region" : "all" })}
+        />
+      ) : null}
+      <DatabasesButton />
+    </Section>
+  );
+}

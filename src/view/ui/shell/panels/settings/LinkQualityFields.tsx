@@ -1,0 +1,176 @@
+/** Fields for the latency distribution, loss and bandwidth of one link or the whole network. */
+import { useEffect, useState } from "react";
+import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config.ts";
+import type { LatencyModel } from "../../../../../model/protocol/latency.ts";
+import { queueConfigChange } from "../../../../controllers/configQueue.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { Field } from "../../../shared/controls/Field.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+import {
+  convertLatencyModel,
+  formatSamples,
+  LATENCY_KINDS,
+  parseSamples,
+  summarizeLatencyModel,
+} from "./latencyDistributions.ts";
+import {
+  DEFAULT_LATENCY_LENS,
+  type LatencyLens,
+  latencySettings,
+  lossAndBandwidthSettings,
+  messageClassLens,
+  mixturePartLens,
+  type QualityScope,
+  weightSetting,
+} from "./linkQualitySettings.ts";
+import { NumberSettingField } from "./NumberSettingField.tsx";
+
+interface QualityProps {
+  readonly scope: QualityScope;
+  readonly config: RunConfig;
+}
+
+interface LatencyProps extends QualityProps {
+  readonly lens: LatencyLens;
+  /** True for a part of a mixture, which cannot be a mixture itself. */
+  readonly isPart?: boolean;
+}
+
+/** Returns a function that changes the quality of a link or of the network. Problems appear in a notice. */
+function useChangeQuality(scope: QualityScope) {
+  const services = useServices();
+  const say = (problem: string | undefined) => {
+    if (problem !== undefined) services.store.getState().notify(problem);
+  };
+  return (change: (quality: LinkQuality) => LinkQuality) =>
+    void queueConfigChange(services, (newest) => scope.command(change(scope.read(newest)))).then(say);
+}
+
+function LatencyFields({ scope, config, lens, isPart = false }: LatencyProps) {
+  const change = useChangeQuality(scope);
+  const model = lens.get(scope.read(config));
+  const kinds = isPart ? LATENCY_KINDS.filter(({ value }) => value !== "mixture") : LATENCY_KINDS;
+  return (
+    <>
+      <SelectField
+        label="Distribution"
+        row
+        value={model.kind}
+        choices={kinds}
+        onChoose={(kind) => change((quality) => lens.put(quality, convertLatencyModel(lens.get(quality), kind)))}
+      />
+      {latencySettings(scope, lens, config).map((setting) => (
+        <NumberSettingField key={`${setting.label} ${model.kind}`} setting={setting} config={config} />
+      ))}
+      {model.kind === "samples" ? (
+        <SamplesField model={model} onValues={(latency) => change((quality) => lens.put(quality, latency))} />
+      ) : null}
+      {model.kind === "mixture" ? <MixtureFields scope={scope} config={config} lens={lens} model={model} /> : null}
+      {isPart ? null : <p className="note">{summarizeLatencyModel(model, config.network.minimumLatency)}</p>}
+    </>
+  );
+}
+
+interface SamplesProps {
+  readonly model: Extract<LatencyModel, { kind: "samples" }>;
+  readonly onValues: (latency: LatencyModel) => void;
+}
+
+/** The field for measured latencies. It applies on blur, because a half-typed number would also be valid. */
+function SamplesField({ model, onValues }: SamplesProps) {
+  const shown = formatSamples(model.values);
+  const [text, setText] = useState(shown);
+  const [problem, setProblem] = useState<string>();
+  useEffect(() => setText(shown), [shown]);
+  const apply = () => {
+    const parsed = parseSamples(text);
+    setProblem(parsed.ok ? undefined : parsed.message);
+    if (parsed.ok && formatSamples(parsed.values) !== shown) onValues({ kind: "samples", values: parsed.values });
+  };
+  return (
+    <Field label="Values in ms, all equally likely" problem={problem} isSetting>
+      {(control) => (
+        <textarea
+          {...control}
+          className="field-input"
+          rows={3}
+          value={text}
+          onChange={({ target }) => setText(target.value)}
+          onBlur={apply}
+        />
+      )}
+    </Field>
+  );
+}
+
+interface MixtureProps extends LatencyProps {
+  readonly model: Extract<LatencyModel, { kind: "mixture" }>;
+}
+
+function MixtureFields({ scope, config, lens, model }: MixtureProps) {
+  const change = useChangeQuality(scope);
+  const { parts } = model;
+  const setParts = (next: typeof parts) => change((quality) => lens.put(quality, { kind: "mixture", parts: next }));
+  return (
+    <>
+      {parts.map((part, at) => (
+        <fieldset key={`${at} ${part.model.kind}`} className="frame rows pad-y-2 pad-x-3">
+          <legend className="small strong">
+            Component {at + 1} of {parts.length}
+          </legend>
+          <NumberSettingField setting={weightSetting(scope, lens, at)} config={config} />
+          <LatencyFields scope={scope} config={config} lens={mixturePartLens(lens, at)} isPart />
+          {parts.length > 1 ? (
+            <Button onClick={() => setParts(parts.filter((_, place) => place !== at))}>
+              Remove component {at + 1}
+            </Button>
+          ) : null}
+        </fieldset>
+      ))}
+      <Button onClick={() => setParts([...parts, ...parts.slice(-1)])}>Add a component</Button>
+    </>
+  );
+}
+
+const classes = [
+  { of: "request", name: "Requests: entries, heartbeats, reads" },
+  { of: "reply", name: "Replies: acknowledgements, results" },
+] as const;
+
+function LatencyByClass({ scope, config }: QualityProps) {
+  const change = useChangeQuality(scope);
+  const quality = scope.read(config);
+  const differs = quality.latencyByClass !== undefined;
+  const set = (on: boolean) =>
+    change(({ latencyByClass: _, ...rest }) =>
+      on ? { ...rest, latencyByClass: { request: rest.latency, reply: rest.latency } } : rest,
+    );
+  return (
+    <>
+      {differs ? (
+        classes.map(({ of, name }) => (
+          <fieldset key={of} className="frame rows pad-y-2 pad-x-3">
+            <legend className="small strong">{name}</legend>
+            <LatencyFields scope={scope} config={config} lens={messageClassLens(of)} />
+          </fieldset>
+        ))
+      ) : (
+        <LatencyFields scope={scope} config={config} lens={DEFAULT_LATENCY_LENS} />
+      )}
+      <SwitchField label="Separate settings for replies" on={differs} onChange={set} />
+    </>
+  );
+}
+
+export function LinkQualityFields({ scope, config }: QualityProps) {
+  return (
+    <>
+      <LatencyByClass scope={scope} config={config} />
+      {lossAndBandwidthSettings(scope).map((setting) => (
+        <NumberSettingField key={setting.label} setting={setting} config={config} />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,123 @@
+/** Network settings for one direction of a single link. */
+
+import { type RefObject, useEffect, useRef, useState } from "react";
+import { type Address, CONTROLLER, clientIds } from "../../../../../base/ids.ts";
+import { hasController } from "../../../../../model/protocol/clusterTraits.ts";
+import { linkQualityOverride, type NetworkConfig, type RunConfig } from "../../../../../model/protocol/config.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
+import { LinkQualityFields } from "./LinkQualityFields.tsx";
+import { linkScope } from "./linkQualitySettings.ts";
+
+interface Ends {
+  readonly from?: Address;
+  readonly to?: Address;
+}
+
+/**
+ * The endpoints of the link being edited. They default to the link selected on the stage, then to the first two
+ * addresses.
+ */
+function useEnds(config: RunConfig) {
+  const addresses = [
+    ...useReplicaIds(),
+    ...(hasController(config.cluster) ? [CONTROLLER] : []),
+    ...clientIds(config.workload.clients),
+  ];
+  const selection = useView((state) => state.selection);
+  const [chosen, setChosen] = useState<Ends>({});
+  const selected = selection?.kind === "link" ? selection : undefined;
+  const known = (address: Address | undefined) => addresses.find((other) => other === address);
+  const from = known(chosen.from) ?? known(selected?.from) ?? addresses[0];
+  const to = known(chosen.to) ?? known(selected?.to) ?? addresses.find((address) => address !== from);
+  return { addresses, from, to, choose: setChosen };
+}
+
+/** Scrolls to this section and focuses it when the user opens a link's settings from the stage. */
+function useRevealRequestedLink(place: RefObject<HTMLDivElement | null>, choose: (ends: Ends) => void): void {
+  const { store } = useServices();
+  const isWanted = useView((state) => state.wantsLink);
+  useEffect(() => {
+    if (!isWanted) return;
+    choose({});
+    place.current?.closest("section")?.scrollIntoView({ block: "start" });
+    place.current?.querySelector("select")?.focus({ preventScroll: true });
+    store.setState({ wantsLink: false });
+  }, [isWanted, place, choose, store]);
+}
+
+interface LinkActionsProps {
+  readonly network: NetworkConfig;
+  readonly from: Address;
+  readonly to: Address;
+}
+
+function LinkActions({ network, from, to }: LinkActionsProps) {
+  const services = useServices();
+  const quality = linkQualityOverride(network, from, to);
+  const isOwn = quality !== undefined;
+  return (
+    <div className="row apart">
+      <p className="note">{isOwn ? "This direction has custom settings." : "Uses the network’s settings."}</p>
+      <span className="buttons">
+        <Button
+          {...ariaButtonProps(
+            isOwn,
+            () => void dispatchCommand(services, { kind: "setLink", from: to, to: from, quality }),
+          )}
+        >
+          Same in both directions
+        </Button>
+        <Button
+          {...ariaButtonProps(
+            isOwn,
+            () => void dispatchCommand(services, { kind: "setLink", from, to, quality: undefined }),
+          )}
+        >
+          Reset link
+        </Button>
+      </span>
+    </div>
+  );
+}
+
+export function LinkSection({ config }: { readonly config: RunConfig }) {
+  const place = useRef<HTMLDivElement>(null);
+  const { addresses, from, to, choose } = useEnds(config);
+  useRevealRequestedLink(place, choose);
+  if (from === undefined || to === undefined) return null;
+  const choices = addresses.map(shownName);
+  const named = (name: string) => addresses.find((address) => shownName(address) === name) ?? from;
+  return (
+    <Section title="Link settings">
+      <div className="line" ref={place}>
+        <SelectField
+          label="From"
+          value={shownName(from)}
+          choices={choices}
+          onChoose={(name) => choose({ from: named(name), to })}
+        />
+        <SelectField
+          label="To"
+          value={shownName(to)}
+          choices={choices}
+          onChoose={(name) => choose({ from, to: named(name) })}
+        />
+      </div>
+      {from === to ? (
+        <p className="note">Choose two different endpoints.</p>
+      ) : (
+        <>
+          <LinkQualityFields key={`${from} ${to}`} scope={linkScope(from, to)} config={config} />
+          <LinkActions network={config.network} from={from} to={to} />
+        </>
+      )}
+    </Section>
+  );
+}

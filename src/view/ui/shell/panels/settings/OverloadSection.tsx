@@ -1,0 +1,89 @@
+/** Settings for how clients and replicas behave under overload. */
+
+import type { RunConfig } from "../../../../../model/protocol/config.ts";
+import { changeRetries } from "../../../../controllers/changeRetries.ts";
+import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { describeDuration } from "../../../../store/format.ts";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+import { useUnsupportedReason } from "../../../shared/hooks/useUnsupportedReason.ts";
+import { NumberSettingField } from "./NumberSettingField.tsx";
+import {
+  BACKOFF_SETTING,
+  BUDGET_SETTING,
+  INITIAL_RETRY_BUDGET,
+  QUEUE_TIMEOUT_SETTING,
+  RETRIES_SETTING,
+} from "./overloadSettings.ts";
+
+function ClientFields({ config }: { readonly config: RunConfig }) {
+  const services = useServices();
+  const { clientTimeout, retryBudget, loadBalancing = "nearest" } = config.workload;
+  return (
+    <>
+      <NumberSettingField setting={RETRIES_SETTING} config={config} />
+      <NumberSettingField setting={BACKOFF_SETTING} config={config} />
+      <p className="note">
+        A read or search times out after {describeDuration(clientTimeout)}. The backoff is the wait before the first
+        retry, and doubles for each further retry. Writes that time out are not retried.
+      </p>
+      <SwitchField
+        label="Retry budget"
+        note="Each client has up to ten tokens. A timeout costs one, answers earn them back, and retries stop at five."
+        on={retryBudget !== undefined}
+        onChange={(on) =>
+          void changeConfig(services, (newest) =>
+            changeRetries(newest, { retryBudget: on ? INITIAL_RETRY_BUDGET : undefined }),
+          )
+        }
+      />
+      {retryBudget === undefined ? null : <NumberSettingField setting={BUDGET_SETTING} config={config} />}
+      <SelectField
+        label="Load balancing"
+        value={loadBalancing}
+        choices={[
+          { value: "nearest", label: "Nearest replica" },
+          { value: "roundRobin", label: "Round robin" },
+        ]}
+        onChoose={(chosen) => void dispatchCommand(services, { kind: "setLoadBalancing", loadBalancing: chosen })}
+      />
+    </>
+  );
+}
+
+function QueueFields({ config }: { readonly config: RunConfig }) {
+  const services = useServices();
+  return (
+    <>
+      <NumberSettingField setting={QUEUE_TIMEOUT_SETTING} config={config} />
+      <p className="note">A replica drops reads and searches that have waited this long. 0 turns the timeout off.</p>
+      <SelectField
+        label="Queue priority"
+        value={config.cluster.queueOrder ?? "fifo"}
+        choices={[
+          { value: "fifo", label: "First in, first out" },
+          { value: "readsLast", label: "Reads and searches last" },
+        ]}
+        onChoose={(queueOrder) => void dispatchCommand(services, { kind: "setQueueOrder", queueOrder })}
+      />
+    </>
+  );
+}
+
+export function OverloadSection({ config }: { readonly config: RunConfig }) {
+  const unavailable = useUnsupportedReason("overload");
+  return (
+    <Section title="Retries and queues">
+      {unavailable === undefined ? (
+        <>
+          <ClientFields config={config} />
+          <QueueFields config={config} />
+        </>
+      ) : (
+        <p className="note">{unavailable}</p>
+      )}
+    </Section>
+  );
+}

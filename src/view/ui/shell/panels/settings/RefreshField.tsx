@@ -1,0 +1,43 @@
+/** The refresh interval. It cannot change during a run, so the same events are replayed with the new value. */
+import { type Micros, micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
+import type { RunConfig } from "../../../../../model/protocol/config.ts";
+import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
+import { describeDuration } from "../../../../store/format.ts";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
+
+const COMMON_INTERVALS = [ZERO, millis(200), seconds(1), seconds(5), seconds(30)];
+
+function replayWithInterval(services: AppServices, refreshInterval: Micros): Promise<void> {
+  const setting =
+    refreshInterval === 0 ? "no refresh interval" : `a refresh every ${describeDuration(refreshInterval)}`;
+  return rewriteRun(services, (inputs) => ({
+    inputs: { ...inputs, config: { ...inputs.config, cluster: { ...inputs.config.cluster, refreshInterval } } },
+    name: `With ${setting}`,
+    tellsAnew: true,
+    says: (kept) => `The same events were replayed with ${setting}. The earlier run is kept as “${kept}”.`,
+  }));
+}
+
+export function RefreshField({ config }: { readonly config: RunConfig }) {
+  const services = useServices();
+  const { refreshInterval = ZERO } = config.cluster;
+  const intervals = [...new Set([...COMMON_INTERVALS, refreshInterval])].sort((a, b) => a - b);
+  return (
+    <>
+      <SelectField
+        label="Refresh interval"
+        row
+        value={String(refreshInterval)}
+        choices={intervals.map((one) => ({ value: String(one), label: one === 0 ? "None" : describeDuration(one) }))}
+        onChoose={(chosen) => void replayWithInterval(services, micros(Number(chosen)))}
+      />
+      <p className="note">
+        {refreshInterval === 0
+          ? "A write is searchable as soon as a replica applies it."
+          : "A write is searchable only after the replica’s next refresh. Reads by id do not wait for it."}{" "}
+        Changing this replays the run.
+      </p>
+    </>
+  );
+}

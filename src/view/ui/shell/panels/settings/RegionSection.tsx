@@ -1,0 +1,63 @@
+/** Lists the regions and their replicas, with buttons that transfer leadership to another region. */
+
+import { Globe } from "lucide-react";
+import { nameOf, type ReplicaId } from "../../../../../base/ids.ts";
+import type { ClusterConfig } from "../../../../../model/protocol/config.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { formatList } from "../../../../store/format.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+interface PlaceProps {
+  readonly name: string;
+  readonly replicas: readonly ReplicaId[];
+}
+
+function Place({ name, replicas }: PlaceProps) {
+  const services = useServices();
+  const members = useView((state) => state.replicas);
+  const leader = members.find(({ alive, role }) => alive && role === "leader")?.replicaId;
+  const next = replicas.find((id) => members.some(({ replicaId, alive }) => replicaId === id && alive));
+  const leads = leader !== undefined && replicas.includes(leader);
+  return (
+    <li className="row wrap apart">
+      <span>
+        {name}: {formatList(replicas.map(nameOf))}
+        {leads ? `. ${nameOf(leader)} leads.` : ""}
+      </span>
+      {leader === undefined || leads || next === undefined ? null : (
+        <Button
+          aria-label={`Make leader: ${name}`}
+          onClick={() => dispatchCommand(services, { kind: "transfer", replicaId: next })}
+        >
+          Make leader
+        </Button>
+      )}
+    </li>
+  );
+}
+
+export function RegionSection({ cluster: { regions } }: { readonly cluster: ClusterConfig }) {
+  const openDialog = useView((state) => state.openDialog);
+  return (
+    <Section title="Regions">
+      {regions.length === 0 ? (
+        <p>None. All links have the same latency.</p>
+      ) : (
+        <ul className="rows wide">
+          {regions.map(({ name, replicas }) => (
+            <Place key={name} name={name} replicas={replicas} />
+          ))}
+        </ul>
+      )}
+      <FeatureFields feature="regions">
+        <Button onClick={() => openDialog({ kind: "regions" })}>
+          <Globe size={16} aria-hidden="true" />
+          Set up regions…
+        </Button>
+      </FeatureFields>
+    </Section>
+  );
+}

@@ -1,0 +1,89 @@
+/** Settings that start a new run: the cluster's description, the dataset and the seed. */
+
+import { FileUp } from "lucide-react";
+import { type FormEvent, useEffect, useState } from "react";
+import { kindOfCluster, type RunConfig } from "../../../../../model/protocol/config.ts";
+import { type BuiltInDataset, type DatasetName, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
+import { proposeNewRun, redoRun, undoRun } from "../../../../controllers/runLifecycle.ts";
+import { CLUSTER_KIND_TEXT } from "../../../../store/clusterKindText.ts";
+import { selectSupports } from "../../../../store/featureSupport.ts";
+import { useAction } from "../../../shared/controls/ActionButton.tsx";
+import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { InputField } from "../../../shared/controls/InputField.tsx";
+import { parseSeed } from "../../../shared/controls/parseNumber.ts";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+const OWN = "own";
+
+const builtIn: readonly { readonly value: BuiltInDataset | typeof OWN; readonly label: string }[] = [
+  { value: "products", label: "Products" },
+  { value: "colours", label: "Colours" },
+];
+
+function DatasetField({ dataset }: { readonly dataset: DatasetName }) {
+  const services = useServices();
+  const own = isImportedDataset(dataset) ? [{ value: OWN, label: dataset.file } as const] : [];
+  return (
+    <SelectField
+      label="Dataset"
+      row
+      value={isImportedDataset(dataset) ? OWN : dataset}
+      choices={[...builtIn, ...own]}
+      onChoose={(chosen) => chosen === OWN || void proposeNewRun(services, { dataset: chosen })}
+    />
+  );
+}
+
+export function SeedForm({ seed, onSeed }: { readonly seed: number; readonly onSeed: (seed: number) => void }) {
+  const [text, setText] = useState(String(seed));
+  const [problem, setProblem] = useState<string>();
+  useEffect(() => setText(String(seed)), [seed]);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const parsed = parseSeed(text);
+    setProblem(parsed.ok ? undefined : parsed.message);
+    if (parsed.ok) onSeed(parsed.value);
+  };
+  return (
+    <form className="line ends" onSubmit={submit} noValidate>
+      <InputField label="Seed" problem={problem} inputMode="numeric" value={text} onText={setText} />
+      <Button type="submit">Start</Button>
+    </form>
+  );
+}
+
+export function RunSection({ config }: { readonly config: RunConfig }) {
+  const services = useServices();
+  const openDialog = useView((state) => state.openDialog);
+  const canUndo = useView((state) => state.undoRuns.length > 0);
+  const canRedo = useView((state) => state.redoRuns.length > 0);
+  const canResize = useView((state) => selectSupports(state, "manualMembership"));
+  const describe = useAction("cluster");
+  return (
+    <Section title="Run">
+      <Button aria-haspopup="dialog" onClick={describe.perform}>
+        {describe.name}
+      </Button>
+      <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(config.cluster)}</p>
+      <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
+      <DatasetField dataset={config.workload.dataset} />
+      <Button onClick={() => openDialog({ kind: "load" })}>
+        <FileUp size={16} aria-hidden="true" />
+        Import vectors…
+      </Button>
+      <p className="note">
+        Changing any of these starts a new run, and Undo restores this one.
+        {canResize ? " You can also add or remove replicas mid-run." : null}
+      </p>
+      {canUndo || canRedo ? (
+        <div className="buttons">
+          <Button {...ariaButtonProps(canUndo, () => void undoRun(services))}>Undo</Button>
+          <Button {...ariaButtonProps(canRedo, () => void redoRun(services))}>Redo</Button>
+        </div>
+      ) : null}
+    </Section>
+  );
+}

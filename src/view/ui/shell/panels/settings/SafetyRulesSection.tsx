@@ -1,0 +1,80 @@
+/** Switches for Raft's safety rules, so that the user can see what breaks without each one. */
+
+import { useShallow } from "zustand/react/shallow";
+import { featureOfRule } from "../../../../../model/protocol/commandFeatures.ts";
+import { type ClusterConfig, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../../../model/protocol/config.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { labelRule } from "../../../../narration/commandText.ts";
+import { selectHasController } from "../../../../store/clusterKind.ts";
+import { selectSupports } from "../../../../store/featureSupport.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+export type RuleNotes = readonly (readonly [rule: keyof Rules, note: string])[];
+
+/** The effect of toggling each rule. */
+export const RULE_NOTES: RuleNotes = [
+  ["logUpToDateCheck", "Off: a stale replica can become leader, and committed entries are lost."],
+  [
+    "commitCurrentTermOnly",
+    "Off: an entry from an older term can be committed and then overwritten (Raft’s Figure 8).",
+  ],
+  ["keepVoteForTerm", "Off: a replica can vote twice, so one term can have two leaders."],
+  ["persistTermAndVote", "Off: a replica forgets its vote on restart, so one term can have two leaders."],
+  ["persistLog", "Off: a replica forgets everything except its snapshot on restart."],
+  ["logConsistencyCheck", "Off: followers append entries without a consistency check, so logs diverge."],
+  ["rejectStaleTerms", "Off: followers still accept entries from a deposed leader."],
+  ["readConfirmation", "Off: a deposed leader serves stale data to linearizable reads."],
+  ["checksum", "Off: a corrupt record is served after a restart."],
+  ["preVote", "On: a returning replica checks that it could win first, so it cannot disrupt a healthy leader."],
+  ["checkQuorum", "On: a leader steps down if it cannot reach a majority."],
+];
+
+/** The label and note of a rule's switch. With a controller, a replica has no vote to persist. */
+export function describeRule(
+  rule: keyof Rules,
+  note: string,
+  isAppointed: boolean,
+): { readonly label: string; readonly note: string } {
+  const label = labelRule(rule, isAppointed);
+  if (!isAppointed || rule !== "persistTermAndVote") return { label, note };
+  return { label, note: "Off: a replica forgets its term on restart, so it can follow a deposed leader." };
+}
+
+/** A switch for each rule in `notes`. */
+export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; readonly rules: Rules }) {
+  const services = useServices();
+  const isAppointed = useView(selectHasController);
+  return notes.map(([rule, note]) => (
+    <SwitchField
+      key={rule}
+      {...describeRule(rule, note, isAppointed)}
+      on={rules[rule]}
+      onChange={(on) => void dispatchCommand(services, { kind: "setRule", rule, on })}
+    />
+  ));
+}
+
+/** Includes a button that selects the simplified elections found in most tutorials. */
+export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
+  const services = useServices();
+  const { rules } = cluster;
+  const notes = useView(
+    useShallow((state) => RULE_NOTES.filter(([rule]) => selectSupports(state, featureOfRule(rule)))),
+  );
+  const tutorial = async () => {
+    for (const [rule] of RULE_NOTES) {
+      if (DEFAULT_RULES[rule] && !TUTORIAL_RULES[rule] && rules[rule])
+        await dispatchCommand(services, { kind: "setRule", rule, on: false });
+    }
+  };
+  return (
+    <Section title="Safety rules">
+      <p className="note">Turning a rule off voids its guarantee for the rest of the run.</p>
+      <RuleSwitches notes={notes} rules={rules} />
+      {notes.length < RULE_NOTES.length ? null : <Button onClick={() => void tutorial()}>Textbook elections</Button>}
+    </Section>
+  );
+}

@@ -1,0 +1,117 @@
+/** The Settings tab. Changes apply immediately, except for those that start a new run. */
+import { plural } from "../../../../../base/formatText.ts";
+import { micros } from "../../../../../base/units.ts";
+import { electsLeader } from "../../../../../model/protocol/clusterTraits.ts";
+import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../../model/protocol/config.ts";
+import { longestLatency } from "../../../../../model/protocol/latency.ts";
+import { timingWarnings } from "../../../../../model/protocol/timeouts.ts";
+import { describeDuration } from "../../../../store/format.ts";
+import { isPuzzleOpen } from "../../../../store/puzzle.ts";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { ControllerSection } from "./ControllerSection.tsx";
+import { EmbeddingSection } from "./EmbeddingSection.tsx";
+import { IndexSection } from "./IndexSection.tsx";
+import { LeaderlessSection } from "./LeaderlessSection.tsx";
+import { LinkQualityFields } from "./LinkQualityFields.tsx";
+import { LinkSection } from "./LinkSection.tsx";
+import { NETWORK_SCOPE } from "./linkQualitySettings.ts";
+import { MembershipSection } from "./MembershipSection.tsx";
+import { NumberSettingField } from "./NumberSettingField.tsx";
+import {
+  COST_SETTINGS,
+  HEARTBEAT_SETTING,
+  type NumberSetting,
+  RATE_SETTINGS,
+  TIMING_SETTINGS,
+} from "./numberSettings.ts";
+import { OverloadSection } from "./OverloadSection.tsx";
+import { ReadSection } from "./ReadSection.tsx";
+import { RegionSection } from "./RegionSection.tsx";
+import { RunSection } from "./RunSection.tsx";
+import { SafetyRulesSection } from "./SafetyRulesSection.tsx";
+import { useSettingFocus } from "./useSettingFocus.ts";
+
+interface NumbersProps {
+  readonly settings: readonly NumberSetting[];
+  readonly config: RunConfig;
+}
+
+function Numbers({ settings, config }: NumbersProps) {
+  return settings.map((setting) => <NumberSettingField key={setting.label} setting={setting} config={config} />);
+}
+
+function TimingSection({ config }: { readonly config: RunConfig }) {
+  const isElected = electsLeader(config.cluster);
+  return (
+    <Section title={isElected ? "Elections" : "Heartbeats"}>
+      <Numbers settings={isElected ? TIMING_SETTINGS : [HEARTBEAT_SETTING]} config={config} />
+      {timingWarnings(config).map((warning) => (
+        <p key={warning} className="small warning" role="status">
+          {warning}
+        </p>
+      ))}
+    </Section>
+  );
+}
+
+function LinkOverridesNote({ config }: { readonly config: RunConfig }) {
+  const own = config.network.overrides.map(({ quality }) => longestLatency(quality.latency));
+  if (own.length === 0) return null;
+  const [least, most] = [Math.min(...own), Math.max(...own)].map((most) => describeDuration(micros(most)));
+  const range = least === most ? least : `${least} to ${most}`;
+  return (
+    <p className="note">
+      Some links differ: {plural(own.length, "direction has custom settings", "directions have custom settings")},
+      {`, with a one-way latency of at most ${range}.`} See “Link settings”.
+    </p>
+  );
+}
+
+/** A leaderless cluster has no read policy, so it has no Reads section. */
+const SECTIONS_BY_KIND = {
+  led: { Replication: TimingSection, Reads: ReadSection },
+  leaderless: { Replication: LeaderlessSection, Reads: undefined },
+} satisfies Readonly<Record<ClusterKind, unknown>>;
+
+/** Puzzles forbid starting a new run or changing request rates, so they hide those sections. */
+export default function SettingsPanel() {
+  const config = useView((state) => state.config);
+  const isPuzzle = useView(isPuzzleOpen);
+  const panel = useSettingFocus();
+  if (config === undefined)
+    return <p className="rows quiet starts pad-y-2">Settings appear once the run has started.</p>;
+  const Own = SECTIONS_BY_KIND[kindOfCluster(config.cluster)];
+  const reads = Own.Reads === undefined ? null : <Own.Reads config={config} />;
+  return (
+    <div ref={panel} className="rows gap-4 one-column">
+      {isPuzzle ? reads : <RunSection config={config} />}
+      <RegionSection cluster={config.cluster} />
+      <Section title="Network latency">
+        <LinkQualityFields scope={NETWORK_SCOPE} config={config} />
+        <LinkOverridesNote config={config} />
+      </Section>
+      <LinkSection config={config} />
+      {isPuzzle ? null : <ControllerSection config={config} />}
+      <Own.Replication config={config} />
+      {isPuzzle ? null : (
+        <Section title="Workload">
+          <Numbers settings={RATE_SETTINGS} config={config} />
+        </Section>
+      )}
+      <Section title="Processing and disks">
+        <Numbers settings={COST_SETTINGS} config={config} />
+        <p className="note">
+          Each message, and each entry in it, takes this long to process. A replica does one thing at a time, and syncs
+          its disk before acknowledging. To slow down a single replica, use its menu.
+        </p>
+      </Section>
+      {isPuzzle ? null : reads}
+      <OverloadSection config={config} />
+      <IndexSection config={config} />
+      <EmbeddingSection config={config} />
+      <MembershipSection cluster={config.cluster} />
+      <SafetyRulesSection cluster={config.cluster} />
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+/** Polls the session for the report on index recall. */
+import { useEffect, useState } from "react";
+import type { IndexReport } from "../../../../../model/protocol/indexReports.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
+
+const BASE_INTERVAL_MS = 1_000;
+/** The report scans every item for each query, so polling slows by one base interval per this many items. */
+const ITEMS_PER_INTERVAL = 5_000;
+const MAX_INTERVAL_FACTOR = 20;
+
+/** Real time in milliseconds between two requests for the report, when the largest replica has this number of items. */
+export function reportInterval(items: number): number {
+  return BASE_INTERVAL_MS * Math.min(MAX_INTERVAL_FACTOR, Math.max(1, Math.ceil(items / ITEMS_PER_INTERVAL)));
+}
+
+/** The newest report on the search index, requested again when the run has changed. */
+export function useIndexReport(): IndexReport | undefined {
+  const services = useServices();
+  const interval = useView(({ replicas }) => reportInterval(Math.max(0, ...replicas.map((one) => one.vectorCount))));
+  const [report, setReport] = useState<IndexReport>();
+  useEffect(
+    () =>
+      pollOnRunChange(services, {
+        interval,
+        ask: () => {
+          const { failure, indexing } = services.store.getState();
+          return failure === undefined && indexing === undefined ? services.session.ask("indexReport") : undefined;
+        },
+        onAnswer: setReport,
+        // An error that has stopped the run is shown by the banner on the stage.
+        onProblem: () => undefined,
+      }),
+    [services, interval],
+  );
+  return report;
+}

@@ -1,0 +1,47 @@
+/** A placeholder tile that shows a product's initials or colour, and helpers for its captions. */
+import type { ItemPayload } from "../../../../../model/protocol/item.ts";
+import { formatPrice } from "../../../../store/format.ts";
+
+const DIGITS = 3;
+
+function initials(name: string): string {
+  const words = name.split(/\s+/u).filter((word) => /^[\p{L}\p{N}]/u.test(word));
+  return words
+    .slice(0, 2)
+    .map((word) => [...word][0]?.toUpperCase() ?? "")
+    .join("");
+}
+
+/** The letters for a tile. For names that are only numbers ("17", "row-31"), the last digits. */
+export function tileText({ kind, name }: ItemPayload): string {
+  const word = kind === "row" && !/\s/.test(name.trim()) ? name.trim() : "";
+  const number = /(?<!\d)\d+$/.exec(word)?.[0];
+  return number === undefined ? initials(name) : number.slice(-DIGITS);
+}
+
+export function ProductTile({ payload }: { readonly payload: ItemPayload }) {
+  const background = payload.kind === "colour" ? payload.hex : undefined;
+  return (
+    <span className="shop-tile centre frame strong quiet rows gap-0" style={{ background }} aria-hidden="true">
+      {background === undefined ? tileText(payload) : null}
+    </span>
+  );
+}
+
+/** The text below a product's name: a price, a hex value, or the first words of its text. */
+export function formatProductSubtitle(payload: ItemPayload): string {
+  switch (payload.kind) {
+    case "product":
+      return formatPrice(payload.priceCents);
+    case "colour":
+      return payload.hex;
+    case "row":
+      // A short text is the same as the name.
+      return payload.text === payload.name ? "" : payload.text.slice(0, 60);
+  }
+}
+
+/** The text above a product's name, such as its category. */
+export function formatProductCategory(payload: ItemPayload): string {
+  return payload.kind === "product" ? payload.category : payload.kind === "colour" ? "Colour" : "Row";
+}

@@ -1,0 +1,56 @@
+/**
+ * Counts the correct, wrong and empty searches so far. Each was checked against the ground truth at the time that it
+ * ran.
+ */
+import { between } from "../../../../../base/units.ts";
+import { countUnsuccessful } from "../../../../../model/protocol/requests.ts";
+import { describeDuration, formatCount } from "../../../../store/format.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+
+/** Large counters. All but the first count failures, and are highlighted when above zero. */
+export function SearchCounters({ figures }: { readonly figures: readonly (readonly [name: string, value: number])[] }) {
+  return (
+    <dl className="line wrap apart">
+      {figures.map(([name, value], at) => (
+        <div key={name} className="column upwards">
+          <dt className="small quiet">{name}</dt>
+          <dd className={at > 0 && value > 0 ? "large bold warning" : "large bold"}>{formatCount(value)}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** The numbers of right, wrong and empty answers so far, with the kinds of faults. */
+export function SearchStats() {
+  const customers = useView((state) => state.customers);
+  const unanswered = useView(({ requests }) => (requests === undefined ? 0 : countUnsuccessful(requests.searches)));
+  const now = useView((state) => state.virtualNow);
+  const isPart = useView(({ sharded }) => sharded !== undefined);
+  if (customers === undefined) return null;
+  const { right, wrong, empty, lastRightAt, missing, outdated, ghost, skipped } = customers;
+  const kinds = [
+    missing > 0 ? `${formatCount(missing)} with a missing item` : "",
+    outdated > 0 ? `${formatCount(outdated)} stale` : "",
+    ghost > 0 ? `${formatCount(ghost)} with a deleted item` : "",
+    skipped > 0 ? `${formatCount(skipped)} with an item that the index missed` : "",
+  ].filter((kind) => kind !== "");
+  return (
+    <section aria-labelledby="shop-served">
+      <h3 id="shop-served">{isPart ? "This shard’s responses so far" : "All customers so far"}</h3>
+      <SearchCounters
+        figures={[
+          ["correct", right],
+          ["wrong", wrong],
+          ["empty or no response", empty + unanswered],
+        ]}
+      />
+      {kinds.length === 0 ? null : <p className="note">Wrong: {kinds.join(", ")}.</p>}
+      <p className="note">
+        {lastRightAt === undefined
+          ? "No correct responses yet."
+          : `Last correct response ${describeDuration(between(lastRightAt, now))} ago.`}
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,63 @@
+/** The Shop tab for a sharded cluster: counts of search outcomes, and a list of recent searches. */
+
+import { capitalize } from "../../../../../base/formatText.ts";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import { describeNprobe } from "../../../../narration/commandText.ts";
+import { describeMergedAnswerQuality } from "../../../../narration/shardedSearchText.ts";
+import { formatClientName } from "../../../../narration/storyPhrases.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { SearchCounters } from "./SearchStats.tsx";
+
+/** Clicking a search shows its per-shard latencies in the grid. */
+function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
+  const { store } = useServices();
+  const { client, askedAt } = answer;
+  const name = capitalize(formatClientName(client));
+  const isShown = useView(({ storeSearch }) => storeSearch?.client === client && storeSearch.at === askedAt);
+  const worth = describeMergedAnswerQuality(answer);
+  const show = () =>
+    store.setState({
+      storeSearch: isShown ? undefined : { client, at: askedAt, label: `${name}, ${formatClock(askedAt)}`, answer },
+    });
+  return (
+    <li>
+      <button type="button" className="link-button" aria-pressed={isShown} onClick={show}>
+        {name}, {formatClock(askedAt)}
+      </button>{" "}
+      <span className={worth === "correct" ? undefined : "warning block"}>{worth}</span>
+    </li>
+  );
+}
+
+export default function ShardShop() {
+  const served = useView(({ sharded }) => sharded?.served);
+  const answers = useView(({ sharded }) => sharded?.answers);
+  const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
+  if (served === undefined || answers === undefined) return null;
+  const { right, wrong, partial, none } = served;
+  const figures = [
+    ["correct", right],
+    ["wrong", wrong],
+    ["missed a shard", partial],
+    ["no response", none],
+  ] as const;
+  const last = answers.filter(({ outcome }) => outcome !== "skipped").toReversed();
+  return (
+    <div className="rows gap-3">
+      <h3>All customers so far</h3>
+      <p className="note">Each search queries {asked}, and the customer sees the best results.</p>
+      <SearchCounters figures={figures} />
+      <h3>Recent searches</h3>
+      {last.length === 0 ? (
+        <p className="rows quiet starts pad-y-2">No results yet.</p>
+      ) : (
+        <ul className="rows">
+          {last.map((answer) => (
+            <RecentSearch key={answer.number} answer={answer} />
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+/** Loads the items for the dropdowns in the Write and Shop tabs. */
+import { useCallback, useEffect, useState } from "react";
+import { errorMessage } from "../../../../../base/formatText.ts";
+import type { Item } from "../../../../../model/protocol/item.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+export interface ItemList {
+  readonly items: readonly Item[];
+  readonly problem: string | undefined;
+  readonly refresh: () => void;
+}
+
+/** The acknowledged items, sorted by name; empty unless `isListed`. `refresh` requests them again. */
+export function useItems(isListed: boolean): ItemList {
+  const { session } = useServices();
+  const runId = useView((state) => state.runId);
+  const [items, setItems] = useState<readonly Item[]>([]);
+  const [problem, setProblem] = useState<string>();
+  const load = useCallback(async () => {
+    try {
+      const found = isListed ? await session.ask("items") : [];
+      setItems([...found].sort((one, other) => one.payload.name.localeCompare(other.payload.name)));
+      setProblem(undefined);
+    } catch (error) {
+      setItems([]);
+      setProblem(`Could not list the items: ${errorMessage(error)}`);
+    }
+  }, [session, isListed]);
+  const refresh = useCallback(() => void load(), [load]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run holds other items
+  useEffect(refresh, [refresh, runId]);
+  return { items, problem, refresh };
+}

@@ -1,0 +1,166 @@
+/** Validates the write form and turns it into a write with an embedding. */
+import * as z from "zod/mini";
+import { parseColour } from "../../../../../data/colours.ts";
+import { tryNormalize } from "../../../../../data/embedding.ts";
+import { embedProduct, embedQuery } from "../../../../../data/embedQuery.ts";
+import { rowPayload } from "../../../../../data/loadedDatasets.ts";
+import type { WriteDraft } from "../../../../../model/protocol/commands.ts";
+import type { ShopEmbedding } from "../../../../../model/protocol/config.ts";
+import type { ItemPayload } from "../../../../../model/protocol/item.ts";
+
+export interface WriteFields {
+  readonly name: string;
+  readonly description: string;
+  readonly category: string;
+  readonly price: string;
+  readonly hex: string;
+  /** The numbers of a row's vector. If this text is empty, the row keeps its current vector. */
+  readonly vector: string;
+}
+
+/** The data set's dimension, and the row's current vector if it has one. */
+interface RowVectorInfo {
+  readonly dimension: number;
+  readonly values: Float32Array | undefined;
+}
+
+export type FieldProblems = Partial<Record<keyof WriteFields, string>>;
+
+type DraftResult =
+  | { readonly ok: true; readonly draft: WriteDraft }
+  | { readonly ok: false; readonly problems: FieldProblems };
+
+export const EMPTY_FIELDS: WriteFields = {
+  name: "",
+  description: "",
+  category: "",
+  price: "",
+  hex: "#ff6347",
+  vector: "",
+};
+
+const productSchema = z.object({
+  name: z
+    .string()
+    .check(
+      z.trim(),
+      z.minLength(1, "Enter a name. Two or three words are enough."),
+      z.maxLength(60, "The name must be at most 60 characters."),
+    ),
+  description: z.string().check(z.trim(), z.maxLength(200, "The description must be at most 200 characters.")),
+  category: z.string().check(z.minLength(1, "Choose a category.")),
+  price: z
+    .string()
+    .check(
+      z.trim(),
+      z.regex(/^\d{1,6}([.,]\d{1,2})?$/, "Enter a price from 0 to 999,999, with up to two decimal places."),
+    ),
+});
+
+const colourSchema = z.object({
+  name: z
+    .string()
+    .check(
+      z.trim(),
+      z.minLength(1, "Give the colour a name."),
+      z.maxLength(40, "The name must be at most 40 characters."),
+    ),
+  hex: z.string(),
+});
+
+function toFieldProblems(issues: readonly z.core.$ZodIssue[]): FieldProblems {
+  const problems: Record<string, string> = {};
+  for (const { path, message } of issues) {
+    const field = String(path[0] ?? "name");
+    problems[field] ??= message;
+  }
+  return problems;
+}
+
+function productDraft(id: string, fields: WriteFields, embedding?: ShopEmbedding): DraftResult {
+  const checked = productSchema.safeParse(fields);
+  if (!checked.success) return { ok: false, problems: toFieldProblems(checked.error.issues) };
+  const { name, description, category, price } = checked.data;
+  const embedded = embedProduct(name, description, category, embedding);
+  if (!embedded.ok) return { ok: false, problems: { name: embedded.message } };
+  const priceCents = Math.round(Number(price.replace(",", ".")) * 100);
+  const payload = { kind: "product" as const, name, description, category, priceCents };
+  return { ok: true, draft: { kind: "put", id, values: embedded.vector, payload } };
+}
+
+function colourDraft(id: string, fields: WriteFields): DraftResult {
+  const checked = colourSchema.safeParse(fields);
+  if (!checked.success) return { ok: false, problems: toFieldProblems(checked.error.issues) };
+  const parsed = parseColour(checked.data.hex);
+  if (!parsed.ok) return { ok: false, problems: { hex: parsed.message } };
+  const embedded = embedQuery("colours", parsed.hex);
+  if (!embedded.ok) return { ok: false, problems: { hex: embedded.message } };
+  const payload = { kind: "colour" as const, name: checked.data.name, hex: parsed.hex };
+  return { ok: true, draft: { kind: "put", id, values: embedded.vector, payload } };
+}
+
+/** The vector in a typed text, scaled to unit length, or an error message. */
+function parseVector(text: string, dimension: number): Float32Array | string {
+  const parts = text
+    .replace(/[[\]]/g, " ")
+    .split(/[\s,;]+/)
+    .filter((part) => part !== "");
+  const wrong = parts.find((part) => !Number.isFinite(Number(part)));
+  if (wrong !== undefined) return `“${wrong.slice(0, 24)}” is not a number.`;
+  if (parts.length !== dimension) return `This vector has ${parts.length} numbers, but the dataset needs ${dimension}.`;
+  const sums = parts.map(Number);
+  const largest = sums.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
+  return (
+    tryNormalize(sums.map((value) => value / (largest || 1))) ??
+    "The vector cannot be all zeros, because it would have no direction."
+  );
+}
+
+function rowDraft(id: string, fields: WriteFields, { dimension, values }: RowVectorInfo): DraftResult {
+  const given = fields.vector.trim();
+  const missing = `Paste ${dimension} numbers, or choose an item to update.`;
+  const numbers = given === "" ? (values ?? missing) : parseVector(given, dimension);
+  if (typeof numbers === "string") return { ok: false, problems: { vector: numbers } };
+  return { ok: true, draft: { kind: "put", id, values: numbers, payload: rowPayload(id, fields.description) } };
+}
+
+const NO_BASIS: RowVectorInfo = { dimension: 0, values: undefined };
+
+/** Returns a write, or error messages by field. `basis` applies only to imported rows. */
+export function parseWriteForm(
+  kind: ItemPayload["kind"],
+  id: string,
+  fields: WriteFields,
+  basis: RowVectorInfo = NO_BASIS,
+  embedding?: ShopEmbedding,
+): DraftResult {
+  switch (kind) {
+    case "product":
+      return productDraft(id, fields, embedding);
+    case "colour":
+      return colourDraft(id, fields);
+    case "row":
+      return rowDraft(id, fields, basis);
+  }
+}
+
+/** The form values for editing an existing item. */
+export function toWriteFields(payload: ItemPayload): WriteFields {
+  if (payload.kind === "colour") return { ...EMPTY_FIELDS, name: payload.name, hex: payload.hex };
+  if (payload.kind === "row") return { ...EMPTY_FIELDS, name: payload.name, description: payload.text };
+  const { name, description, category, priceCents } = payload;
+  return { ...EMPTY_FIELDS, name, description, category, price: (priceCents / 100).toFixed(2) };
+}
+
+/** The first free id for a new item: "my-1", "my-2", and so on. */
+export function freshItemId(taken: ReadonlySet<string>): string {
+  let number = 1;
+  while (taken.has(`my-${number}`)) number += 1;
+  return `my-${number}`;
+}
+
+/** Maps the field named in a rejected command to the form field that shows the error. */
+export function toFormFieldName(field: string): keyof WriteFields {
+  const fields = ["description", "category", "price", "hex"] as const;
+  return fields.find((known) => known === field) ?? "name";
+}

@@ -1,0 +1,89 @@
+/** Preset region layouts, each with its write latency and what the loss of the first region does to writes. */
+import { deepEqual } from "../../../../base/equality.ts";
+import type { RunConfig } from "../../../../model/protocol/config.ts";
+import { formatLatency } from "../../../store/format.ts";
+import { applyRegionDraft, createRegionDraft, type RegionDraft, type RegionRow } from "./regionDraft.ts";
+import { describeFailoverTime, estimateWriteLatency, mayLoseWrites, survivesRegionOutage } from "./regionTradeOffs.ts";
+
+interface Preset {
+  readonly name: string;
+  readonly draft: RegionDraft;
+}
+
+const presets: readonly Preset[] = [
+  { name: "One region", draft: createRegionDraft(["Virginia", 3]) },
+  { name: "Two regions", draft: createRegionDraft(["Virginia", 2], ["Ireland", 1]) },
+  { name: "Three regions", draft: createRegionDraft(["Virginia", 1], ["Ireland", 1], ["Singapore", 1]) },
+  { name: "Three regions, five replicas", draft: createRegionDraft(["Virginia", 2], ["Ireland", 2], ["Singapore", 1]) },
+  { name: "No regions", draft: createRegionDraft() },
+];
+
+function formatRegions(rows: readonly RegionRow[]): string {
+  return rows.length === 0 ? "identical links" : rows.map(({ name, replicas }) => `${name} ${replicas}`).join(", ");
+}
+
+/** Every preset has its leader in the first region. */
+function FirstRegionOutage({ run }: { readonly run: RunConfig }) {
+  const [first] = run.cluster.regions;
+  if (first === undefined) return "–";
+  if (!survivesRegionOutage(run, first)) return "writes stop";
+  const pause = describeFailoverTime(run);
+  return (
+    <>
+      {pause === undefined ? "writes continue" : `writes resume after ${pause}`}
+      {mayLoseWrites(run, first) ? <span className="block small strong"> recent writes may be lost</span> : null}
+    </>
+  );
+}
+
+interface PresetTableProps {
+  readonly config: RunConfig;
+  /** The run that would start with the regions as edited so far; undefined while they are not valid. */
+  readonly planned: RunConfig | undefined;
+  readonly onChoose: (draft: RegionDraft) => void;
+}
+
+export function PresetTable({ config, planned, onChoose }: PresetTableProps) {
+  return (
+    <table className="facts digits">
+      <caption className="only-read">Region presets</caption>
+      <thead>
+        <tr>
+          <th scope="col">Replicas</th>
+          <th scope="col" className="to-right">
+            Write latency
+          </th>
+          <th scope="col" className="to-right">
+            If Virginia fails
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {presets.map((preset) => {
+          const run = applyRegionDraft(config, preset.draft);
+          const isChosen = deepEqual(run, planned);
+          return (
+            // The whole row can be pressed. WebKit could not place an invisible button over a table row.
+            <tr
+              key={preset.name}
+              className="inverts ringed"
+              data-chosen={isChosen ? "" : undefined}
+              onClick={() => onChoose(preset.draft)}
+            >
+              <th scope="row">
+                <button type="button" className="bare strong wide rows gap-0 pad-y-1 pad-x-2" aria-pressed={isChosen}>
+                  {preset.name}
+                  <span className="small plain">{formatRegions(preset.draft.rows)}</span>
+                </button>
+              </th>
+              <td className="to-right">{formatLatency(estimateWriteLatency(run))}</td>
+              <td className="to-right">
+                <FirstRegionOutage run={run} />
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

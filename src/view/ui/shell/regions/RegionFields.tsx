@@ -1,0 +1,129 @@
+/** Fields for a custom region layout: locations, replica counts and round-trip times. */
+import { Plus, X } from "lucide-react";
+import { regionPairKey } from "../../../../data/scenarios/buildConfig.ts";
+import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { NumberField } from "../../shared/controls/NumberField.tsx";
+import { Section } from "../../shared/controls/Section.tsx";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { AWS_REGIONS } from "./awsRoundTrips.ts";
+import {
+  getDraftRoundTrip,
+  listRegionPairs,
+  MAX_DRAFT_REGIONS,
+  type RegionDraft,
+  type RegionRow,
+} from "./regionDraft.ts";
+
+interface RegionFieldsProps {
+  readonly draft: RegionDraft;
+  readonly onChange: (draft: RegionDraft) => void;
+}
+
+const counts = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, at) => String(at + 1));
+
+/** Places with measured distances that no other region in the dialog uses. */
+function freePlaces(rows: readonly RegionRow[], own?: string): readonly string[] {
+  const free = AWS_REGIONS.filter((place) => place === own || rows.every(({ name }) => name !== place));
+  return own === undefined || free.some((place) => place === own) ? free : [own, ...free];
+}
+
+function withRow(draft: RegionDraft, at: number, row: RegionRow): RegionDraft {
+  const before = draft.rows[at]?.name;
+  const leader = draft.leader === before ? row.name : draft.leader;
+  return { ...draft, leader, rows: draft.rows.map((other, place) => (place === at ? row : other)) };
+}
+
+function withoutRow(draft: RegionDraft, at: number): RegionDraft {
+  const rows = draft.rows.filter((_, place) => place !== at);
+  const isLed = rows.some(({ name }) => name === draft.leader);
+  return { ...draft, rows, leader: isLed ? draft.leader : (rows[0]?.name ?? "") };
+}
+
+interface RowProps extends RegionFieldsProps {
+  readonly at: number;
+  readonly row: RegionRow;
+}
+
+function Row({ draft, onChange, at, row }: RowProps) {
+  return (
+    <li className="line ends">
+      <SelectField
+        label={`Region ${at + 1}`}
+        value={row.name}
+        choices={freePlaces(draft.rows, row.name)}
+        onChoose={(name) => onChange(withRow(draft, at, { ...row, name }))}
+      />
+      <SelectField
+        label={`Replicas in ${row.name}`}
+        value={String(row.replicas)}
+        choices={counts}
+        onChoose={(replicas) => onChange(withRow(draft, at, { ...row, replicas: Number(replicas) }))}
+      />
+      {draft.rows.length === 1 ? null : (
+        <IconButton name={`Remove ${row.name}`} Icon={X} onClick={() => onChange(withoutRow(draft, at))} />
+      )}
+    </li>
+  );
+}
+
+const ROUND_TRIP_RANGE = { unit: "ms", min: 0.2, max: 5_000 };
+
+function Distances({ draft, onChange }: RegionFieldsProps) {
+  return (
+    <Section title="Round-trip times">
+      <div className="columns rows">
+        {listRegionPairs(draft.rows).map(([one, other]) => (
+          <NumberField
+            key={regionPairKey(one, other)}
+            range={{ ...ROUND_TRIP_RANGE, label: `${one} – ${other}` }}
+            value={getDraftRoundTrip(draft, one, other)}
+            onValue={(value) => onChange({ ...draft, own: { ...draft.own, [regionPairKey(one, other)]: value } })}
+          />
+        ))}
+        <NumberField
+          range={{ ...ROUND_TRIP_RANGE, label: "Within a region" }}
+          value={draft.within}
+          onValue={(within) => onChange({ ...draft, within })}
+        />
+      </div>
+      <p className="note">
+        Defaults for real locations are mean ping times between AWS regions on 5 June 2020. One-way latency is half of
+        that.
+      </p>
+    </Section>
+  );
+}
+
+export function RegionFields({ draft, onChange }: RegionFieldsProps) {
+  const { rows } = draft;
+  const [next] = freePlaces(rows);
+  return (
+    <div className="rows gap-3 pad-y-3">
+      <ul className="rows">
+        {rows.map((row, at) => (
+          <Row key={row.name} draft={draft} onChange={onChange} at={at} row={row} />
+        ))}
+      </ul>
+      <div className="gap-4 row wrap apart">
+        {rows.length >= MAX_DRAFT_REGIONS || next === undefined ? null : (
+          <Button onClick={() => onChange({ ...draft, rows: [...rows, { name: next, replicas: 1 }] })}>
+            <Plus size={16} aria-hidden="true" />
+            Add a region
+          </Button>
+        )}
+        {rows.length < 2 ? null : (
+          <SelectField
+            label="Initial leader’s region"
+            row
+            value={draft.leader}
+            choices={rows.map(({ name }) => name)}
+            onChoose={(leader) => onChange({ ...draft, leader })}
+          />
+        )}
+      </div>
+      <Distances draft={draft} onChange={onChange} />
+    </div>
+  );
+}

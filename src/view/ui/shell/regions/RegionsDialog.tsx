@@ -1,0 +1,137 @@
+/**
+ * The dialog that places replicas in regions. It previews write latency and fault tolerance before starting the run.
+ */
+import { useRef, useState } from "react";
+import { nameOf } from "../../../../base/ids.ts";
+import { hasController } from "../../../../model/protocol/clusterTraits.ts";
+import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../../model/protocol/config.ts";
+import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
+import { CLUSTER_KIND_TEXT } from "../../../store/clusterKindText.ts";
+import { formatLatency, formatList } from "../../../store/format.ts";
+import { configForNewRun } from "../../../store/membershipView.ts";
+import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { FieldError } from "../../shared/controls/Field.tsx";
+import { Section } from "../../shared/controls/Section.tsx";
+import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { PresetTable } from "./PresetTable.tsx";
+import { RegionFields } from "./RegionFields.tsx";
+import { applyRegionDraft, countDraftReplicas, type RegionDraft, regionDraftFromConfig } from "./regionDraft.ts";
+import { describeRegionOutages, writeLatencyByQuorum } from "./regionTradeOffs.ts";
+
+/** A bar chart of write latency for each value of W. */
+function WriteCosts({ planned }: { readonly planned: RunConfig }) {
+  const costs = writeLatencyByQuorum(planned);
+  const longest = Math.max(...costs.map(({ waits }) => waits), 1);
+  return (
+    <Section title="Latency by write quorum">
+      <ol className="rows gap-1 quiet digits">
+        {costs.map(({ copies, waits, isNow }) => (
+          <li key={copies} className={isNow ? "row ink strong" : "row"} aria-current={isNow ? "true" : undefined}>
+            <span>W {copies}</span>
+            <progress max={longest} value={waits} aria-hidden="true" />
+            <span>{formatLatency(waits)}</span>
+          </li>
+        ))}
+      </ol>
+      <p className="note">
+        The round trip from {CLUSTER_KIND_TEXT[kindOfCluster(planned.cluster)].writesAt} to the{" "}
+        {hasController(planned.cluster) ? "furthest in-sync" : "W-th nearest"} replica, not counting the client’s own
+        round trip.
+      </p>
+    </Section>
+  );
+}
+
+function describePlacement({ cluster }: RunConfig): string {
+  return cluster.regions.map(({ name, replicas }) => `${formatList(replicas.map(nameOf))} in ${name}`).join(", ");
+}
+
+function TradeOffs({ planned }: { readonly planned: RunConfig }) {
+  return (
+    <>
+      <WriteCosts planned={planned} />
+      {planned.cluster.regions.length === 0 ? null : (
+        <div role="status">
+          <p>{describePlacement(planned)}.</p>
+          <p>{describeRegionOutages(planned)}</p>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Moves the focus to the first field with an error. Returns false if there is none. */
+function focusInvalidField(fields: HTMLDetailsElement | null): boolean {
+  const wrong = fields?.querySelector<HTMLElement>('[aria-invalid="true"]') ?? undefined;
+  if (fields === null || wrong === undefined) return false;
+  fields.open = true;
+  wrong.focus();
+  return true;
+}
+
+interface RegionsFormProps {
+  readonly config: RunConfig;
+  readonly first: RegionDraft;
+}
+
+function RegionsForm({ config, first }: RegionsFormProps) {
+  const services = useServices();
+  const close = useCloseDialog();
+  const own = useRef<HTMLDetailsElement>(null);
+  const [draft, setDraft] = useState(first);
+  const total = countDraftReplicas(draft.rows);
+  const isTooMany = total > MAX_INTERFACE_REPLICAS;
+  const planned = isTooMany ? undefined : applyRegionDraft(config, draft);
+  const start = () => {
+    if (focusInvalidField(own.current)) return;
+    close();
+    void restartWithConfig(services, planned?.cluster.replicaCount ?? total, (before) =>
+      applyRegionDraft(before, draft),
+    );
+  };
+  return (
+    <>
+      <div className="scrolls dialog-rows rows gap-3">
+        <PresetTable config={config} planned={planned} onChoose={setDraft} />
+        {planned === undefined ? (
+          <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_INTERFACE_REPLICAS}.`}</FieldError>
+        ) : (
+          <TradeOffs planned={planned} />
+        )}
+        {draft.rows.length === 0 ? null : (
+          <details ref={own}>
+            <summary className="strong">Custom regions and latencies</summary>
+            <RegionFields draft={draft} onChange={setDraft} />
+          </details>
+        )}
+      </div>
+      <div className="line wrap last">
+        <Button onClick={close}>Cancel</Button>
+        <Button kind="main" {...ariaButtonProps(!isTooMany, start)}>
+          Start
+        </Button>
+      </div>
+    </>
+  );
+}
+
+export default function RegionsDialog() {
+  const config = useView(configForNewRun);
+  const leader = useView((state) => state.replicas.find(({ alive, role }) => alive && role === "leader")?.replicaId);
+  const [first] = useState(() => (config === undefined ? undefined : regionDraftFromConfig(config, leader)));
+  return (
+    <DialogFrame
+      title="Regions"
+      description="Choose where the replicas are located. This starts a new run, and Undo restores the current one."
+      wide
+    >
+      {config === undefined || first === undefined ? (
+        <p className="note">Regions appear once the run has started.</p>
+      ) : (
+        <RegionsForm config={config} first={first} />
+      )}
+    </DialogFrame>
+  );
+}

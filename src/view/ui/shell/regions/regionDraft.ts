@@ -1,0 +1,160 @@
+/** The editable region layout of the Regions dialog, and its conversion to and from a run configuration. */
+import { nameOf, type ReplicaId, replicaIds } from "../../../../base/ids.ts";
+import { later, millis, toMillis } from "../../../../base/units.ts";
+import { buildRunConfig, regionPairKey } from "../../../../data/scenarios/buildConfig.ts";
+import { serializeDuration } from "../../../../data/scenarios/duration.ts";
+import { defaultHedgeDelay } from "../../../../data/scenarios/hedgeDelay.ts";
+import { explicitLinkQuality, network as networkForm } from "../../../../data/scenarios/networkSchema.ts";
+import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../../../../data/scenarios/schema.ts";
+import {
+  type ClusterConfig,
+  DEFAULT_NETWORK,
+  type LinkQuality,
+  type Region,
+  type RunConfig,
+} from "../../../../model/protocol/config.ts";
+import { meanLatency } from "../../../../model/protocol/latency.ts";
+import { regionRoundTrips } from "../../../../model/protocol/roundTrips.ts";
+import { suggestTimings } from "../../../../model/protocol/timeouts.ts";
+import { fitController } from "../../../store/fitController.ts";
+import { createPatchedRun } from "../../../store/runInputs.ts";
+import { INTRA_REGION_ROUND_TRIP_MS, pingBetween } from "./awsRoundTrips.ts";
+
+/** A region with its number of replicas. */
+export interface RegionRow {
+  readonly name: string;
+  readonly replicas: number;
+}
+
+/** A region layout that is being edited. */
+export interface RegionDraft {
+  /** The regions; empty if all replicas are in one place. */
+  readonly rows: readonly RegionRow[];
+  /** The user's round-trip overrides in milliseconds, by {@link regionPairKey}. */
+  readonly own: Readonly<Record<string, number>>;
+  /** Round trip in milliseconds between two replicas of one region. */
+  readonly within: number;
+  /** The region whose first replica is the leader at the beginning. */
+  readonly leader: string;
+}
+
+export const MAX_DRAFT_REGIONS = 5;
+
+/** Round trip in milliseconds between two places without a measurement. */
+const DEFAULT_ROUND_TRIP_MS = 100;
+
+/** The round trip between two regions in milliseconds. An override takes precedence over the measured value. */
+export function getDraftRoundTrip({ own }: RegionDraft, one: string, other: string): number {
+  return own[regionPairKey(one, other)] ?? pingBetween(one, other) ?? DEFAULT_ROUND_TRIP_MS;
+}
+
+export function listRegionPairs(rows: readonly RegionRow[]): readonly (readonly [string, string])[] {
+  return rows.flatMap(({ name }, at) => rows.slice(at + 1).map((other) => [name, other.name] as const));
+}
+
+export function countDraftReplicas(rows: readonly RegionRow[]): number {
+  return rows.reduce((sum, { replicas }) => sum + replicas, 0);
+}
+
+/** Creates a draft from [region, replica count] pairs. The leader starts in the first region. */
+export function createRegionDraft(...replicas: readonly (readonly [string, number])[]): RegionDraft {
+  const rows = replicas.map(([name, count]) => ({ name, replicas: count }));
+  return { rows, own: {}, within: INTRA_REGION_ROUND_TRIP_MS, leader: rows[0]?.name ?? "" };
+}
+
+/** The regions of a cluster. Replicas without a region form another one, called "elsewhere". */
+function regionsOf({ regions, replicaCount }: ClusterConfig): readonly Region[] {
+  const rest = replicaIds(replicaCount).filter((id) => regions.every(({ replicas }) => !replicas.includes(id)));
+  return rest.length === 0 ? regions : [...regions, { name: "elsewhere", replicas: rest }];
+}
+
+/** The current placement of a run's replicas. In a run without regions, all replicas are in one place. */
+export function regionDraftFromConfig({ cluster, network }: RunConfig, leader: ReplicaId | undefined): RegionDraft {
+  if (cluster.regions.length === 0) return createRegionDraft(["Virginia", cluster.replicaCount]);
+  const regions = regionsOf(cluster);
+  const own = regionRoundTrips(network, regions).map(({ between: [one, other], roundTrip }): [string, number] => [
+    regionPairKey(regions[one]?.name ?? "", regions[other]?.name ?? ""),
+    toMillis(roundTrip),
+  ]);
+  const home = regions.find(({ replicas }) => leader !== undefined && replicas.includes(leader)) ?? regions[0];
+  return {
+    rows: regions.map(({ name, replicas }) => ({ name, replicas: replicas.length })),
+    own: Object.fromEntries(own),
+    within: meanRoundTripMs(network.quality),
+    leader: home?.name ?? "",
+  };
+}
+
+function meanRoundTripMs({ latency }: LinkQuality): number {
+  const mean = toMillis(millis(meanLatency(latency) / 500));
+  return Number.isFinite(mean) ? mean : INTRA_REGION_ROUND_TRIP_MS;
+}
+
+/** The replicas of each region. Client n is beside replica n, so each region gets one of the first replicas. */
+function assignReplicas(rows: readonly RegionRow[], clients: number): readonly (readonly ReplicaId[])[] {
+  const ids = replicaIds(countDraftReplicas(rows));
+  const starts = rows.map((_row, at) => countDraftReplicas(rows.slice(0, at)));
+  if (starts.every((start) => start < clients)) {
+    return rows.map(({ replicas }, at) => ids.slice(starts[at], (starts[at] ?? 0) + replicas));
+  }
+  const others = ids.slice(rows.length);
+  return rows.map(({ replicas }, at) => {
+    const start = (starts[at] ?? 0) - at;
+    return [...ids.slice(at, at + 1), ...others.slice(start, start + replicas - 1)];
+  });
+}
+
+/**
+ * Returns a configuration with the draft's regions and leader, a client in each region, and timeouts that suit the
+ * latencies.
+ */
+export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConfig {
+  const { rows } = draft;
+  const { seed, cluster, network, ...patched } = createPatchedRun(config, {
+    replicaCount: rows.length === 0 ? config.cluster.replicaCount : countDraftReplicas(rows),
+  }).config;
+  const { replicaCount, controller } = cluster;
+  const workload = { ...patched.workload, clients: Math.max(patched.workload.clients, rows.length) };
+  const { latencyByClass: _, ...quality } = network.quality;
+  const isAsBefore = meanRoundTripMs(quality) === draft.within;
+  const near = isAsBefore ? quality.latency : ({ kind: "constant", value: millis(draft.within / 2) } as const);
+  const latency = rows.length === 0 ? DEFAULT_NETWORK.quality.latency : near;
+  const placed = assignReplicas(rows, workload.clients);
+  const file = buildRunConfig({
+    format: SCENARIO_FORMAT,
+    version: SCENARIO_VERSION,
+    cluster: {
+      replicas: replicaCount,
+      regions: rows.map(({ name }, at) => ({ name, replicas: (placed[at] ?? []).map(nameOf) })),
+      controller: cluster.controller && { region: cluster.controller.region },
+    },
+    network: {
+      ...networkForm.write({ ...explicitLinkQuality({ ...quality, latency }), minimumLatency: network.minimumLatency }),
+      regions: listRegionPairs(rows).map(([one, other]) => ({
+        between: [one, other],
+        roundTrip: serializeDuration(millis(getDraftRoundTrip(draft, one, other))),
+      })),
+    },
+    workload: { clients: workload.clients },
+  });
+  const { clientTimeout, k } = workload;
+  const askAgainAfter = defaultHedgeDelay({ cluster, network: file.network, clientTimeout, k });
+  const timings = suggestTimings(file.network, replicaCount);
+  const home = placed[rows.findIndex(({ name }) => name === draft.leader)];
+  return fitController({
+    seed,
+    cluster: {
+      ...cluster,
+      ...timings,
+      // A distant follower must not lag its way out of the in-sync set.
+      ...(controller && {
+        controller: { ...controller, region: undefined, maxLag: later(controller.maxLag, timings.electionTimeout.min) },
+      }),
+      regions: file.cluster.regions,
+      initialLeader: home?.[0],
+    },
+    network: file.network,
+    // Preserve 0, which disables hedged reads.
+    workload: workload.askAgainAfter === 0 ? workload : { ...workload, askAgainAfter },
+  });
+}

@@ -1,0 +1,116 @@
+/** Estimates a region layout's write latency, and which region outages it survives. */
+
+import { type ReplicaId, replicaId, replicaIds } from "../../../../base/ids.ts";
+import { after, type Micros, ZERO } from "../../../../base/units.ts";
+import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import type { Region, RunConfig } from "../../../../model/protocol/config.ts";
+import { listSinglePointsOfFailure } from "../../../../model/protocol/controllerMembers.ts";
+import {
+  allowsUncleanElection,
+  electionTimeoutOf,
+  firstAssignmentOf,
+  replicasToAcknowledge,
+  silenceLimitOf,
+  usesRegionalQuorums,
+} from "../../../../model/protocol/effectiveConfig.ts";
+import { canSustainWrites, keepsWritesOnFailover, quorumRulesOf } from "../../../../model/protocol/quorumRules.ts";
+import { replicationDelays } from "../../../../model/protocol/roundTrips.ts";
+import { describeDuration, formatList, formatShortDuration } from "../../../store/format.ts";
+
+/** The write latency (`waits`) for W = `copies`. `isNow` marks the run's current W. */
+interface QuorumLatency {
+  readonly copies: number;
+  readonly waits: Micros;
+  readonly isNow: boolean;
+}
+
+function leaderOf({ cluster }: RunConfig): ReplicaId {
+  return cluster.initialLeader ?? replicaId(1);
+}
+
+/** The in-sync set is not chosen by distance, and a write waits for its furthest member. */
+function estimateInSyncLatency(config: RunConfig, writeQuorum: number): Micros {
+  const { leader, inSync } = firstAssignmentOf({ ...config.cluster, mode: "quorum", writeQuorum });
+  return replicationDelays(config, leader, inSync).at(-1) ?? ZERO;
+}
+
+/** Write latency at the leader for each possible W. */
+export function writeLatencyByQuorum(config: RunConfig): readonly QuorumLatency[] {
+  const now = replicasToAcknowledge(config.cluster);
+  return replicationDelays(config, leaderOf(config)).map((waits, at) => ({
+    copies: at + 1,
+    waits: hasController(config.cluster) ? estimateInSyncLatency(config, at + 1) : waits,
+    isNow: at + 1 === now,
+  }));
+}
+
+/** Write latency at the leader under the run's current settings. */
+export function estimateWriteLatency(config: RunConfig): Micros {
+  return writeLatencyByQuorum(config).find(({ isNow }) => isNow)?.waits ?? ZERO;
+}
+
+/** True when writes continue after `region` has failed. */
+export function survivesRegionOutage(config: RunConfig, { name, replicas }: Region): boolean {
+  const { cluster } = config;
+  const remaining = replicaIds(cluster.replicaCount).filter((id) => !replicas.includes(id));
+  const leader = hasLeader(cluster) ? leaderOf(config) : undefined;
+  if (cluster.controller?.client === "sticky" && replicas.includes(leaderOf(config))) return false;
+  const assignment = firstAssignmentOf(cluster);
+  const eligible = allowsUncleanElection(cluster) ? remaining : assignment.inSync;
+  const connected = listSinglePointsOfFailure(config).zones.includes(name) ? [] : remaining;
+  const controller = hasController(cluster) ? { assignment, connected, eligible } : undefined;
+  return canSustainWrites(quorumRulesOf(cluster, assignment.members, { controller }), remaining, leader);
+}
+
+/** How long writes pause if the leader's region fails; undefined without a leader. */
+export function describeFailoverTime({ cluster }: RunConfig): string | undefined {
+  const { controller } = cluster;
+  if (controller !== undefined)
+    return `about ${formatShortDuration(after(silenceLimitOf(controller), controller.promotionTime ?? ZERO))}`;
+  const timeout = electionTimeoutOf(cluster);
+  return timeout && `${formatShortDuration(timeout.min)} or more`;
+}
+
+/** True if the other regions may carry on without a write that was acknowledged in `region`, where the leader is. */
+export function mayLoseWrites({ cluster }: RunConfig, { replicas }: Region): boolean {
+  if (hasLeader(cluster)) return !keepsWritesOnFailover(cluster);
+  return usesRegionalQuorums(cluster) || replicasToAcknowledge(cluster) <= replicas.length;
+}
+
+/** Sentences about the regions that may fail, and about the election if the leader's region fails. */
+export function describeRegionOutages(config: RunConfig): string {
+  const { regions, controller } = config.cluster;
+  const timeout = electionTimeoutOf(config.cluster);
+  const spare = regions.filter((region) => survivesRegionOutage(config, region));
+  const needed = regions.filter((region) => !spare.includes(region));
+  const names = (some: readonly Region[]) => some.map(({ name }) => name);
+  const home = regions.find(({ replicas }) => replicas.includes(leaderOf(config)));
+  const sentences: string[] = [];
+  if (spare.length > 0) {
+    const who = spare.length === 1 ? formatList(names(spare)) : `Any one of ${formatList(names(spare))}`;
+    sentences.push(`${who} can fail without stopping writes${controller ? " for good" : ""}.`);
+  }
+  if (needed.length > 0) sentences.push(`Without ${formatList(names(needed), "or")}, no write can be acknowledged.`);
+  if (home !== undefined && spare.includes(home) && timeout !== undefined) {
+    sentences.push(
+      `If ${home.name} fails, a new leader must be elected first. The election starts ${describeDuration(timeout.min)} to ${describeDuration(timeout.max)} later.`,
+    );
+  }
+  if (home !== undefined && spare.includes(home) && mayLoseWrites(config, home))
+    sentences.push(`Recent writes may be lost if ${home.name} fails.`);
+  if (controller !== undefined) {
+    const { zones } = listSinglePointsOfFailure(config);
+    const place =
+      controller.members === undefined
+        ? "is outside the regions"
+        : zones.length === 0
+          ? "keeps its majority without any one region"
+          : `loses its majority without ${formatList(zones, "or")}`;
+    sentences.push(
+      `The controller ${place}, and gives up on a silent replica after ${describeDuration(silenceLimitOf(controller))}.`,
+    );
+    if (controller.client === "sticky")
+      sentences.push("Sticky clients stay with a silent leader, even after a failover.");
+  }
+  return sentences.join(" ");
+}

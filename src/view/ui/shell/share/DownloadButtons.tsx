@@ -1,0 +1,85 @@
+/** Saves the run as a scenario file, or the open view as an image. */
+import { Download, Image as Picture } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import { errorMessage } from "../../../../base/formatText.ts";
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
+import { describeQuorumSettings } from "../../../narration/quorumSettingsText.ts";
+import type { Caption } from "../../files/imageExport/caption.ts";
+import { buildExportFileName, runToScenarioText } from "../../files/scenarios/scenarioFiles.ts";
+import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { download } from "../../shared/controls/download.ts";
+import { FieldError } from "../../shared/controls/Field.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useDiagramLag } from "../../shared/hooks/diagramLag.ts";
+import { getCurrentStory } from "../../shared/hooks/shownStory.ts";
+import { buildBuiltInQuery } from "./shareTarget.ts";
+
+const FORMATS = ["json", "svg", "png"] as const;
+type Format = (typeof FORMATS)[number];
+
+/** Builds the caption of an exported image. A `file:` URL is left out, because nobody else could open it. */
+function buildCaption({ store }: AppServices, { inputs, place }: RunContent, page: string): Caption {
+  const { lesson, config, picture } = store.getState();
+  // Compare shows other runs, of which the story would not be true.
+  const story = picture === "compare" ? undefined : getCurrentStory(store.getState());
+  return {
+    headline: story?.sentence ?? lesson?.title ?? "",
+    words: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${buildBuiltInQuery(lesson) ?? ""}`],
+    facts: [
+      `Replicascope, seed ${inputs.config.seed}, ${formatClock(place.at)}, run ${place.hash ?? ""}`,
+      config === undefined ? "" : describeQuorumSettings(config.cluster),
+      lesson === undefined || story === undefined ? "" : `“${lesson.title}”`,
+    ],
+  };
+}
+
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
+}
+
+export function DownloadButtons({
+  content,
+  page,
+}: {
+  readonly content: RunContent;
+  readonly page: string;
+}): ReactElement {
+  const services = useServices();
+  const title = useView((state) => state.lesson?.title) ?? "";
+  // A notice would appear behind the dialog.
+  const [problem, setProblem] = useState<string>();
+  // An outdated diagram would not match the time and the run hash in its caption.
+  const isOutdated = useDiagramLag() !== "none";
+  const createFile = async (format: Format): Promise<Blob> => {
+    if (format === "json") return new Blob([runToScenarioText(content, title)], { type: "application/json" });
+    const { exportImage } = await import("../../files/imageExport/exportImage.ts");
+    return exportImage(format, buildCaption(services, content, page));
+  };
+  const save = async (format: Format): Promise<void> => {
+    setProblem(undefined);
+    try {
+      download(buildExportFileName(content, content.place.at, format), await createFile(format));
+    } catch (error) {
+      setProblem(`The file was not saved. ${errorMessage(error)}`);
+    }
+  };
+  return (
+    <div className="rows starts">
+      <div className="row wrap">
+        {FORMATS.map((format) => (
+          <Button key={format} {...ariaButtonProps(format === "json" || !isOutdated, () => void save(format))}>
+            {format === "json" ? <Download size={16} aria-hidden="true" /> : <Picture size={16} aria-hidden="true" />}
+            {format === "json" ? "File" : "Image"} ({format.toUpperCase()})
+          </Button>
+        ))}
+      </div>
+      {problem === undefined ? null : (
+        <div ref={reveal}>
+          <FieldError>{problem}</FieldError>
+        </div>
+      )}
+    </div>
+  );
+}

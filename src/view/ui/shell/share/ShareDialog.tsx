@@ -1,0 +1,177 @@
+import "./share.css";
+import { useEffect, useState } from "react";
+import { errorMessage } from "../../../../base/formatText.ts";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { linkFragment } from "../../../../data/link/link.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
+import { roundTripsExactly } from "../../../../data/link/runDocument.ts";
+import { contentToShare } from "../../../../data/link/sharing.ts";
+import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { getLecturerToken } from "../../../storage/lecturerToken.ts";
+import { toEmbedUrl } from "../../shared/browser/embedUrl.ts";
+import { getPageUrl } from "../../shared/browser/pageUrl.ts";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { MAX_QR_URL_LENGTH } from "../../shared/controls/encodeQrCode.ts";
+import { LinkField } from "../../shared/controls/LinkField.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { DownloadButtons } from "./DownloadButtons.tsx";
+import { pauseAndCaptureRun } from "./runContent.ts";
+import { ShareQrCode } from "./ShareQrCode.tsx";
+import { ShellCommand } from "./ShellCommand.tsx";
+import { chooseShareTarget } from "./shareTarget.ts";
+
+const HTML_ENTITIES: Readonly<Record<string, string>> = { "&": "&amp;", '"': "&quot;", "<": "&lt;", ">": "&gt;" };
+
+function escapeHtml(text: string): string {
+  return text.replace(/[&"<>]/g, (sign) => HTML_ENTITIES[sign] ?? sign);
+}
+
+/** Returns an iframe tag that embeds the run or lesson at `address`. */
+export function buildEmbedHtml(address: string, title: string): string {
+  const source = escapeHtml(toEmbedUrl(address));
+  return `<iframe src="${source}" title="${escapeHtml(title)}" width="800" height="450" loading="lazy" style="border: 0"></iframe>`;
+}
+
+interface EmbedFieldProps {
+  readonly address: string;
+  readonly title: string | undefined;
+  readonly opens: string;
+}
+
+function EmbedField({ address, title, opens }: EmbedFieldProps) {
+  return (
+    <LinkField
+      label="Embed in your own page (HTML)"
+      address={buildEmbedHtml(address, title === undefined ? "Replicascope" : `Replicascope: ${title}`)}
+      note={`An 800×450 player with the cluster and its headline. It opens ${opens}.`}
+      what="text"
+      copies="Copy HTML"
+      isMain={false}
+    />
+  );
+}
+
+/** Warns that recipients also need the file of imported vectors. */
+function VectorNote({ content }: { readonly content: RunContent }) {
+  const { dataset } = content.inputs.config.workload;
+  if (!isImportedDataset(dataset)) return null;
+  return (
+    <p className="note">
+      The link and the file do not include your vectors, so send {dataset.file} too. The page asks for it, and the
+      command line looks for it next to the scenario.
+    </p>
+  );
+}
+
+/** Says how to start a class session, or how to use the one that is running. */
+function ClassSessionNote() {
+  if (getLecturerToken() !== undefined) {
+    return <p className="note">Students can answer by phone. Press F to present, then S to show the join code.</p>;
+  }
+  return (
+    <p className="note">
+      To let students answer by phone, start a class session with{" "}
+      <ShellCommand>npx --no-install replicascope --share</ShellCommand>.
+    </p>
+  );
+}
+
+interface Shared {
+  readonly content: RunContent;
+  /** The part of the link from "#" on. */
+  readonly fragment: string;
+}
+
+/** The open run as it is shared, or the reason why that is impossible. */
+type Sharing = Shared | { readonly problem: string };
+
+/** Pauses the run while the dialog is open and serializes it. Starts again if the run is replaced. */
+function useShareableRun(): Sharing | undefined {
+  const services = useServices();
+  const runId = useView((state) => state.runId);
+  const [last, setLast] = useState<{ readonly of: typeof runId; readonly sharing: Sharing }>();
+  useEffect(() => {
+    const setSharing = (sharing: Sharing) => setLast({ of: runId, sharing });
+    let plays = false;
+    let isOver = false;
+    const prepare = async () => {
+      const { content, wasPlaying } = await pauseAndCaptureRun(services);
+      plays = wasPlaying;
+      if (isOver) {
+        if (plays) await services.session.play();
+        return;
+      }
+      // The link opens a paused run.
+      const resting = contentToShare({ ...content, playing: false });
+      if (!roundTripsExactly(resting)) throw new Error("Part of this run cannot be exported exactly.");
+      setSharing({ content: resting, fragment: `#${linkFragment(resting)}` });
+    };
+    prepare().catch((error: unknown) => {
+      if (!isOver) setSharing({ problem: errorMessage(error) });
+    });
+    return () => {
+      isOver = true;
+      if (plays) void services.session.play();
+    };
+  }, [services, runId]);
+  return last?.of === runId ? last.sharing : undefined;
+}
+
+/** Shares the run at its current time as a link, iframe, QR code, file or image. */
+export default function ShareDialog() {
+  const shared = useShareableRun();
+  const lesson = useView((state) => state.lesson);
+  const isOpening = useView((state) => state.opening !== undefined);
+  const [page, setPage] = useState(getPageUrl);
+  if (shared === undefined || "problem" in shared) {
+    const waiting = isOpening
+      ? "This run is still loading. The link will appear when it is ready."
+      : "Creating the link…";
+    return (
+      <DialogFrame title="Share this moment">
+        <p role="status">{shared === undefined ? waiting : `This run cannot be shared: ${shared.problem}`}</p>
+      </DialogFrame>
+    );
+  }
+  const { content, fragment } = shared;
+  const framed = chooseShareTarget(fragment, lesson);
+  const isFile = new URL(page).protocol === "file:";
+  const forPhones = chooseShareTarget(fragment, lesson, MAX_QR_URL_LENGTH - page.length);
+  return (
+    <DialogFrame
+      title="Share this moment"
+      description={`The link${framed.isLesson ? " to this moment" : ""} opens the run exactly as it is at ${formatClock(content.place.at)}, ready to continue.`}
+      wide
+    >
+      {framed.isLesson ? (
+        <LinkField
+          address={`${page}${framed.rest}`}
+          label={`Link to the ${lesson?.puzzle === undefined ? "lesson" : "puzzle"}`}
+          note={`It opens ${framed.opens}.`}
+        />
+      ) : null}
+      <LinkField
+        address={`${page}${fragment}`}
+        label={framed.isLesson ? "Link to this moment" : "Link"}
+        note={isFile ? "This page is a local file, so the link only works on this computer." : undefined}
+        isMain={!framed.isLesson}
+      />
+      {isFile ? null : <EmbedField address={`${page}${framed.rest}`} title={lesson?.title} opens={framed.opens} />}
+      <div className="columns rows gap-4 tops">
+        <ShareQrCode page={page} onPage={setPage} target={forPhones} />
+        <div className="rows starts">
+          <p className="note">
+            Run hash <span className="breaks mono">{content.place.hash}</span>
+          </p>
+          <DownloadButtons content={content} page={page} />
+          <ClassSessionNote />
+          <p className="note">
+            The file is a scenario. Drop it on this page, or reproduce the same run hash without a browser using{" "}
+            <ShellCommand>npm run -s sim -- file.json</ShellCommand>.
+          </p>
+          <VectorNote content={content} />
+        </div>
+      </div>
+    </DialogFrame>
+  );
+}

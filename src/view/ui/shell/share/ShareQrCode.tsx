@@ -1,0 +1,152 @@
+import { Dialog } from "@base-ui/react/dialog";
+import { Maximize, X } from "lucide-react";
+import { useEffect, useMemo, useRef, useState } from "react";
+import { enterFullscreen } from "../../shared/actions/fullscreen.ts";
+import { getPageUrl, isReachableByOthers } from "../../shared/browser/pageUrl.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { encodeQrCode, MAX_QR_URL_LENGTH, type QrCodeShape } from "../../shared/controls/encodeQrCode.ts";
+import { InputField } from "../../shared/controls/InputField.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { QrCode } from "../../shared/controls/QrCode.tsx";
+import { leaveFullscreen, onFullscreenExit } from "../../teaching/presenter/presentationLifecycle.ts";
+import { ShellCommand } from "./ShellCommand.tsx";
+import { parsePublicUrl, type ShareTarget } from "./shareTarget.ts";
+
+const MAX_DISPLAYED_URL_LENGTH = 100;
+
+interface CodeProps {
+  readonly code: QrCodeShape;
+  readonly address: string;
+}
+
+/** The QR code on the whole screen, which also closes when the browser leaves its full-screen mode. */
+function FullscreenCode({ code, address, onClose }: CodeProps & { readonly onClose: () => void }) {
+  useEffect(() => {
+    const hadScreen = document.fullscreenElement != null;
+    if (!hadScreen) enterFullscreen();
+    const stop = onFullscreenExit(onClose);
+    return () => {
+      stop();
+      if (!hadScreen) void leaveFullscreen();
+    };
+  }, [onClose]);
+  return (
+    <Dialog.Popup className="share-screen centre rows gap-0" aria-label="The link as a QR code, full screen">
+      <QrCode code={code} name="The link as a QR code" className="wide tall" />
+      {address.length > MAX_DISPLAYED_URL_LENGTH ? null : (
+        // The address is as large as possible on one line.
+        <p className="mono" style={{ fontSize: `min(5dvh, ${150 / address.length}vw)` }}>
+          {address}
+        </p>
+      )}
+      <Dialog.Close className="button share-screen-close" data-kind="icon" aria-label="Close the QR code">
+        <X size={20} aria-hidden="true" />
+      </Dialog.Close>
+    </Dialog.Popup>
+  );
+}
+
+/** Shows the QR code with a button to enlarge it. `takesFocus` is true when it replaces the focused URL form. */
+function Code({ code, address, takesFocus }: CodeProps & { readonly takesFocus: boolean }) {
+  const [isOpen, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (takesFocus) button.current?.focus();
+  }, [takesFocus]);
+  const [close] = useState(() => () => setOpen(false));
+  return (
+    <Dialog.Root open={isOpen} onOpenChange={setOpen}>
+      <QrCode code={code} name="The link as a QR code" className="frame wide" />
+      <Dialog.Trigger className="button" ref={button}>
+        <Maximize size={16} aria-hidden="true" />
+        Show full screen
+      </Dialog.Trigger>
+      <Dialog.Portal>
+        <FullscreenCode code={code} address={address} onClose={close} />
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage">) {
+  const [typed, setTyped] = useState("");
+  const [problem, setProblem] = useState<string>();
+  return (
+    <form
+      className="rows"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        const found = parsePublicUrl(typed);
+        if ("problem" in found) setProblem(found.problem);
+        else onPage(found.page);
+      }}
+    >
+      <p>
+        Phones cannot reach {new URL(page).host || "a file on this computer"}. Serve the page on your local network with{" "}
+        <ShellCommand>npx --no-install replicascope --share</ShellCommand> or{" "}
+        <ShellCommand>npm start -- --host</ShellCommand>, then enter the network address that the command prints.
+      </p>
+      <InputField
+        label="Network address of this page"
+        problem={problem}
+        inputMode="url"
+        spellCheck={false}
+        placeholder="http://192.168.1.20:4173/"
+        value={typed}
+        onText={(text) => {
+          setTyped(text);
+          setProblem(undefined);
+        }}
+      />
+      <Button type="submit" className="at-start">
+        Create QR code
+      </Button>
+    </form>
+  );
+}
+
+interface ShareQrCodeProps {
+  readonly page: string;
+  readonly onPage: (page: string) => void;
+  readonly target: ShareTarget;
+}
+
+/** Shows a QR code that opens `target` at the URL `page`, or advice if that URL is unreachable or too long. */
+export function ShareQrCode({ page, onPage, target }: ShareQrCodeProps) {
+  const address = `${page}${target.rest}`;
+  const code = useMemo(() => encodeQrCode(address), [address]);
+  const isTyped = page !== getPageUrl();
+  if (!isReachableByOthers(page)) {
+    return (
+      <div className="rows">
+        <PublicUrlForm page={page} onPage={onPage} />
+      </div>
+    );
+  }
+  if (code === undefined) {
+    return (
+      <div className="rows">
+        <p>
+          This link is too long for a QR code. It has {address.length} characters, and a phone can only scan{" "}
+          {MAX_QR_URL_LENGTH} from the back of a room.
+        </p>
+        <ul className="points rows gap-1">
+          <li>Send the file instead. Students open it with Menu › Run › Save or open.</li>
+          <li>Shorten the run by using fewer actions or branches.</li>
+          <li>
+            Share a built-in lesson, which has a short link such as{" "}
+            <span className="breaks mono">?lesson=who-leads</span>.
+          </li>
+        </ul>
+      </div>
+    );
+  }
+  return (
+    <div className="rows">
+      <Code code={code} address={address} takesFocus={isTyped} />
+      <p className="note">The code opens {target.opens}.</p>
+      {isTyped ? <LinkButton onPress={() => onPage(getPageUrl())}>Use another address</LinkButton> : null}
+    </div>
+  );
+}

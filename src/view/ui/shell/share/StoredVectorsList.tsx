@@ -1,0 +1,52 @@
+import { useEffect, useState } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import type { VectorTableMetadata } from "../../../storage/vectorStorage.ts";
+import { formatCount } from "../../../store/format.ts";
+import { dropStoredVectors, listStoredVectors } from "../../files/importVectors/storedVectors.ts";
+import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
+import { Section } from "../../shared/controls/Section.tsx";
+
+interface VectorsItemProps {
+  readonly vectors: VectorTableMetadata;
+  readonly onDelete: () => void;
+}
+
+function VectorsItem({ vectors, onDelete }: VectorsItemProps) {
+  const { file, rows, dimension, savedAt } = vectors;
+  const when = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+  return (
+    <li className="row wrap apart line-below pad-y-2">
+      <div className="spreads narrow">
+        <p className="strong breaks">{file}</p>
+        <p className="note">
+          {plural(rows, "row")}, {formatCount(dimension)} dimensions, saved {when}
+        </p>
+      </div>
+      <DeleteButton what={`the vectors from ${file}`} onDelete={onDelete} />
+    </li>
+  );
+}
+
+/** Lists the imported vector files saved in this browser, with buttons to delete them. */
+export function StoredVectorsList() {
+  const [kept, setKept] = useState<readonly VectorTableMetadata[]>([]);
+  const refresh = () => void listStoredVectors().then(setKept);
+  useEffect(refresh, []);
+  if (kept.length === 0) return null;
+  return (
+    <Section title="Imported vectors">
+      <p className="note">
+        These are stored in this browser. If you delete them, runs that use them will ask for the file again.
+      </p>
+      <ul className="line-above" aria-label="Imported vectors">
+        {kept.map((vectors) => (
+          <VectorsItem
+            key={vectors.digest}
+            vectors={vectors}
+            onDelete={() => void dropStoredVectors(vectors.digest).then(refresh)}
+          />
+        ))}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,281 @@
+/**
+ * Opens the page's first run from a share link, the query string or the tab's autosave, and then follows changes to the
+ * URL.
+ */
+
+import { errorMessage } from "../../../../base/formatText.ts";
+import { SerialQueue } from "../../../../base/serialQueue.ts";
+import { LINK_PREFIX, readLink } from "../../../../data/link/link.ts";
+import type { LinkResult, RunContent } from "../../../../data/link/runContent.ts";
+import { parseRunDocument } from "../../../../data/link/runDocument.ts";
+import { contentFromLink } from "../../../../data/link/sharing.ts";
+import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { RunStorage } from "../../../storage/runStorage.ts";
+import { getHistoryAutosaveId, getPreviousAutosaveId } from "../../../storage/tabId.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
+import { checkDisplayLimits } from "../../files/scenarios/scenarioFiles.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { announceSimplerLayout } from "../../shared/browser/panelPreferences.ts";
+import { listParamsExceptView } from "../../shared/browser/viewAddress.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import type { LoadedLesson } from "../../teaching/lessons/builtInLessons.ts";
+import { followLecture, restoreFollowedLecture } from "../../teaching/lessons/followedLecture.ts";
+import { playLesson, resumeOpenLesson } from "../../teaching/lessons/lessonPlayback.ts";
+import { deserializeLesson } from "../../teaching/lessons/lessonSerialization.ts";
+import { resumePresenting } from "../../teaching/presenter/presentationLifecycle.ts";
+import { loadInterruptedLecture } from "../../teaching/presenter/savedLecture.ts";
+import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
+import { installFileDrop } from "./openFile.ts";
+import { openSavedRun } from "./openSavedRun.ts";
+import { isDrillLink, openDrillLink, openWithRequestedView } from "./requestedView.ts";
+import { describeSharedRun, openRunContent } from "./runContent.ts";
+import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
+import { openFromUrlQuery, parseUrlQuery, type RequestedRun, resolveRequestedRun } from "./urlQuery.ts";
+import "./dropping.css";
+
+type PageLocation = Pick<Location, "hash" | "search" | "pathname">;
+
+/** A link to a drill requests no run, so it counts as no fragment. */
+function getFragment({ hash }: PageLocation): string {
+  return isDrillLink(hash) ? "" : hash.replace(/^#/, "");
+}
+
+function parseLink(fragment: string): LinkResult {
+  const read = readLink(fragment);
+  if (!read.ok) return read;
+  const { inputs, branches } = read.content;
+  const [problem] = [inputs, ...branches.map((branch) => branch.inputs)].flatMap(
+    (one) => checkDisplayLimits(one) ?? [],
+  );
+  return problem === undefined
+    ? { ok: true, content: contentFromLink(read.content) }
+    : { ok: false, fault: "senseless", problem: `The link cannot be opened: ${problem}` };
+}
+
+/**
+ * Opens the run or lesson of a link. With `isNew`, undo can restore the run that was open. Returns false if that fails,
+ * or if the run needs vectors first.
+ */
+async function openLink(services: AppServices, fragment: string, isNew: boolean): Promise<boolean> {
+  const read = parseLink(fragment);
+  const again = async () => {
+    await openLink(services, fragment, isNew);
+  };
+  if (!read.ok) {
+    if (read.wanted === undefined) services.store.getState().notify(read.problem);
+    else await openWithVectors(services, { by: "This link", data: read.wanted, goOn: again });
+    return false;
+  }
+  const lesson = deserializeLesson(read.content, "link");
+  if (lesson !== undefined) {
+    await playLesson(services, lesson);
+    return true;
+  }
+  const opened = await notifyOnError(services, () => openRunContent(services, read.content, isNew));
+  if (opened?.isOpen !== true) return false;
+  if (read.content.puzzle !== undefined) return true;
+  services.store.getState().notify(describeSharedRun(read.content, opened), isNew ? "undo" : undefined);
+  return true;
+}
+
+async function resumeAutosave(services: AppServices, former: string, address: PageLocation): Promise<void> {
+  const fragment = getFragment(address);
+  const saver = await getRunSaver(services, true).catch(() => undefined);
+  try {
+    const run = await saver?.runs.get(former);
+    if (saver !== undefined && run !== undefined) await openSavedRun(services, saver, run, false);
+    // The page was loaded again before the run of its link or query was saved.
+    else if (fragment !== "") await openLink(services, fragment, false);
+    else await openFromUrlQuery(services, address.search);
+  } catch (error) {
+    services.store.getState().notify(`Your previous run could not be restored: ${errorMessage(error)}`);
+    // The run that stays open must not overwrite the previous autosave.
+    await saver?.renew();
+  }
+}
+
+/** Where the first run comes from. "former" is the tab's autosave, and undefined is the default run. */
+type RunSource = "link" | "lecture" | "query" | "former" | undefined;
+
+function detectRunSource(address: PageLocation): RunSource {
+  if (getFragment(address) !== "" && !(isLinkOpened() && getHistoryAutosaveId() !== undefined)) return "link";
+  if (!isEmbedded(address.search) && loadInterruptedLecture()?.place != null) return "lecture";
+  const former = getPreviousAutosaveId();
+  // A query counts only on the first visit. After a reload or the back button, the autosave of this entry in the
+  // browser's history continues.
+  if (listParamsExceptView(address.search).length > 0 && getHistoryAutosaveId() === undefined) return "query";
+  return former === undefined ? undefined : "former";
+}
+
+/** A run that can open directly at startup. {@link openRequestedContent} handles everything else, including errors. */
+export type InitialRun =
+  | { readonly kind: "link" | "former"; readonly content: RunContent }
+  | { readonly kind: "query"; readonly asked: RequestedRun }
+  | { readonly kind: "chapter"; readonly lesson: LoadedLesson; readonly lectureName: string | undefined };
+
+async function loadAutosave(): Promise<RunContent | undefined> {
+  const former = getPreviousAutosaveId();
+  if (former === undefined) return undefined;
+  const runs = await RunStorage.open();
+  try {
+    const kept = await runs.get(former);
+    const read = kept === undefined ? undefined : parseRunDocument(kept.text);
+    return read?.ok === true ? read.content : undefined;
+  } finally {
+    runs.close();
+  }
+}
+
+/** Returns undefined for the default run, and for any request that cannot be opened directly. */
+export async function resolveInitialRun(address: PageLocation): Promise<InitialRun | undefined> {
+  const kind = detectRunSource(address);
+  try {
+    if (kind === "query") {
+      const request = parseUrlQuery(address.search);
+      if (request?.kind === "chapter") return request;
+      const asked = await resolveRequestedRun(request);
+      return asked && { kind, asked };
+    }
+    if (kind === "former") {
+      const content = await loadAutosave();
+      return content && { kind, content };
+    }
+    const read = kind === "link" ? parseLink(getFragment(address)) : undefined;
+    // A lesson with questions starts only after the page has loaded.
+    return read?.ok === true && read.content.chapter === undefined
+      ? { kind: "link", content: read.content }
+      : undefined;
+  } catch {
+    // The page reads the address again later, and then shows the error.
+    return undefined;
+  }
+}
+
+export function getInitialRunInputs(first: InitialRun): RunInputs {
+  if (first.kind === "chapter") return first.lesson.inputs;
+  return first.kind === "query" ? first.asked.run.inputs : first.content.inputs;
+}
+
+/** Advances the first run to its starting time. Returns false if the user cancels. */
+async function goOnWith(services: AppServices, first: InitialRun): Promise<boolean> {
+  const { session, store } = services;
+  if (first.kind === "chapter") {
+    followLecture(services, first.lectureName);
+    // The run of the lesson is already open.
+    await resumeOpenLesson(services, first.lesson);
+    return true;
+  }
+  if (first.kind !== "query") {
+    const opened = await openRunContent(services, first.content, false);
+    const isNews = first.kind === "link" && !(isEmbedded(location.search) && opened.hash === "same");
+    if (opened.isOpen && isNews && first.content.puzzle === undefined)
+      store.getState().notify(describeSharedRun(first.content, opened));
+    return opened.isOpen;
+  }
+  const { run, notice, warning } = first.asked;
+  if (!(await session.open(run.inputs, run.at))) return false;
+  store.setState({ lesson: run.lesson, hidesLesson: false });
+  if (run.lesson !== undefined) await session.setPlaybackRate(run.lesson.speed);
+  if (isPuzzleOpen(store.getState())) return true;
+  await session.play();
+  // An embedded run needs no notice, because the host page explains it.
+  if (isEmbedded(location.search)) return true;
+  if (warning === undefined) store.getState().notify(notice);
+  else store.getState().notifyToStay(warning);
+  return true;
+}
+
+/** Falls back to `openDefault` if opening fails or is cancelled. */
+export async function openInitialRun(
+  services: AppServices,
+  first: InitialRun,
+  openDefault: () => Promise<void>,
+): Promise<void> {
+  restoreFollowedLecture(services);
+  const saver = isEmbedded(location.search)
+    ? undefined
+    : getRunSaver(services, first.kind === "former").catch(() => undefined);
+  const open = () => notifyOnError(services, () => goOnWith(services, first));
+  await openWithRequestedView(services, async () => {
+    if ((await openAndTrackLink(services.store, open)) === true) return;
+    if (first.kind === "former") await (await saver)?.renew();
+    await openDefault();
+  });
+}
+
+/** Replaces the default run with whatever the URL or autosave requests. Errors appear as notices. */
+export async function openRequestedContent(services: AppServices, address: PageLocation): Promise<void> {
+  restoreFollowedLecture(services);
+  // The source is read before the link is marked as opened.
+  const kind = detectRunSource(address);
+  const open = () => notifyOnError(services, () => openFromSource(services, address, kind));
+  await openWithRequestedView(services, () => openAndTrackLink(services.store, open));
+}
+
+async function openFromSource(services: AppServices, address: PageLocation, kind: RunSource): Promise<void> {
+  if (kind === "former") return resumeAutosave(services, getPreviousAutosaveId() ?? "", address);
+  if (!isEmbedded(address.search)) void getRunSaver(services, kind === "lecture").catch(() => undefined);
+  if (kind === "lecture") return resumePresenting(services);
+  if (kind === "link") await openLink(services, getFragment(address), false);
+  else if (kind === "query") await openFromUrlQuery(services, address.search);
+}
+
+/** Opens a link pasted into the address bar. The previous run stays with the previous history entry. */
+async function followLink(services: AppServices, saver: RunSaver | undefined): Promise<void> {
+  const open = async () => {
+    const fragment = getFragment(location);
+    if (!fragment.startsWith(LINK_PREFIX) || isLinkOpened()) return;
+    await openAndTrackLink(services.store, async () => {
+      await saver?.renew();
+      await openLink(services, fragment, true);
+    });
+  };
+  await saver?.autosave();
+  await (saver === undefined ? open() : saver.whileOpening(open));
+}
+
+/** Opens the run that belongs to the current history entry, after Back or Forward. */
+async function returnToEntry(services: AppServices, saver: RunSaver): Promise<void> {
+  // The browser is already at another entry, so this autosave belongs to the previous one.
+  await saver.autosave();
+  const id = getHistoryAutosaveId();
+  if (id === undefined || id === saver.tab) return;
+  const run = await saver.runs.get(id);
+  if (run === undefined) throw new Error("That page’s run is no longer saved.");
+  await saver.whileOpening(async () => {
+    // The browser may be at another entry by now, which the next call handles.
+    if (getHistoryAutosaveId() !== id) return;
+    saver.goOnWith(id);
+    await openSavedRun(services, saver, run, false);
+  });
+}
+
+/** Starts autosaving, and handles pasted links, history navigation and dropped files. Does nothing in an iframe. */
+export async function startAutosaveAndNavigation(services: AppServices): Promise<void> {
+  if (isEmbedded(location.search)) return;
+  installFileDrop(services);
+  const saver = await getRunSaver(services).catch((error: unknown) => {
+    const { notify } = services.store.getState();
+    notify(describeStorageUnavailable(error));
+    return undefined;
+  });
+  // Each queued task reads the current history entry when it runs, so the last navigation wins.
+  const queue = new SerialQueue();
+  const next = (go: () => Promise<void>) => void queue.take(() => notifyOnError(services, go));
+  const onHashChange = (): void => {
+    dropOutdatedLink();
+    if (isDrillLink(location.hash)) openDrillLink(services);
+    if (getFragment(location).startsWith(LINK_PREFIX) && !isLinkOpened()) next(() => followLink(services, saver));
+  };
+  // A link that was pasted during startup had no listener.
+  onHashChange();
+  addEventListener("hashchange", onHashChange);
+  addEventListener("popstate", () => {
+    if (saver !== undefined && getHistoryAutosaveId() !== undefined) next(() => returnToEntry(services, saver));
+  });
+  if (saver === undefined) return;
+  await notifyOnError(services, () => announceSimplerLayout(services.store, saver.runs));
+  saver.start();
+}

@@ -1,0 +1,63 @@
+/** Opens files that the user picks or drops. */
+
+import { detectUnsupportedFormat } from "../../../../data/readers/unsupportedFormats.ts";
+import { decodeTextFile } from "../../../../data/scenarios/fileText.ts";
+import { SCENARIO_FORMAT } from "../../../../data/scenarios/schema.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { MAX_SCENARIO_BYTES } from "../../files/scenarios/scenarioFiles.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { openScenario } from "../../teaching/lessons/openScenario.ts";
+
+/** Matches a scenario's `format` field, but not the same text escaped inside a string in a vector file. */
+const SCENARIO_FORMAT_PATTERN = new RegExp(String.raw`\bformat\b[^\\]{1,200}?${SCENARIO_FORMAT}`);
+
+/** True if the file is meant to be a scenario, in JSON or YAML. Removing NUL bytes makes this work for UTF-16 too. */
+function looksLikeScenario(bytes: Uint8Array): boolean {
+  const text = new TextDecoder("latin1").decode(bytes).replaceAll("\0", "");
+  return (/^\W*[{/#]/.test(text) || detectUnsupportedFormat(bytes) === "YAML") && SCENARIO_FORMAT_PATTERN.test(text);
+}
+
+/**
+ * Opens a file by its content, whatever its name. A scenario starts a new run, and anything else goes to the vector
+ * import dialog.
+ */
+export async function openFile(services: AppServices, file: File): Promise<void> {
+  await notifyOnError(services, async () => {
+    const { notify, openDialog, dialog } = services.store.getState();
+    const bytes = file.size <= MAX_SCENARIO_BYTES ? new Uint8Array(await file.arrayBuffer()) : undefined;
+    if (bytes === undefined || !looksLikeScenario(bytes)) {
+      const waiting = dialog?.kind === "load" ? dialog.request : undefined;
+      return openDialog({ kind: "load", request: { ...waiting, from: file } });
+    }
+    const text = decodeTextFile(bytes);
+    if (!text.ok) return notify(`“${file.name}” cannot be opened: ${text.problem}.`);
+    return openScenario(services, text.value, file.name);
+  });
+}
+
+/** Opens files dropped anywhere on the page. Returns a function that removes the listeners. */
+export function installFileDrop(services: AppServices): () => void {
+  const root = document.documentElement;
+  const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes("Files") === true;
+  const over = (event: DragEvent) => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    root.dataset.dropping = "";
+  };
+  const leave = (event: DragEvent) => {
+    if (event.relatedTarget === null) delete root.dataset.dropping;
+  };
+  const drop = (event: DragEvent) => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    delete root.dataset.dropping;
+    const file = event.dataTransfer?.files[0];
+    if (file !== undefined) void openFile(services, file);
+  };
+  const ending = new AbortController();
+  const { signal } = ending;
+  window.addEventListener("dragover", over, { signal });
+  window.addEventListener("dragleave", leave, { signal });
+  window.addEventListener("drop", drop, { signal });
+  return () => ending.abort();
+}

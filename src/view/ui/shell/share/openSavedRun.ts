@@ -1,0 +1,36 @@
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import type { StoredRunSummary } from "../../../storage/storedRun.ts";
+import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { openRunContent } from "./runContent.ts";
+import { MissingVectorsError, type RunSaver } from "./runSaver.ts";
+
+/** Opens a saved run. With `isNew`, it gets a new autosave and undo returns to the previous run. */
+export async function openSavedRun(
+  services: AppServices,
+  saver: RunSaver,
+  { id, name }: Pick<StoredRunSummary, "id" | "name">,
+  isNew: boolean,
+): Promise<void> {
+  const { notify } = services.store.getState();
+  try {
+    const content = await saver.read(id);
+    if (isNew) await saver.autosave();
+    const isOpen = await saver.whileOpening(async () => {
+      if (isNew) await saver.renew();
+      const opened = await openRunContent(services, content, isNew);
+      // The stored run must not be overwritten by the autosave of the run that stays open.
+      if (!opened.isOpen && !isNew) await saver.renew();
+      return opened.isOpen;
+    });
+    if (isOpen && isNew) notify(`Opened “${name}”. Your previous run was saved.`, "undo");
+  } catch (error) {
+    if (!(error instanceof MissingVectorsError)) throw error;
+    const goOn = async () => {
+      await notifyOnError(services, () => openSavedRun(services, saver, { id, name }, isNew));
+    };
+    const isOpened = await openWithVectors(services, { by: `“${name}”`, data: error.wanted, goOn });
+    // The stored run must not be overwritten either while a dialog asks for its vectors.
+    if (!isOpened && !isNew) await saver.renew();
+  }
+}

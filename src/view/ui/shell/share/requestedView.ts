@@ -1,0 +1,87 @@
+import { dropFragment } from "../../../storage/historyEntry.ts";
+import { loadShownDrill, saveShownDrill } from "../../../storage/shownDrill.ts";
+import { withViewOnTop, withViews } from "../../../store/openViews.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { getViewName, type MainViewName, VIEW_NAMES, VIEWS } from "../../../store/views.ts";
+import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
+import { getViewAction } from "../../shared/actions/mainViewActions.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { listAddressedViews, readEntryViews, VIEW_PARAM, writeViewAddress } from "../../shared/browser/viewAddress.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { waitForFreshFrame } from "./runContent.ts";
+
+export function isDrillLink(hash: string): boolean {
+  return hash.startsWith("#drill=");
+}
+
+/** The drill's view reads the link. The link is removed from the address, because the user may change the table. */
+export function openDrillLink({ store }: AppServices): void {
+  const drillLink = location.hash.slice(1);
+  saveShownDrill(drillLink);
+  dropFragment();
+  store.setState((state) => ({ ...withViewOnTop("drill", state), drillLink }));
+}
+
+/** The views to open, the oldest first, or the problem with the address. Undefined leaves the choice to the run. */
+function readRequest(): readonly MainViewName[] | string | undefined {
+  if (isDrillLink(location.hash)) return ["drill"];
+  const asked = new URLSearchParams(location.search).get(VIEW_PARAM);
+  const earlier = readEntryViews();
+  if (earlier !== undefined || asked === null) return earlier;
+  const name = VIEW_NAMES.find((known) => known === asked);
+  if (name === undefined) return `There is no view “${asked}”. Choose one of these: ${VIEW_NAMES.join(", ")}.`;
+  return name === "cluster" ? [] : [VIEWS[name].picture];
+}
+
+function whyNotOpened(picture: MainViewName, state: ViewState): string | undefined {
+  const action = getViewAction(getViewName(picture));
+  const reason = getUnavailableReason(action, state);
+  return reason && `“${action.name}” is unavailable. ${reason}`;
+}
+
+function showRequestedViews({ store }: AppServices, views: readonly MainViewName[]): void {
+  const state = store.getState();
+  const problems = views.map((picture) => whyNotOpened(picture, state));
+  store.setState(
+    withViews(
+      views.filter((_, index) => problems[index] === undefined),
+      state,
+    ),
+  );
+  const problem = problems.at(-1);
+  if (problem !== undefined) state.notifyToStay(problem);
+}
+
+/** A drill's table with its own clusters need not wait for the run, which opens behind it. */
+function requestViews(services: AppServices, requestedViews: readonly MainViewName[]): void {
+  const { store } = services;
+  const hasDrill = requestedViews.includes("drill") && !isEmbedded();
+  const drillLink = hasDrill ? loadShownDrill() : undefined;
+  store.setState({ requestedViews, drillLink });
+  if (hasDrill && isDrillLink(location.hash)) openDrillLink(services);
+  else if (drillLink !== undefined && requestedViews.at(-1) === "drill")
+    store.setState((state) => withViews(requestedViews, state));
+}
+
+/** Opens the page's first run with `openRun`, and the requested view on it. Call this before the page mounts. */
+export async function openWithRequestedView(services: AppServices, openRun: () => Promise<unknown>): Promise<void> {
+  const { store, frames } = services;
+  const request = readRequest();
+  if (typeof request === "object") requestViews(services, request);
+  try {
+    await openRun();
+    if (request === undefined) return;
+    // Whether a view is available depends on the run, which reaches the store with its first frame.
+    await waitForFreshFrame(frames);
+    const { lesson, requestedViews = [], notifyToStay, picture } = store.getState();
+    if (typeof request === "string") notifyToStay(request);
+    else if (lesson?.chapter !== undefined) {
+      if (request.length > 0 && picture !== request.at(-1))
+        notifyToStay("A lesson opens in its own view. Use View to switch.");
+    } else if (requestedViews.length > 0 && lesson?.puzzle === undefined) showRequestedViews(services, requestedViews);
+  } finally {
+    store.setState({ requestedViews: undefined });
+  }
+  // Remove a view that was refused. A frame keeps it for "Open full page".
+  if (!isEmbedded()) writeViewAddress(listAddressedViews(store.getState()));
+}

@@ -1,0 +1,207 @@
+/** Captures the open run for links, files and autosaves, and reopens it at the same event with the same run hash. */
+
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { RunContent, SavedRunPosition } from "../../../../data/link/runContent.ts";
+import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import { type TotalEvents, totalEvents } from "../../../../model/protocol/session.ts";
+import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
+import { isDrillShown } from "../../../controllers/drillNavigation.ts";
+import { preemptRunChange, queueRunChange } from "../../../controllers/runChangeQueue.ts";
+import { FIRST_BRANCH } from "../../../store/branch.ts";
+import { whyViewUnavailable } from "../../../store/featureSupport.ts";
+import type { FrameSource } from "../../../store/frameSource.ts";
+import { withViews } from "../../../store/openViews.ts";
+import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
+import { isMainViewName } from "../../../store/views.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { resumeOpenLesson } from "../../teaching/lessons/lessonPlayback.ts";
+import { restoreSavedLesson } from "../../teaching/lessons/savedProgress.ts";
+import { deserializePuzzle } from "../../teaching/puzzle/puzzleLoading.ts";
+import { captureSelection, restoreSelection } from "./viewSelection.ts";
+
+function waitForFrame(frames: FrameSource, predicate: (frame: Frame) => boolean): Promise<Frame> {
+  return new Promise((resolve) => {
+    let isDone = false;
+    let stop: (() => void) | undefined;
+    stop = frames.subscribe((frame) => {
+      // Interpolated frames do not count.
+      if (isDone || frame !== frames.latest || !predicate(frame)) return;
+      isDone = true;
+      stop?.();
+      resolve(frame);
+    });
+    if (isDone) stop();
+  });
+}
+
+/** Waits for the second new frame, because the first may have been requested before this call. */
+export function waitForFreshFrame(frames: FrameSource): Promise<Frame> {
+  // Subscribing delivers the current frame first.
+  let older = frames.latest === undefined ? 1 : 2;
+  return waitForFrame(frames, () => {
+    older -= 1;
+    return older < 0;
+  });
+}
+
+function countEvents(frame: Frame): TotalEvents {
+  return totalEvents(
+    (frame.sharded?.shards ?? [frame]).reduce((sum, { counters }) => sum + counters.eventsProcessed, 0),
+  );
+}
+
+function getPosition(frame: Frame): SavedRunPosition {
+  return { at: frame.virtualNow, events: countEvents(frame), hash: frame.runHash };
+}
+
+/** Only a paused run is captured with its exact event count and run hash. */
+export async function captureOpenRun({ session, frames, store }: AppServices): Promise<RunContent> {
+  const { inputs, at } = await session.inputs();
+  const frame = frames.own;
+  const { playing, playbackRate, lesson, panel, picture, searchK, branches, currentBranch } = store.getState();
+  const selected = captureSelection(store.getState());
+  const stands = frame !== undefined && !frame.playing && frame.opening === undefined;
+  return {
+    inputs,
+    place: stands ? getPosition(frame) : { at, events: undefined, hash: undefined },
+    speed: frame?.playbackRate ?? playbackRate,
+    playing: frame?.playing ?? playing,
+    lesson: lesson?.name,
+    panel,
+    picture: picture === "stage" ? undefined : picture,
+    ...(selected === undefined ? {} : { selected }),
+    ...(searchK === undefined ? {} : { neighbours: searchK }),
+    branch: currentBranch.name === FIRST_BRANCH.name ? undefined : currentBranch.name,
+    branches: branches.map(({ name, inputs: kept, at: left }) => ({ name, inputs: kept, at: left })),
+  };
+}
+
+/** Waits for any run that is still opening, pauses it, and captures it. */
+export function pauseAndCaptureRun(services: AppServices): Promise<{
+  readonly content: RunContent;
+  readonly wasPlaying: boolean;
+}> {
+  const { session, frames } = services;
+  const seen = frames.latest;
+  return queueRunChange(services, async () => {
+    // Close any what-if preview, because it is the real run that is captured.
+    if (seen?.preview !== undefined) await session.showPreview(undefined).then(() => waitForFreshFrame(frames));
+    // After a wait, only a new frame tells if the run plays.
+    if (frames.latest !== seen) await waitForFreshFrame(frames);
+    const { playing } = await waitForFrame(frames, ({ opening }) => opening === undefined);
+    await session.pause();
+    await waitForFreshFrame(frames);
+    return { content: await captureOpenRun(services), wasPlaying: playing };
+  });
+}
+
+const panels: readonly PanelName[] = ["search", "shop", "write", "events", "settings"];
+
+function findBuiltInScenario(name: string | undefined): LoadedScenario | undefined {
+  const found = name === undefined ? undefined : loadBuiltInScenario(name);
+  return found?.ok === true ? builtInToLoadedScenario(found.value) : undefined;
+}
+
+/** Falls back to seeking by time if an older model counted events differently. */
+async function seekToExactEvent({ session, frames }: AppServices, { at, events }: SavedRunPosition): Promise<Frame> {
+  const frame = await waitForFrame(frames, ({ opening }) => opening === undefined);
+  if (events === undefined || countEvents(frame) >= events) return frame;
+  await session.seek({ totalEvents: totalEvents(events) });
+  const there = await waitForFrame(frames, (next) => countEvents(next) >= events);
+  if (there.virtualNow === at) return there;
+  await session.seek(at);
+  return waitForFrame(frames, ({ virtualNow }) => virtualNow === at);
+}
+
+/** The result of opening a run. `hash` tells if the run hash is the expected one. */
+interface OpenedRun {
+  readonly isOpen: boolean;
+  readonly hash: "same" | "other" | "unknown";
+}
+
+/** Opens a captured run at its exact position. With `isNew`, undo returns to the previous run. */
+export function openRunContent(services: AppServices, content: RunContent, isNew: boolean): Promise<OpenedRun> {
+  return preemptRunChange(services, () => openNow(services, content, isNew));
+}
+
+async function openNow(services: AppServices, content: RunContent, isNew: boolean): Promise<OpenedRun> {
+  const { session, frames, store } = services;
+  const { place, speed, reached = place.at } = content;
+  const { lesson: leftLesson } = store.getState();
+  const left = isNew ? await session.inputs() : undefined;
+  const wasPlaying = frames.latest?.playing ?? true;
+  await session.pause();
+  if (!(await session.open(content.inputs, reached))) {
+    if (wasPlaying) await session.play();
+    return { isOpen: false, hash: "unknown" };
+  }
+  await waitForFreshFrame(frames);
+  if (reached > place.at) {
+    await session.seek(place.at);
+    await waitForFreshFrame(frames);
+  }
+  const there = await seekToExactEvent(services, place);
+  if (left !== undefined) store.getState().rememberRun({ ...left, lesson: leftLesson });
+  restoreViewState(services, content);
+  await restoreView(services, content, isNew);
+  await session.setPlaybackRate(speed);
+  const kept = await restoreSavedLesson(content);
+  // A lesson controls how far its own run plays.
+  if (kept?.left !== undefined) await resumeOpenLesson(services, kept.lesson, kept.left);
+  else {
+    if (kept !== undefined) store.setState({ lesson: kept.lesson });
+    await (content.playing && content.puzzle === undefined ? session.play() : session.pause());
+  }
+  if (place.hash === undefined) return { isOpen: true, hash: "unknown" };
+  return { isOpen: true, hash: there.runHash === place.hash ? "same" : "other" };
+}
+
+/** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
+async function restoreView(
+  services: AppServices,
+  { picture, selected = {} }: RunContent,
+  isNew: boolean,
+): Promise<void> {
+  const { store } = services;
+  const view = isMainViewName(picture) && picture !== "drill" ? picture : "stage";
+  await restoreSelection(services, view, selected);
+  const state = store.getState();
+  // The tab's run may be restored behind the drill's table.
+  if (state.requestedViews !== undefined || (!isNew && isDrillShown(state))) return;
+  store.setState(withViews(whyViewUnavailable(state, view) === undefined ? [view] : [], state));
+}
+
+/** Restores the UI state saved with a run: its branches, scenario and panel. */
+function restoreViewState({ store }: AppServices, content: RunContent): void {
+  const { branchesMade, adoptBranches, leaveNotice } = store.getState();
+  const id = branchesMade + 1;
+  const branches = content.branches.map(({ name, inputs, at }, place) => ({ id: id + 1 + place, name, inputs, at }));
+  adoptBranches(branches, { id, name: content.branch ?? FIRST_BRANCH.name });
+  leaveNotice();
+  const panel = panels.find((known) => known === content.panel);
+  store.setState({
+    lesson: deserializePuzzle(content) ?? findBuiltInScenario(content.lesson),
+    hidesLesson: false,
+    lookBack: undefined,
+    ...(panel === undefined ? {} : { panel }),
+    searchK: content.neighbours,
+  });
+}
+
+/** The notice for a shared run. An older model is mentioned only if the run may be different now. */
+export function describeSharedRun({ inputs, place }: RunContent, { hash }: OpenedRun): string {
+  const where = `Opened a shared run at ${formatClock(place.at)}.`;
+  const { modelVersion } = inputs;
+  if (hash === "same") return `${where} It matches the original exactly.`;
+  if (modelVersion === MODEL_VERSION) {
+    if (hash === "unknown") return where;
+    return `${where} It does not match the original.`;
+  }
+  const made = `It was made with an older model (version ${modelVersion}, now ${MODEL_VERSION})`;
+  if (hash === "unknown") {
+    return `${where} ${made} and has no run hash, so it cannot be compared with the original.`;
+  }
+  return `${where} ${made} and now behaves differently, so its run hash has changed.`;
+}

@@ -1,0 +1,278 @@
+/**
+ * Autosaves the open run about once a second, and saves named runs. A run is never written under another run's autosave
+ * id, even while one is replacing the other.
+ */
+
+import { errorMessage } from "../../../../base/formatText.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
+import { parseRunDocument, serializeRunDocument } from "../../../../data/link/runDocument.ts";
+import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
+import type { RequiredDataset } from "../../../../model/protocol/dataset.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import { requestPersistentStorage } from "../../../storage/persistence.ts";
+import { RunStorage } from "../../../storage/runStorage.ts";
+import type { StoredRun, StoredRunKind, StoredRunSummary } from "../../../storage/storedRun.ts";
+import {
+  claimTabId,
+  createRandomId,
+  createTabIdStorage,
+  storeTabId,
+  type TabPlatform,
+} from "../../../storage/tabId.ts";
+import { dropStoredTrials } from "../../../storage/trialDatabase.ts";
+import { isLessonLoading } from "../../../store/lectureState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { dropOldestVectors } from "../../files/importVectors/storedVectors.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { attachLessonProgress } from "../../teaching/lessons/savedProgress.ts";
+import { captureOpenRun } from "./runContent.ts";
+
+export const AUTOSAVE_INTERVAL_MS = 900;
+
+function getAutosaveName({ store }: AppServices): string {
+  const { lesson, config } = store.getState();
+  return lesson?.title ?? `Seed ${config?.seed ?? 0}`;
+}
+
+export function describeStorageUnavailable(error: unknown): string {
+  return `This browser cannot save runs, so reloading will start over. Use Share to keep yours as a link or file. (${errorMessage(error)})`;
+}
+
+export interface RunSaverPlatform extends TabPlatform {
+  /** Requests persistent storage. Resolves to true if the browser grants it. */
+  readonly askToKeep: () => Promise<boolean>;
+}
+
+/** The browser APIs that saving depends on. Tests supply their own. */
+export function createBrowserPlatform(): RunSaverPlatform {
+  return {
+    askToKeep: requestPersistentStorage,
+    storage: createTabIdStorage(),
+    locks: globalThis.navigator?.locks,
+    freshId: createRandomId,
+  };
+}
+
+/** Thrown when a saved run needs a vector file that has not been imported. */
+export class MissingVectorsError extends Error {
+  override readonly name = "MissingVectorsError";
+  readonly wanted: RequiredDataset;
+
+  constructor(message: string, wanted: RequiredDataset) {
+    super(message);
+    this.wanted = wanted;
+  }
+}
+
+interface LastWritten {
+  readonly config: string;
+  readonly isTouched: boolean;
+  /** The run, unless it is a lesson. */
+  readonly own: StoredRun | undefined;
+}
+
+/** Backs up the run that a lesson replaces. There is only one such backup. */
+function createPreLessonBackup(run: StoredRun): StoredRun {
+  return { ...run, id: "before-lessons", kind: "named", name: `${run.name}, before the lessons` };
+}
+
+/** Manages this browser's saved runs and this tab's autosave. */
+export class RunSaver {
+  readonly runs: RunStorage;
+  readonly #services: AppServices;
+  readonly #platform: RunSaverPlatform;
+  /** Id of the autosave to which this tab writes the open run. */
+  #tab: string;
+  /** The last written text, so that a paused run is written only once. */
+  #written = "";
+  #last: LastWritten | undefined;
+  /** The frame and the view state at the start of the last autosave. */
+  #savedFrom: { readonly frame: Frame; readonly state: ViewState } | undefined;
+  /** The reason why the open run cannot be saved. */
+  #saveError: string | undefined;
+  /** The autosave in progress, if any. */
+  #writing: Promise<void> | undefined;
+  /** Number of runs that are being opened. Meanwhile the open run may not match the id of its autosave. */
+  #openings = 0;
+  #hasRequestedPersistence = false;
+  readonly #stopping = new AbortController();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  private constructor(services: AppServices, platform: RunSaverPlatform, runs: RunStorage, tab: string) {
+    this.#services = services;
+    this.#platform = platform;
+    this.runs = runs;
+    this.#tab = tab;
+  }
+
+  /** With `resume`, the tab continues its previous autosave. Otherwise it starts a new one. */
+  static async open(services: AppServices, resume: boolean, platform = createBrowserPlatform()): Promise<RunSaver> {
+    const runs = await RunStorage.open(undefined, async () => (await dropStoredTrials()) || dropOldestVectors());
+    return new RunSaver(services, platform, runs, await claimTabId(platform, resume));
+  }
+
+  get tab(): string {
+    return this.#tab;
+  }
+
+  get complaint(): string | undefined {
+    return this.#saveError;
+  }
+
+  /** Switches to a new autosave id, leaving the current autosave untouched. */
+  async renew(): Promise<void> {
+    this.#tab = await claimTabId(this.#platform, false);
+    this.#written = "";
+    this.#last = undefined;
+  }
+
+  /** Continues the autosave `id`, which this tab had before. */
+  goOnWith(id: string): void {
+    this.#tab = id;
+    storeTabId(this.#platform.storage, id);
+    this.#written = "";
+    this.#last = undefined;
+  }
+
+  /** Starts autosaves, which continue until {@link stop}. */
+  start(): void {
+    const { signal } = this.#stopping;
+    const again = async () => {
+      if (!this.#isUpToDate()) await this.autosave();
+      if (!signal.aborted) this.#timer = setTimeout(() => void again(), AUTOSAVE_INTERVAL_MS);
+    };
+    document.addEventListener("visibilitychange", () => void this.autosave(), { signal });
+    void again();
+  }
+
+  /** True if nothing has changed since the last autosave, so that an idle page need not ask the session again. */
+  #isUpToDate(): boolean {
+    const { frames, store } = this.#services;
+    const saved = this.#savedFrom;
+    if (saved === undefined || this.#written === "" || this.#saveError !== undefined) return false;
+    return saved.frame === frames.latest && saved.state === store.getState();
+  }
+
+  /** Stops autosaving permanently. Only tests need this, because their worker goes on to run other files. */
+  stop(): void {
+    this.#stopping.abort();
+    clearTimeout(this.#timer);
+  }
+
+  /** Writes the open run if it has changed, but not while a run is being computed or replaced. */
+  async autosave(): Promise<void> {
+    // An unfinished autosave may be older than the state to save.
+    while (this.#writing !== undefined) await this.#writing;
+    const { frames, store } = this.#services;
+    if (this.#openings > 0 || frames.latest === undefined || frames.latest.opening !== undefined) return;
+    // Do not save while the run is rewound to a violation, because that is not the user's real position.
+    if (store.getState().lookBack !== undefined) return;
+    this.#savedFrom = { frame: frames.latest, state: store.getState() };
+    this.#writing = this.#save();
+    await this.#writing;
+  }
+
+  /** Suspends autosaves while `open` switches the run and its id, so that neither run overwrites the other. */
+  async whileOpening<Result>(open: () => Promise<Result>): Promise<Result> {
+    this.#openings += 1;
+    try {
+      await this.#writing;
+      return await open();
+    } finally {
+      this.#openings -= 1;
+    }
+  }
+
+  async #save(): Promise<void> {
+    const { store } = this.#services;
+    try {
+      const content = await this.#content();
+      // A reload returns from a run of the drill to its table, and the user's own run must still be behind it.
+      const isDrillRun = store.getState().lesson?.drillResult !== undefined;
+      // A lesson that is loading has no progress yet, so its run would reopen without the lesson.
+      if (!isDrillRun && !isLessonLoading(store.getState())) await this.#write(content);
+      this.#saveError = undefined;
+    } catch (error) {
+      const complaint = `This run is not being saved: ${errorMessage(error)}`;
+      if (this.#saveError === undefined) store.getState().notify(complaint);
+      this.#saveError = complaint;
+    } finally {
+      this.#writing = undefined;
+    }
+  }
+
+  /** Captures the run with its lesson progress or, outside a lesson, the furthest time it has reached. */
+  async #content(): Promise<RunContent> {
+    const { store, frames } = this.#services;
+    const content = attachLessonProgress(await captureOpenRun(this.#services), store.getState());
+    const reached = frames.own?.travelled.end ?? content.place.at;
+    return content.chapter !== undefined || reached <= content.place.at ? content : { ...content, reached };
+  }
+
+  async #write(content: RunContent): Promise<void> {
+    const config = inputsDigest({ config: content.inputs.config, commands: [] });
+    // If the user changed the previous run, keep its autosave and give the new run another id.
+    const isLesson = this.#services.store.getState().lesson !== undefined;
+    if (this.#last?.isTouched === true && this.#last.config !== config) await this.renew();
+    else if (isLesson && this.#last?.own !== undefined) await this.runs.put(createPreLessonBackup(this.#last.own));
+    const run = this.#toStoredRun(this.#tab, "auto", getAutosaveName(this.#services), content);
+    if (run.text === this.#written) return;
+    await this.runs.put(run);
+    this.#written = run.text;
+    this.#last = { config, isTouched: run.actions > 0 || content.branches.length > 0, own: isLesson ? undefined : run };
+  }
+
+  #toStoredRun(id: string, kind: StoredRunKind, name: string, content: RunContent): StoredRun {
+    const { inputs, place } = content;
+    return {
+      id,
+      kind,
+      name,
+      savedAt: Date.now(),
+      seed: inputs.config.seed,
+      at: place.at,
+      actions: inputs.commands.length,
+      text: serializeRunDocument(content),
+    };
+  }
+
+  /** Saves the open run under a name. The first time, this also asks the browser not to delete saved runs. */
+  async saveAs(name: string): Promise<void> {
+    await this.runs.put(this.#toStoredRun(createRandomId(), "named", name, await this.#content()));
+    if (this.#hasRequestedPersistence) return;
+    this.#hasRequestedPersistence = true;
+    if (await this.#platform.askToKeep()) return;
+    const { notify } = this.#services.store.getState();
+    notify(`Saved “${name}”. The browser may delete it to free up space, so use Share to keep it as a file.`);
+  }
+
+  /** Lists the saved runs, except the open run and autosaves without any commands. */
+  async others(): Promise<readonly StoredRunSummary[]> {
+    const runs = await this.runs.list();
+    return runs.filter(({ id, kind, actions }) => id !== this.#tab && (kind === "named" || actions > 0));
+  }
+
+  /** Loads a saved run. Throws a {@link MissingVectorsError} if its vectors are missing. */
+  async read(id: string): Promise<RunContent> {
+    const run = await this.runs.get(id);
+    if (run === undefined) throw new Error("That run is no longer saved.");
+    const read = parseRunDocument(run.text);
+    if (read.ok) return read.content;
+    if (read.wanted !== undefined) throw new MissingVectorsError(read.problem, read.wanted);
+    throw new Error(`That run cannot be opened. ${read.problem}`);
+  }
+}
+
+const savers = new WeakMap<AppServices, Promise<RunSaver>>();
+
+/** Returns the page's single `RunSaver`, creating it on the first call. */
+export function getRunSaver(services: AppServices, resume = true): Promise<RunSaver> {
+  let saver = savers.get(services);
+  if (saver === undefined) {
+    saver = RunSaver.open(services, resume);
+    savers.set(services, saver);
+    // Do not cache a failure, because the user may allow storage later.
+    saver.catch(() => savers.delete(services));
+  }
+  return saver;
+}

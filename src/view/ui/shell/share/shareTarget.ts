@@ -1,0 +1,84 @@
+/** Chooses what a shared URL opens, and validates the address at which other devices reach the app. */
+
+import { linkFragment } from "../../../../data/link/link.ts";
+import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
+import type { GuidedLesson } from "../../../store/lessonProgress.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+import { isLoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
+import { isReachableByOthers } from "../../shared/browser/pageUrl.ts";
+import { loadBuiltInLesson } from "../../teaching/lessons/builtInLessons.ts";
+import { serializeLesson } from "../../teaching/lessons/lessonSerialization.ts";
+import { buildPuzzleLink } from "../../teaching/puzzle/puzzleLoading.ts";
+
+function tryParseUrl(text: string): URL | undefined {
+  try {
+    return new URL(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Normalizes a typed URL, or says why phones could not use it. */
+export function parsePublicUrl(typed: string): { readonly page: string } | { readonly problem: string } {
+  const text = typed.trim();
+  const whole = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `http://${text}`;
+  const address = /\s/.test(text) ? undefined : tryParseUrl(whole);
+  if (address === undefined || !/^https?:$/.test(address.protocol)) {
+    return { problem: "Enter a web address, such as http://192.168.1.20:4173/." };
+  }
+  if (address.username !== "" || address.password !== "") {
+    return { problem: "Remove the username and password. Anyone could read them from the QR code." };
+  }
+  const page = `${address.origin}${address.pathname}`;
+  if (isReachableByOthers(page)) return { page };
+  return {
+    problem: `On a phone, “${address.hostname}” means the phone itself. Enter this computer’s hostname or IP address.`,
+  };
+}
+
+/** Returns the query string that opens a built-in lesson or scenario by name, or undefined if it is not built in. */
+export function buildBuiltInQuery(lesson: LoadedScenario | undefined): string | undefined {
+  if (lesson === undefined) return undefined;
+  const { name, inputs } = lesson;
+  const chapter = loadBuiltInLesson(name);
+  const scenario = loadBuiltInScenario(name);
+  const known = "problem" in chapter ? (scenario.ok ? scenario.value : undefined) : chapter;
+  if (known === undefined) return undefined;
+  const query = new URLSearchParams({ [known === chapter ? "lesson" : "scenario"]: name });
+  const { seed } = inputs.config;
+  if (seed !== known.inputs.config.seed) query.set("seed", String(seed));
+  return `?${query}`;
+}
+
+/** Encodes a whole lesson as a URL fragment, without the lecturer's notes. */
+function lessonFragment(lesson: LoadedScenario, chapter: GuidedLesson): string {
+  const scenes = chapter.scenes.map((scene) => ({ ...scene, notes: "" }));
+  const fragment = linkFragment(serializeLesson(lesson, { ...chapter, scenes }));
+  return `#${fragment}`;
+}
+
+/** `rest` is the query or fragment to append to the page's URL, and `opens` describes it for the user. */
+export interface ShareTarget {
+  readonly rest: string;
+  readonly opens: string;
+  /** True if it opens a lesson, puzzle or scenario from the start, rather than a run at its current time. */
+  readonly isLesson: boolean;
+}
+
+/**
+ * Lessons and puzzles open from the start, as does a built-in scenario whose `fragment` exceeds `maxLength`. Otherwise
+ * `fragment` opens the run at its current time.
+ */
+export function chooseShareTarget(
+  fragment: string,
+  lesson: LoadedScenario | undefined,
+  maxLength = Number.POSITIVE_INFINITY,
+): ShareTarget {
+  const moment = { rest: fragment, opens: "this moment of the run", isLesson: false };
+  if (lesson === undefined) return moment;
+  const { chapter, title } = lesson;
+  if (isLoadedPuzzle(lesson)) return { rest: buildPuzzleLink(lesson), opens: `“${title}”, unsolved`, isLesson: true };
+  if (chapter === undefined && fragment.length <= maxLength) return moment;
+  const rest = buildBuiltInQuery(lesson) ?? (chapter && lessonFragment(lesson, chapter));
+  return rest === undefined ? moment : { rest, opens: `“${title}” from the beginning`, isLesson: true };
+}

@@ -1,0 +1,102 @@
+/** Captures what is selected in the open view for a link or an autosave, and selects it again. */
+
+import { micros } from "../../../../base/units.ts";
+import type { SavedSelection } from "../../../../data/link/savedSelection.ts";
+import { hasController } from "../../../../model/protocol/clusterTraits.ts";
+import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import { createSimilarItemsQuery, setTextQuery } from "../../../controllers/searchQueries.ts";
+import type { CompareChoices } from "../../../store/openViews.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import type { MainViewName } from "../../../store/views.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+
+function captureChoices({ compareChoices, branches }: ViewState): SavedSelection["compare"] {
+  if (compareChoices === undefined) return undefined;
+  // Branches get new ids when a run is opened, but keep their order.
+  const branch = branches.findIndex(({ id }) => id === compareChoices.branch);
+  const columns = compareChoices.columns?.map((column) => {
+    const { mode, writeQuorum, readQuorum, readPolicy } = column;
+    return { mode, writeQuorum, readQuorum, readPolicy, hasController: hasController(column) };
+  });
+  return { ...compareChoices, branch: branch < 0 ? undefined : branch, columns };
+}
+
+function restoreChoices({ compare }: SavedSelection, { config, branches }: ViewState): CompareChoices | undefined {
+  if (compare === undefined || config === undefined) return undefined;
+  const { stalenessBound, controller } = config.cluster;
+  const columns = compare.columns?.map(({ hasController: isControlled, ...settings }) => ({
+    ...settings,
+    stalenessBound,
+    ...(isControlled && controller && { controller }),
+  }));
+  return { ...compare, branch: branches[compare.branch ?? -1]?.id, columns };
+}
+
+/** A search across shards is a command, so repeating it would change the run. */
+function captureQuery({ question, sharded }: ViewState): SavedSelection {
+  if (sharded !== undefined || question.isUsual === true) return {};
+  return { item: question.itemId, query: question.text === "" ? undefined : question.text };
+}
+
+async function restoreQuery(services: AppServices, { item, query }: SavedSelection): Promise<void> {
+  const { store, session } = services;
+  if (store.getState().sharded !== undefined) return;
+  if (query !== undefined) await setTextQuery(services, query);
+  else if (item !== undefined) {
+    const found = (await session.ask("items")).find(({ id }) => id === item);
+    if (found !== undefined) store.getState().ask(createSimilarItemsQuery(found));
+  }
+}
+
+/** A question about a stale search result belongs to that search, which a link does not hold. */
+function captureWhy({ why }: ViewState): SavedSelection["why"] {
+  if (why === undefined || why.kind === "unapplied") return undefined;
+  const { reach: _, ...subject } = why;
+  return subject;
+}
+
+/** Undefined if nothing is selected. */
+export function captureSelection(state: ViewState): SavedSelection | undefined {
+  const { picture, shard, selection, spacetimeSelection } = state;
+  const saved: SavedSelection = {
+    shard,
+    replica: selection?.kind === "replica" ? selection.replicaId : undefined,
+    spacetime: spacetimeSelection,
+    why: captureWhy(state),
+    compare: captureChoices(state),
+    ...(picture === "history" && { item: state.historyItem }),
+    ...(picture === "map" && {
+      replica: state.mapReplica,
+      pair: state.mapPair && [...state.mapPair],
+      ...captureQuery(state),
+    }),
+  };
+  return Object.values(saved).some((value) => value !== undefined) ? saved : undefined;
+}
+
+/** Call this once the store has the run's first frame, which clears every selection, and before `picture` opens. */
+export async function restoreSelection(
+  services: AppServices,
+  picture: MainViewName,
+  saved: SavedSelection,
+): Promise<void> {
+  const { store } = services;
+  const { sharded, replicas } = store.getState();
+  const hasShard = saved.shard !== undefined && saved.shard < (sharded?.shards.length ?? 0);
+  store.getState().showShard(hasShard ? saved.shard : undefined);
+  if (picture === "map") await restoreQuery(services, saved);
+  const { spacetime, why } = saved;
+  const [replicaId, one, other] = [saved.replica, ...(saved.pair ?? [])].map(
+    (id) => replicas.find((replica) => replica.replicaId === id)?.replicaId,
+  );
+  const mapPair: ReplicaPair | undefined = one && other && one !== other ? [one, other] : undefined;
+  store.setState((state) => ({
+    spacetimeSelection: spacetime && { ...spacetime, at: micros(spacetime.at) },
+    why: why && { ...why, at: micros(why.at) },
+    compareChoices: restoreChoices(saved, state),
+    ...(picture === "history" && { historyItem: saved.item }),
+    ...(picture === "map"
+      ? { mapReplica: replicaId, mapPair }
+      : { selection: replicaId && { kind: "replica", replicaId } }),
+  }));
+}

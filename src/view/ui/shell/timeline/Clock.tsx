@@ -1,0 +1,114 @@
+/**
+ * The virtual clock, which becomes a "go to time" field when clicked. It updates outside React and is throttled during
+ * playback, because changing its text every frame would cost as much as drawing all lanes.
+ */
+import { useEffect, useRef, useState } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { ZERO } from "../../../../base/units.ts";
+import { seekTo } from "../../../controllers/seek.ts";
+import { parseTimeInput, TIME_INPUT_HELP } from "../../../layout/parseTimeInput.ts";
+import { formatShortcut } from "../../shared/actions/performAction.ts";
+import { Tooltip } from "../../shared/controls/Tooltip.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+/** Just under three frames at 60 Hz. While paused, the clock is always exact. */
+const UPDATE_INTERVAL_MS = 45;
+
+/** Number of characters up to which the clock's text has its usual size. Runs of a hundred hours have longer texts. */
+const MAX_FULL_SIZE_LENGTH = 11;
+
+function RunningClock() {
+  const { frames } = useServices();
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    let shown = "";
+    let shownAt = Number.NEGATIVE_INFINITY;
+    return frames.subscribe(({ virtualNow, playing }) => {
+      const realNow = performance.now();
+      if (playing && realNow - shownAt < UPDATE_INTERVAL_MS) return;
+      const text = formatClock(virtualNow);
+      if (text === shown || element.current === null) return;
+      element.current.textContent = text;
+      element.current.toggleAttribute("data-long", text.length > MAX_FULL_SIZE_LENGTH);
+      [shown, shownAt] = [text, realNow];
+    });
+  }, [frames]);
+  return (
+    <div
+      className="time-clock large bold unbroken"
+      ref={element}
+      role="timer"
+      aria-live="off"
+      aria-label="Virtual time"
+    />
+  );
+}
+
+/** Enter seeks to the typed time, and Escape cancels. */
+function TimeInput({ onClose }: { readonly onClose: () => void }) {
+  const services = useServices();
+  const now = services.frames.latest?.virtualNow ?? ZERO;
+  const [text, setText] = useState(() => formatClock(now).replace(" s", ""));
+  const [isWrong, setWrong] = useState(false);
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.select(), []);
+  const go = () => {
+    const at = parseTimeInput(text, now);
+    if (at === undefined) {
+      setWrong(true);
+      field.current?.setCustomValidity(TIME_INPUT_HELP);
+      field.current?.reportValidity();
+      return;
+    }
+    onClose();
+    void seekTo(services, at);
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        go();
+      }}
+    >
+      <input
+        ref={field}
+        className="field-input bold"
+        aria-label="Jump to time"
+        aria-invalid={isWrong}
+        title={isWrong ? TIME_INPUT_HELP : undefined}
+        value={text}
+        inputMode="decimal"
+        autoComplete="off"
+        onChange={({ target }) => {
+          setText(target.value);
+          setWrong(false);
+          target.setCustomValidity("");
+        }}
+        onBlur={onClose}
+        onKeyDown={(event) => {
+          if (event.key !== "Escape") return;
+          event.preventDefault();
+          onClose();
+        }}
+      />
+    </form>
+  );
+}
+
+export function Clock() {
+  const requests = useView((state) => state.clockFocus);
+  const [answered, setAnswered] = useState(requests);
+  const isTyped = requests !== answered;
+  const { store } = useServices();
+  const open = () => store.setState({ clockFocus: requests + 1 });
+  return (
+    <div className="time-clock-box relative">
+      {isTyped ? <TimeInput onClose={() => setAnswered(requests)} /> : <RunningClock />}
+      {isTyped ? null : (
+        <Tooltip text={`Jump to a time (${formatShortcut("j")})`}>
+          <button type="button" className="time-clock-open cover" aria-label="Jump to a time" onClick={open} />
+        </Tooltip>
+      )}
+    </div>
+  );
+}

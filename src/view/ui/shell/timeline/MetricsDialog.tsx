@@ -1,0 +1,68 @@
+/** Shows the timeline's metrics as a table, sampled at regular times from the start of the run to the playhead. */
+
+import { useState } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { describeDuration } from "../../../store/format.ts";
+import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
+import { formatLaneValues, formatValueWithReplica } from "../../drawing/timeAxis/laneValues.ts";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { sampleLaneValues } from "./metricsExport.ts";
+
+function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
+  const { store } = useServices();
+  const [rows] = useState(() => sampleLaneValues(store.getState()));
+  const kind = useView(axisKindOf);
+  const kept = kind.keepsWrites ? ["Hints"] : [];
+  return (
+    <DialogFrame
+      title={shard === undefined ? "Timeline values" : `Timeline values of shard ${shardName(shard)}`}
+      description="Each row shows the worst replica: the one furthest behind, or with the lowest recall. Latency percentiles and availability cover the writes sent around that time."
+      wide
+    >
+      <div className="scrolls">
+        <table className="facts small wide unbroken to-right">
+          <thead>
+            <tr>
+              {["Time", kind.band, "Lag", kind.queue, ...kept, "Recall", "Last write", "p50", "p99", "Available"].map(
+                (name) => (
+                  <th key={name} scope="col">
+                    {name}
+                  </th>
+                ),
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((reading) => {
+              const { at, bucket } = reading;
+              const texts = formatLaneValues(reading);
+              return (
+                <tr key={at}>
+                  <th scope="row">{formatClock(at)}</th>
+                  <td>{kind.bandText(reading)}</td>
+                  <td>{formatValueWithReplica(texts.lag)}</td>
+                  <td>{formatValueWithReplica(texts.queue)}</td>
+                  {kind.keepsWrites ? <td>{formatValueWithReplica(texts.kept)}</td> : null}
+                  <td>{formatValueWithReplica(texts.recall)}</td>
+                  <td>{texts.writes.value}</td>
+                  <td>{bucket?.p50 === undefined ? "–" : describeDuration(bucket.p50)}</td>
+                  <td>{bucket?.p99 === undefined ? "–" : describeDuration(bucket.p99)}</td>
+                  <td>{texts.availability.value}</td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      </div>
+    </DialogFrame>
+  );
+}
+
+/** The table is sampled once, so it waits for the first frame of a shard that has just been opened. */
+export default function MetricsDialog() {
+  const shard = useView((state) => state.shard);
+  const isShown = useView(({ sharded }) => sharded?.shown === shard);
+  return isShown ? <ValuesDialog shard={shard} /> : null;
+}

@@ -1,0 +1,123 @@
+/**
+ * The slider for the playback speed, from 1/1000 to 100 times, on a logarithmic scale. A pointer can choose any speed,
+ * and snaps to the speeds "slow" and "real". Arrow keys go through 1, 2 and 5 of every power of ten, Page Up and Page
+ * Down change the speed tenfold.
+ */
+import type { KeyboardEvent } from "react";
+import {
+  isSameRate,
+  MAX_SLIDER_POSITION,
+  MIN_SLIDER_POSITION,
+  nextSpeedStep,
+  REAL_RATE,
+  rateToSliderPosition,
+  SLOW_RATE,
+  sliderPositionToRate,
+} from "../../../layout/playbackSpeeds.ts";
+import { describeRate, describeRateBriefly, describeRateShortfall, formatRate } from "../../../layout/timeFormat.ts";
+import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { usePlaybackRate, useSpeedShortfall } from "./usePlaybackRate.ts";
+
+/** Smallest step of the slider, as a power of ten. It is finer than one pixel. */
+const SLIDER_STEP = 0.01;
+
+/** The playback speed after a key was pressed on the slider; undefined for a key that does not change the speed. */
+function rateOfKey(key: string, rate: number): number | undefined {
+  switch (key) {
+    case "ArrowRight":
+    case "ArrowUp":
+      return nextSpeedStep(rate, 1);
+    case "ArrowLeft":
+    case "ArrowDown":
+      return nextSpeedStep(rate, -1);
+    case "PageUp":
+      return sliderPositionToRate(Math.min(MAX_SLIDER_POSITION, rateToSliderPosition(rate) + 1));
+    case "PageDown":
+      return sliderPositionToRate(Math.max(MIN_SLIDER_POSITION, rateToSliderPosition(rate) - 1));
+    case "Home":
+      return sliderPositionToRate(MIN_SLIDER_POSITION);
+    case "End":
+      return sliderPositionToRate(MAX_SLIDER_POSITION);
+    default:
+      return undefined;
+  }
+}
+
+/** Labels below the slider for the powers of ten. Two are empty, so that the other ones fit below a short slider. */
+const DECADES = ["1/1000", "", "1/10", "1", "", "100×"];
+
+export function SpeedSlider() {
+  const { rate, setRate } = usePlaybackRate();
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const wanted = rateOfKey(event.key, rate);
+    if (wanted === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setRate(wanted);
+  };
+  return (
+    <div className="time-speed">
+      <input
+        type="range"
+        className="wide target"
+        aria-label="Speed"
+        aria-valuetext={describeRate(rate)}
+        min={MIN_SLIDER_POSITION}
+        max={MAX_SLIDER_POSITION}
+        step={SLIDER_STEP}
+        value={rateToSliderPosition(rate)}
+        onChange={({ target }) => setRate(sliderPositionToRate(target.valueAsNumber))}
+        onKeyDown={onKeyDown}
+      />
+      <div className="line apart small quiet" aria-hidden="true">
+        {DECADES.map((label, decade) => (
+          <span key={decade}>{label}</span>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** The name of a playback speed; "other" for one without a name. */
+export function speedPresetName(rate: number): "slow" | "real" | "other" {
+  if (isSameRate(rate, SLOW_RATE)) return "slow";
+  return isSameRate(rate, REAL_RATE) ? "real" : "other";
+}
+
+const NAMED = [
+  { value: "slow", label: "slow" },
+  { value: "real", label: "real" },
+] as const;
+
+/**
+ * Two buttons for playback speeds: "slow", at which a message can be followed, and "real", as fast as real time. Any
+ * other speed is shown beside them.
+ */
+export function SpeedPresets() {
+  const { rate, setRate } = usePlaybackRate();
+  const named = speedPresetName(rate);
+  const other = { value: "other", label: formatRate(rate) } as const;
+  return (
+    <SegmentedControl<"slow" | "real" | "other">
+      label="Speed presets"
+      value={named}
+      choices={named === "other" ? [...NAMED, other] : NAMED}
+      onChoose={(chosen) => setRate(chosen === "real" ? REAL_RATE : SLOW_RATE)}
+    />
+  );
+}
+
+/**
+ * The playback speed in words: the virtual time that passes in one real second. While the workers are too slow for the
+ * chosen speed, the text names the speed that they reach.
+ */
+export function SpeedDescription() {
+  const { rate } = usePlaybackRate();
+  const shortfall = useSpeedShortfall(rate);
+  return (
+    <p className="small quiet unbroken">
+      {shortfall === undefined ? describeRateBriefly(rate) : describeRateShortfall(rate, shortfall)}
+    </p>
+  );
+}

@@ -1,0 +1,101 @@
+/** The timeline's markup. `axisView.ts` finds these elements by class name, so change both files together. */
+import { type RefObject, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from "react";
+import { useStore } from "zustand";
+import { present } from "../../../../base/assert.ts";
+import { type CompactAxisDetail, compactRows, fullRows, scaleRows, shardRows } from "../../../layout/timelineRows.ts";
+import { selectClusterKind } from "../../../store/clusterKind.ts";
+import { selectVisibleMetrics } from "../../../store/toolbarMetrics.ts";
+import { readUiScale } from "../../drawing/figures/palette.ts";
+import { AXIS_KINDS } from "../../drawing/timeAxis/axisKinds.ts";
+import { SPACIOUS_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+import { AxisLabels } from "./AxisLabels.tsx";
+import type { AxisStore } from "./axisStore.ts";
+import { AxisView, findAxisElements } from "./axisView.ts";
+import { TimeSummary } from "./TimeSummary.tsx";
+import "./timeAxis.css";
+
+/** Calls `changed` whenever the size of the browser window changes. The returned function ends this. */
+function onResize(changed: () => void): () => void {
+  window.addEventListener("resize", changed);
+  return () => window.removeEventListener("resize", changed);
+}
+
+/** The factor by which the page enlarges the text at `place`; 1 until that element is on the page. */
+function useUiScale(place: RefObject<HTMLElement | null>): number {
+  const read = useCallback(() => (place.current === null ? 1 : readUiScale(place.current)), [place]);
+  return useSyncExternalStore(onResize, read);
+}
+
+interface TimeAxisProps {
+  readonly axis: AxisStore;
+  /** True for a short axis, which has only marks and leaders. */
+  readonly isBrief: boolean;
+  /** The additional rows of a short axis: none, a ruler, or the lane of lag and a ruler. */
+  readonly scale?: CompactAxisDetail;
+}
+
+/** The timeline on the page. React creates its elements once, and {@link AxisView} updates them while time runs. */
+export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
+  const services = useServices();
+  const kind = useView(selectClusterKind);
+  const lanes = useStore(axis, (state) => state.lanes[kind]);
+  const hasLag = useView((state) => selectVisibleMetrics(state).lag);
+  const isOfShards = useView((state) => state.allShards !== undefined);
+  const hasLabels = !isBrief && !isOfShards;
+  const root = useRef<HTMLDivElement>(null);
+  const growth = useUiScale(root);
+  const isSpacious = useMediaQuery(SPACIOUS_VIEWPORT);
+  const rows = useMemo(() => {
+    if (isOfShards) return scaleRows(shardRows(isBrief ? scale : "full"), growth);
+    return isBrief ? scaleRows(compactRows(scale, hasLag), growth) : fullRows(lanes, growth, isSpacious);
+  }, [isBrief, isOfShards, scale, hasLag, lanes, growth, isSpacious]);
+
+  useEffect(() => {
+    const element = present(root.current, "the time axis");
+    const panel = element.closest<HTMLElement>(".app-time");
+    const sizes = {
+      height: rows.height,
+      marks: rows.marks.height,
+      scale: rows.scaleWidth,
+      ruler: rows.ruler?.height ?? 0,
+    };
+    for (const [name, size] of Object.entries(sizes)) panel?.style.setProperty(`--axis-${name}`, `${size}px`);
+    const view = new AxisView({ services, axis, rows, elements: findAxisElements(element) });
+    return () => view.destroy();
+  }, [services, axis, rows]);
+
+  return (
+    <div className="time-axis grow narrow line gap-0 relative" ref={root}>
+      {hasLabels ? <AxisLabels kind={AXIS_KINDS[kind]} rows={rows} /> : null}
+      <div className="time-plot grow narrow relative">
+        <canvas className="cover wide tall" />
+        <div
+          className="time-surface"
+          role="slider"
+          tabIndex={0}
+          aria-label="Playhead"
+          aria-valuemin={0}
+          aria-valuemax={0}
+          aria-valuenow={0}
+          aria-description="Left and Right step by one event, or by one second with Shift. Page Up and Page Down jump between key events. Home goes to the start, and End returns to now. Up and Down read the values at other times without moving the playhead, and Enter jumps there. Plus and minus zoom."
+        />
+        <div className="time-playhead" aria-hidden="true">
+          <svg className="time-handle" width="17" height="15" viewBox="0 0 17 15" aria-hidden="true">
+            <path d="M8.5 1L16 7.5V14.5H1V7.5Z" />
+          </svg>
+        </div>
+        <div className="time-hairline-clip" aria-hidden="true">
+          <div className="time-hairline" hidden />
+          <div className="time-hairline-label unbroken small round pad-x-2" />
+        </div>
+        <div className="time-marks" role="group" aria-label="Timeline markers">
+          <svg width="1" height="1" tabIndex={-1} />
+        </div>
+        <div className="time-mark-label box small pad-y-1 pad-x-2" hidden aria-hidden="true" />
+      </div>
+      <TimeSummary />
+    </div>
+  );
+}

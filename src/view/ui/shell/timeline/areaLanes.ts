@@ -1,0 +1,128 @@
+/**
+ * The charts of lag, queues and hints on the timeline: a filled area below the highest value, and a line for every
+ * replica.
+ */
+import { plural } from "../../../../base/formatText.ts";
+import type { LagSample } from "../../../../model/protocol/frame.ts";
+import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/laneColumns.ts";
+import { lagAxisMax, lastIndexAt, queueAxisMax } from "../../../layout/laneScales.ts";
+import { formatDuration } from "../../../layout/timeFormat.ts";
+import { type AxisRow, LANE_PADDING_PX } from "../../../layout/timelineRows.ts";
+import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
+import { type CachedLane, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { paintChartAxis, paintPeakLabels } from "./chartFrame.ts";
+import { paintEndLabels, paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
+import { type LineShape, traceLine } from "./traceLine.ts";
+
+/** A healthy cluster stays below this share of the smallest axis, so lower peaks get no label. */
+const ORDINARY_SHARE = 0.7;
+
+/** The differences between lanes: colours, scale and values. */
+interface LaneStyle {
+  readonly area: string;
+  readonly areaAlpha: number;
+  /** Colour of the line along the highest value; undefined for no line. */
+  readonly line: string | undefined;
+  /** True for counts, which change in steps; false for values that grow with time. */
+  readonly hasSteps: boolean;
+  /** Computes the upper end of the scale from the highest visible value. */
+  readonly topOf: (highest: number) => number;
+  /** Formats a value with its unit. */
+  readonly format: (value: number) => string;
+  readonly rowOf: (sample: LagSample) => readonly number[];
+}
+
+/** The lane of lag: for every replica, the age of the oldest entry that it has not applied yet. */
+export function lagLane(picture: AxisPaintData, row: AxisRow): CachedLane {
+  const { amber, amberText } = picture.ink;
+  return createAreaLane(picture, row, {
+    area: amber,
+    areaAlpha: 0.6,
+    line: amberText,
+    hasSteps: false,
+    topOf: lagAxisMax,
+    format: (lag) => (lag === 0 ? "0" : formatDuration(lag)),
+    rowOf: ({ lag }) => lag,
+  });
+}
+
+type Unit = readonly [singular: string, plural: string];
+
+/** A step chart of a backlog's size. */
+function countLane(picture: AxisPaintData, row: AxisRow, unit: Unit, rowOf: LaneStyle["rowOf"]): CachedLane {
+  return createAreaLane(picture, row, {
+    area: picture.ink.lineStrong,
+    areaAlpha: 0.4,
+    line: picture.ink.ink2,
+    hasSteps: true,
+    topOf: queueAxisMax,
+    format: (count) => (count === 0 ? "0" : plural(count, ...unit)),
+    rowOf,
+  });
+}
+
+/** The lane of queues: for every replica, the number of the leader's entries that it has not confirmed yet. */
+export function queueLane(picture: AxisPaintData, row: AxisRow): CachedLane {
+  const unit: Unit = picture.leaderless === undefined ? ["entry", "entries"] : ["item", "items"];
+  return countLane(picture, row, unit, ({ queueDepth }) => queueDepth);
+}
+
+/** For each replica, the number of hinted writes that others hold for it. */
+export function hintsLane(picture: AxisPaintData, row: AxisRow): CachedLane {
+  return countLane(picture, row, ["write", "writes"], ({ kept }) => kept ?? []);
+}
+
+/** A lane with a line for each replica, and a filled area below the highest of them. */
+export function createAreaLane(picture: AxisPaintData, row: AxisRow, style: LaneStyle): CachedLane {
+  const { samples } = picture.lanes;
+  const { window, now, width } = picture;
+  const until = Math.min(now, window.start + window.span);
+  const source = visibleSamples(samples, picture, until);
+  const columns = downsampleToColumns(source, { rowOf: style.rowOf, keeps: "highest" }, window, width);
+  const top = style.topOf(extremeValue(columns, "highest") ?? 0);
+  // The label at the top of the axis is centred on its grid line.
+  const padding = Math.max(LANE_PADDING_PX, picture.rows.scaleText + 1);
+  const heightOf = (value: number) => row.top + row.height - 1 - (value * (row.height - padding)) / top;
+  const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: picture.xOf(now) };
+  return {
+    row,
+    source,
+    scale: top,
+    paintPast: (context, left) =>
+      withRowClip(context, picture, row, () => paintPast(context, picture, row, style, shape, left)),
+    paintFrame: (context) => {
+      const last = samples[lastIndexAt(samples, until)];
+      // A replica without a lag or queue gets no name at the end of its line.
+      const ends = (last === undefined ? [] : style.rowOf(last)).map((value) =>
+        value > 0 ? heightOf(value) : undefined,
+      );
+      withRowClip(context, picture, row, () => paintEndLabels(context, picture, ends, row));
+      paintPeakLabels(context, picture, row, { shape, least: ORDINARY_SHARE * style.topOf(0), format: style.format });
+      paintChartAxis(context, picture, row, { top, heightOf, format: style.format });
+    },
+  };
+}
+
+function paintPast(
+  context: LaneContext,
+  picture: AxisPaintData,
+  row: AxisRow,
+  { area, areaAlpha, line }: LaneStyle,
+  shape: LineShape,
+  left: number,
+): void {
+  const { columns } = shape;
+  const first = columnBefore(columns, left - SAMPLE_OVERDRAW_PX);
+  context.beginPath();
+  traceLine(context, shape, columns.extreme, first, row.top + row.height - 1);
+  context.globalAlpha = areaAlpha;
+  context.fillStyle = area;
+  context.fill();
+  context.globalAlpha = 1;
+  paintReplicaLines(context, picture, shape, first);
+  if (line !== undefined) {
+    setLinePath(context, shape, columns.extreme, first);
+    strokeLine(context, line, 1.5);
+  }
+  paintHighlightedLine(context, picture, shape, first);
+}

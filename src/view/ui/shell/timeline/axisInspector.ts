@@ -1,0 +1,178 @@
+/** Displays the timeline's values at the inspected time. */
+
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { LeaderInterval } from "../../../layout/leaderIntervals.ts";
+import { formatDuration } from "../../../layout/timeFormat.ts";
+import type { AxisRows } from "../../../layout/timelineRows.ts";
+import { bucketLength } from "../../../layout/writeBuckets.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { setVisible } from "../../drawing/figures/domUpdates.ts";
+import { axisKindOf, rowName } from "../../drawing/timeAxis/axisKinds.ts";
+import {
+  describeLaneValues,
+  formatAllReplicas,
+  type LaneValues,
+  notableReplica,
+  readLanesAt,
+  readLanesAtPlayhead,
+} from "../../drawing/timeAxis/laneValues.ts";
+import { describeOutagesAt, findOutageAt, type OutageBars } from "../../drawing/timeAxis/outageBars.ts";
+import { type AxisViewport, cursorPosition } from "./axisGestures.ts";
+import type { AxisStore } from "./axisStore.ts";
+import { createLabelUpdater } from "./labelColumn.ts";
+
+interface AxisInspectorOptions {
+  /** The element of the whole axis. It has the role of a slider. */
+  readonly surface: HTMLElement;
+  readonly markLabel: HTMLElement;
+  /** The element of the column of names; undefined on a phone. */
+  readonly labels: HTMLElement | undefined;
+  readonly axis: AxisStore;
+  readonly rows: AxisRows;
+  readonly state: () => ViewState;
+  readonly place: () => AxisViewport;
+  readonly pieces: () => readonly LeaderInterval[];
+  readonly outages: () => OutageBars;
+  readonly emphasised: () => ReplicaId | undefined;
+}
+
+/** Minimum distance between a tooltip's centre and the ends of the axis, in CSS pixels. */
+const LABEL_MARGIN = 150;
+
+/** Lanes with one line for each replica. */
+const PER_REPLICA_LANES = ["lag", "queue", "kept", "recall"] as const;
+
+/** `x` is the tooltip's centre, in CSS pixels. */
+interface Tooltip {
+  readonly lines: readonly string[];
+  readonly x: number;
+}
+
+/** Rows of the timeline that highlight a replica on the page while the pointer is over them. */
+const HIGHLIGHTING_ROWS = [...PER_REPLICA_LANES, "band"] as const;
+
+/**
+ * Updates the label column, the tooltip and the screen reader text, and highlights the hovered value's replica on the
+ * stage.
+ */
+export class AxisInspector {
+  readonly #parts: AxisInspectorOptions;
+  readonly #showLabels: ReturnType<typeof createLabelUpdater> | undefined;
+  #markCard: Tooltip | undefined;
+  #laneCard: Tooltip | undefined;
+  #ownHover: ReplicaId | undefined;
+
+  constructor(parts: AxisInspectorOptions) {
+    this.#parts = parts;
+    this.#showLabels = parts.labels && createLabelUpdater(parts.labels);
+  }
+
+  destroy(): void {
+    this.#hover(undefined);
+  }
+
+  refresh(): void {
+    const { axis, state, emphasised, pieces } = this.#parts;
+    const { lanes, replicas, virtualNow, travelled, allShards } = state();
+    const place = this.#parts.place();
+    const point = cursorPosition(axis, place);
+    const at = point?.at ?? virtualNow;
+    const bars = this.#parts.outages();
+    const outages = describeOutagesAt(bars, at, place.now);
+    // Metrics are per shard, so the view of all shards reports only the time and the outages.
+    if (allShards !== undefined) {
+      this.#laneCard = point && createTooltip(outages, point.x);
+      this.#showCard();
+      this.#say(at, [formatClock(at), ...outages].join(". "));
+      return;
+    }
+    const { reading: chosen } = axis.getState();
+    const pointed =
+      point !== undefined && chosen?.kind === "pointer"
+        ? HIGHLIGHTING_ROWS.find((row) => row === chosen.row)
+        : undefined;
+    const replica = pointed === undefined ? emphasised() : undefined;
+    const stretch = bucketLength(place.window);
+    const reading: LaneValues =
+      point === undefined
+        ? readLanesAtPlayhead(lanes, replicas, { now: virtualNow, end: travelled.end }, replica, stretch)
+        : readLanesAt(lanes, pieces(), point.at, replica, stretch);
+    const kind = axisKindOf(state());
+    const outage = findOutageAt(bars.overall, at, bars.knownUntil ?? place.now);
+    const texts = {
+      band: kind.bandText(reading),
+      outages: outage === undefined ? "–" : formatDuration(at - outage.from),
+    };
+    this.#showLabels?.(reading, texts, point !== undefined);
+    this.#laneCard = point && createTooltip([...outages, ...this.#listReplicaValues(reading)], point.x);
+    this.#showCard();
+    this.#hover(pointed === "band" ? kind.bandOwner(reading) : pointed && notableReplica(reading, pointed));
+    this.#speak(reading, outages);
+  }
+
+  /** Shows a marker's tooltip, or hides it if `lines` is undefined. */
+  readonly labelMark = (lines: readonly string[] | undefined, x: number): void => {
+    this.#markCard = lines && { lines, x };
+    this.#showCard();
+  };
+
+  /** Changes the replica that is highlighted on the page, but keeps a highlight from another part of the page. */
+  #hover(replicaId: ReplicaId | undefined): void {
+    if (replicaId === this.#ownHover) return;
+    const { hovered, hover } = this.#parts.state();
+    const mayChange = replicaId !== undefined || hovered === this.#ownHover;
+    this.#ownHover = replicaId;
+    if (mayChange) hover(replicaId);
+  }
+
+  /**
+   * Screen readers announce every change on a focused slider, so during playback only keyboard input updates its text.
+   */
+  #speak(reading: LaneValues, outages: readonly string[]): void {
+    const { surface, axis, state } = this.#parts;
+    const chosen = axis.getState().reading;
+    if (chosen !== undefined && chosen.kind !== "instant") return;
+    const isFocused = document.activeElement === surface && surface.hasAttribute("aria-valuetext");
+    if (chosen === undefined && isFocused && state().playing) return;
+    this.#say(reading.at, [describeLaneValues(reading, axisKindOf(state())), ...outages].join(". "));
+  }
+
+  #say(at: number, text: string): void {
+    const { surface, place } = this.#parts;
+    surface.setAttribute("aria-valuemax", String(Math.round(place().now / 1_000) / 1_000));
+    surface.setAttribute("aria-valuenow", String(Math.round(at / 1_000) / 1_000));
+    surface.setAttribute("aria-valuetext", text);
+  }
+
+  /** Every replica's value: for the hovered lane, or for all lanes when using the keyboard. */
+  #listReplicaValues(reading: LaneValues): readonly string[] {
+    const { axis, rows, labels, state } = this.#parts;
+    const { reading: chosen } = axis.getState();
+    if (chosen === undefined || labels === undefined) return [];
+    const isRead = (lane: (typeof PER_REPLICA_LANES)[number]) => chosen.kind === "instant" || chosen.row === lane;
+    const shown = PER_REPLICA_LANES.filter((lane) => rows[lane] !== undefined && isRead(lane));
+    return shown.map((lane) => `${rowName(lane, axisKindOf(state()))}: ${formatAllReplicas(reading, lane) || "–"}`);
+  }
+
+  #showCard(): void {
+    const { markLabel, place } = this.#parts;
+    const card = this.#markCard ?? this.#laneCard;
+    setVisible(markLabel, card !== undefined);
+    if (card === undefined) return;
+    markLabel.replaceChildren(...card.lines.map(lineElement));
+    const furthest = Math.max(LABEL_MARGIN, place().width - LABEL_MARGIN);
+    const x = Math.min(Math.max(card.x, LABEL_MARGIN), furthest);
+    markLabel.style.transform = `translateX(calc(${x}px - 50%))`;
+  }
+}
+
+function createTooltip(lines: readonly string[], x: number): Tooltip | undefined {
+  return lines.length === 0 ? undefined : { lines, x };
+}
+
+function lineElement(line: string): HTMLElement {
+  const element = document.createElement("div");
+  element.textContent = line;
+  return element;
+}

@@ -1,0 +1,87 @@
+/**
+ * The timeline's UI state: visible range, lanes and inspection cursor. It does not change every frame, because
+ * {@link AxisState.shownAt} derives the range while following the run. Times are in virtual microseconds, and `now` is
+ * the end of the run.
+ */
+import { createStore, type StoreApi } from "zustand/vanilla";
+import type { ClusterKind } from "../../../../model/protocol/config.ts";
+import {
+  AVAILABLE_LANES,
+  DEFAULT_LANES,
+  type LaneName,
+  type LanesByClusterKind,
+} from "../../../layout/timelineRows.ts";
+import {
+  followRun,
+  INITIAL_TIME_VIEW,
+  panTimeView,
+  resolveTimeView,
+  revealTime,
+  type TimeView,
+  zoomTimeView,
+} from "../../../layout/timeWindow.ts";
+
+/** A row of the timeline that can be under the pointer. */
+export type RowName = "marks" | "band" | "ruler" | LaneName;
+
+/** What the user is inspecting: a pointer position in CSS pixels, or a fixed time. */
+export type AxisCursor =
+  | { readonly kind: "pointer"; readonly x: number; readonly row: RowName }
+  | { readonly kind: "instant"; readonly at: number };
+
+interface AxisState {
+  readonly view: TimeView;
+  readonly reading: AxisCursor | undefined;
+  /** The visible lanes in their order, for each cluster type. */
+  readonly lanes: LanesByClusterKind;
+  readonly showLane: (lane: LaneName, shown: boolean) => void;
+  /** Scales the visible span by `factor`, keeping `anchor` in place. */
+  readonly zoomBy: (factor: number, anchor: number, now: number) => void;
+  /** Pans by `duration`. On reaching `now`, the view follows the run again. */
+  readonly panBy: (duration: number, now: number) => void;
+  /** Keeps the end of the run in view from now on. */
+  readonly follow: () => void;
+  /** Resets the view for a newly opened run. */
+  readonly open: (view: TimeView) => void;
+  /** Returns the visible range. */
+  readonly shownAt: (now: number) => TimeView;
+  /** Sets the inspection cursor. Undefined shows the current values. */
+  readonly read: (reading: AxisCursor | undefined) => void;
+  /** Pans, if necessary, to bring `at` into view. */
+  readonly reveal: (at: number, now: number) => void;
+  /** Moves the inspection cursor to `at` and brings it into view. */
+  readonly readInstant: (at: number, now: number) => void;
+}
+
+export type AxisStore = StoreApi<AxisState>;
+
+/** The visible lanes after `lane` was shown or hidden, in every cluster type that has this lane. */
+function withLane(lanes: LanesByClusterKind, lane: LaneName, shown: boolean): LanesByClusterKind {
+  const changed = (kind: ClusterKind) =>
+    AVAILABLE_LANES[kind].filter((one) => (one === lane ? shown : lanes[kind].includes(one)));
+  return { led: changed("led"), leaderless: changed("leaderless") };
+}
+
+export function createAxisStore(): AxisStore {
+  return createStore<AxisState>()((set, get) => ({
+    view: INITIAL_TIME_VIEW,
+    lanes: DEFAULT_LANES,
+    showLane: (lane, shown) => set(({ lanes }) => ({ lanes: withLane(lanes, lane, shown) })),
+    reading: undefined,
+    zoomBy: (factor, anchor, now) => set({ view: zoomTimeView(get().view, factor, anchor, now) }),
+    panBy: (duration, now) => set({ view: panTimeView(get().view, duration, now) }),
+    follow: () => set({ view: followRun(get().view) }),
+    open: (view) => set({ view, reading: undefined }),
+    shownAt: (now) => resolveTimeView(get().view, now),
+    reveal: (at, now) => {
+      const { view } = get();
+      const next = revealTime(view, at, now);
+      if (next !== view) set({ view: next });
+    },
+    read: (reading) => set({ reading }),
+    readInstant: (at, now) => {
+      const within = Math.min(Math.max(at, 0), now);
+      set({ reading: { kind: "instant", at: within }, view: revealTime(get().view, within, now) });
+    },
+  }));
+}

@@ -1,0 +1,311 @@
+/** Keeps the timeline's canvas, markers and playhead up to date, outside React. */
+import { present } from "../../../../base/assert.ts";
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import { ZERO } from "../../../../base/units.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import { seekTo } from "../../../controllers/seek.ts";
+import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/leaderIntervals.ts";
+import { type AxisRows, LANES } from "../../../layout/timelineRows.ts";
+import { snapToPixels, type TimeWindow, timeToX } from "../../../layout/timeWindow.ts";
+import { describeTimelineMark } from "../../../narration/shardedEventText.ts";
+import { getEventContext } from "../../../store/clusterKind.ts";
+import type { OutageHistory } from "../../../store/outageHistory.ts";
+import type { ShardOverviewState } from "../../../store/runState.ts";
+import { getShownShard } from "../../../store/shardSelection.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { CanvasSurface, fitCanvas } from "../../drawing/figures/canvasSurface.ts";
+import { setVisible } from "../../drawing/figures/domUpdates.ts";
+import { listGreyTerms } from "../../drawing/figures/termHues.ts";
+import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
+import { buildOutageBars, type OutageBars, selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { type AxisViewport, attachAxisGestures, cursorPosition } from "./axisGestures.ts";
+import { AxisInspector } from "./axisInspector.ts";
+import type { AxisStore, RowName } from "./axisStore.ts";
+import { LaneCache } from "./laneCache.ts";
+import { MarkerLayer } from "./markerLayer.ts";
+import { paintAxis } from "./paintAxis.ts";
+
+/**
+ * The elements of the timeline inside `root`, where `TimeAxis` has rendered them. A short axis has no column of names.
+ */
+export function findAxisElements(root: HTMLElement) {
+  const find = (selector: string) => present(root.querySelector<HTMLElement>(selector), selector);
+  return {
+    plot: find(".time-plot"),
+    canvas: present(root.querySelector("canvas"), "the canvas"),
+    surface: find(".time-surface"),
+    marks: present(root.querySelector<SVGSVGElement>(".time-marks > svg"), "the marks"),
+    markLabel: find(".time-mark-label"),
+    playhead: find(".time-playhead"),
+    hairline: find(".time-hairline"),
+    hairlineLabel: find(".time-hairline-label"),
+    labels: root.querySelector<HTMLElement>(".time-labels") ?? undefined,
+  };
+}
+
+interface AxisViewParts {
+  readonly elements: ReturnType<typeof findAxisElements>;
+  readonly services: AppServices;
+  readonly axis: AxisStore;
+  readonly rows: AxisRows;
+}
+
+/** Shortest real time in milliseconds between two drawings of the timeline while time runs. */
+const REDRAW_INTERVAL_MS = 30;
+
+/**
+ * Reacts to frames, gestures and state changes. Repaints the canvas only when its data changes or it moves by a whole
+ * pixel.
+ */
+export class AxisView {
+  readonly #parts: AxisViewParts;
+  readonly #marks: MarkerLayer;
+  readonly #reader: AxisInspector;
+  readonly #undo: (() => void)[] = [];
+  readonly #plot: CanvasSurface;
+  #painted = "";
+  readonly #past = new LaneCache();
+  #pieces: { version: number; runId: number; list: readonly LeaderInterval[] } | undefined;
+
+  constructor(parts: AxisViewParts) {
+    const { elements, services, axis } = parts;
+    this.#parts = parts;
+    this.#plot = new CanvasSurface(elements.plot, () => {
+      this.#painted = "";
+      this.#draw();
+    });
+    this.#reader = new AxisInspector({
+      ...elements,
+      axis,
+      rows: parts.rows,
+      state: () => this.#state,
+      place: () => this.#place,
+      pieces: () => this.#bandPieces,
+      outages: () => this.#outages,
+      emphasised: () => this.#emphasised,
+    });
+    this.#marks = new MarkerLayer(elements.marks, {
+      label: this.#reader.labelMark,
+      read: (mark) => axis.getState().readInstant(mark.at, this.#now),
+      choose: ({ at, event }) => {
+        axis.getState().read(undefined);
+        const own = { shard: getShownShard(this.#state), at, sequence: event.sequence };
+        void seekTo(services, this.#state.allShards === undefined ? own : at);
+      },
+      leave: () => axis.getState().read(undefined),
+      words: (mark) => describeTimelineMark(mark, getEventContext(this.#state)),
+    });
+    this.#undo.push(
+      attachAxisGestures(elements.surface, {
+        store: axis,
+        place: () => this.#place,
+        rowAt: (y) => this.#rowAt(y),
+        services,
+      }),
+      () => this.#plot.destroy(),
+      axis.subscribe(this.#onAxis),
+      services.store.subscribe(this.#onStoreChange),
+      services.frames.subscribe(this.#onFrame),
+    );
+    this.#draw();
+    this.#reader.refresh();
+  }
+
+  destroy(): void {
+    for (const undo of this.#undo) undo();
+    this.#marks.destroy();
+    this.#reader.destroy();
+  }
+
+  get #state(): ViewState {
+    return this.#parts.services.store.getState();
+  }
+
+  /** The furthest time the run has reached, where the axis ends. */
+  get #now(): number {
+    return Math.max(this.#playhead, this.#parts.services.frames.latest?.travelled.end ?? ZERO);
+  }
+
+  get #playhead(): number {
+    return this.#shown?.virtualNow ?? this.#parts.services.frames.latest?.virtualNow ?? ZERO;
+  }
+
+  #shown: Frame | undefined;
+
+  get #window(): TimeWindow {
+    return snapToPixels(
+      this.#parts.axis.getState().shownAt(this.#now),
+      Math.max(1, this.#width),
+      this.#plot.resolution,
+    );
+  }
+
+  /** Width of the axis in CSS pixels, without the scale at its end. */
+  get #width(): number {
+    return Math.max(0, this.#plot.size.width - this.#parts.rows.scaleWidth);
+  }
+
+  get #place(): AxisViewport {
+    return { window: this.#window, width: Math.max(1, this.#width), now: this.#now, playhead: this.#playhead };
+  }
+
+  /** The replica that is highlighted because it is under the pointer or selected. */
+  get #emphasised(): ReplicaId | undefined {
+    const { hovered, selection } = this.#state;
+    return hovered ?? (selection?.kind === "replica" ? selection.replicaId : undefined);
+  }
+
+  /** The configuration of a leaderless cluster; undefined for a leader-based cluster. */
+  get #leaderless(): ClusterConfig | undefined {
+    return axisKindOf(this.#state).hasTerms ? undefined : this.#state.config?.cluster;
+  }
+
+  get #bandPieces(): readonly LeaderInterval[] {
+    const { lanes, lanesVersion, runId } = this.#state;
+    if (this.#pieces?.version !== lanesVersion || this.#pieces.runId !== runId) {
+      this.#pieces = { version: lanesVersion, runId, list: buildLeaderIntervals(lanes.leaderships) };
+    }
+    return this.#pieces.list;
+  }
+
+  #shardPieces:
+    | { readonly of: ShardOverviewState["leaders"]; readonly list: readonly (readonly LeaderInterval[])[] }
+    | undefined;
+
+  /** The leaders of each shard over time, while all shards are shown. */
+  get #shards(): readonly (readonly LeaderInterval[])[] | undefined {
+    const { allShards } = this.#state;
+    if (allShards === undefined) return undefined;
+    const { leaders } = allShards;
+    if (this.#shardPieces?.of !== leaders) {
+      this.#shardPieces = { of: leaders, list: leaders.map(buildLeaderIntervals) };
+      this.#painted = "";
+    }
+    return this.#shardPieces.list;
+  }
+
+  #outageBars: { readonly of: OutageHistory; readonly bars: OutageBars } | undefined;
+
+  get #outages(): OutageBars {
+    const history = selectVisibleOutages(this.#state);
+    if (this.#outageBars?.of !== history) {
+      this.#outageBars = { of: history, bars: buildOutageBars(history, this.#state.clients.length) };
+      this.#painted = "";
+    }
+    return this.#outageBars.bars;
+  }
+
+  readonly #onAxis = (): void => {
+    this.#draw();
+    this.#reader.refresh();
+  };
+
+  /** Responds to a change of the store. New events are drawn with the next frame, a highlighted replica immediately. */
+  readonly #onStoreChange = (state: ViewState, before: ViewState): void => {
+    if (state.hovered !== before.hovered || state.selection !== before.selection || !state.playing) this.#draw();
+    this.#reader.refresh();
+  };
+
+  #drawnAt = Number.NEGATIVE_INFINITY;
+
+  /** Draws only some frames while time runs, and every frame while the run is paused, because each shows a step. */
+  readonly #onFrame = (frame: Frame): void => {
+    const before = this.#shown?.virtualNow;
+    const wasInside = before !== undefined && this.#isInside(before);
+    this.#shown = frame;
+    if (frame.playing && performance.now() - this.#drawnAt < REDRAW_INTERVAL_MS) return;
+    this.#drawnAt = performance.now();
+    const { virtualNow } = frame;
+    // Keep the playhead in view, unless the user has panned away from it during playback.
+    const isCarried = virtualNow !== before && (!frame.playing || wasInside);
+    if (isCarried && !this.#isInside(virtualNow)) this.#parts.axis.getState().reveal(virtualNow, this.#now);
+    this.#draw();
+  };
+
+  #isInside(at: number): boolean {
+    const { start, span } = this.#parts.axis.getState().shownAt(this.#now);
+    return at >= start && at <= start + span;
+  }
+
+  readonly #draw = (): void => {
+    if (this.#width === 0) return;
+    const { elements, rows } = this.#parts;
+    const place = this.#place;
+    const { window, width, now, playhead } = place;
+    const playheadX = timeToX(window, width, playhead);
+    this.#paint(window, Math.min(width, timeToX(window, width, now)), playheadX);
+    const { lanes, travelled, allShards } = this.#state;
+    const { marks } = allShards ?? lanes;
+    const last = allShards === undefined ? travelled.fact : marks.filter(({ at }) => at <= playhead).length - 1;
+    const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
+    // In an axis without a ruler, as on a phone, marks can be touched in its whole height.
+    const target = rows.ruler === undefined ? rows.height : rows.marks.height;
+    this.#marks.draw({ marks, window, width, row: rows.marks, target, fact });
+    elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
+    setVisible(elements.playhead, playheadX >= 0 && playheadX <= width + 1);
+    this.#drawHairline(place);
+  };
+
+  #paint(window: TimeWindow, nowX: number, playheadX: number): void {
+    const { elements, rows } = this.#parts;
+    const { lanes, lanesVersion, runId } = this.#state;
+    const { size, resolution: ratio, palette } = this.#plot;
+    const grown = Math.round(nowX * ratio);
+    const at = `${window.start} ${window.span} ${grown} ${Math.round(playheadX * ratio)} ${this.#width}`;
+    const shards = this.#shards;
+    const outages = this.#outages;
+    const greyTerms = this.#shown && listGreyTerms(this.#shown);
+    const key = `${runId} ${lanesVersion} ${at} ${this.#emphasised} ${greyTerms}`;
+    if (key === this.#painted) return;
+    this.#painted = key;
+    fitCanvas(elements.canvas, { width: size.width, height: rows.height }, ratio);
+    const context = elements.canvas.getContext("2d");
+    if (context === null) return;
+    const width = this.#width;
+    const picture = {
+      width,
+      pixelRatio: ratio,
+      rows,
+      window,
+      lanes,
+      now: this.#now,
+      playheadX,
+      ink: palette,
+      pieces: this.#bandPieces,
+      greyTerms,
+      shards,
+      outages,
+      leaderless: this.#leaderless,
+      emphasised: this.#emphasised,
+      xOf: (at: number) => timeToX(window, width, at),
+    };
+    paintAxis(context, picture, this.#past);
+  }
+
+  #drawHairline(place: AxisViewport): void {
+    const { hairline, hairlineLabel, surface } = this.#parts.elements;
+    const point = cursorPosition(this.#parts.axis, place);
+    setVisible(hairline, point !== undefined);
+    if (point === undefined) return;
+    const { at, x } = point;
+    hairline.style.transform = `translateX(${x}px)`;
+    hairlineLabel.textContent = formatClock(at);
+    const half = hairlineLabel.offsetWidth / 2;
+    hairlineLabel.style.transform = `translateX(${Math.min(Math.max(x, half), place.width - half)}px)`;
+    surface.setAttribute("aria-valuenow", String(Math.round(at / 1_000) / 1_000));
+  }
+
+  #rowAt(y: number): RowName {
+    const { rows, elements } = this.#parts;
+    const top = y + elements.surface.offsetTop;
+    const names: readonly RowName[] = ["marks", "band", ...LANES, "ruler"];
+    const isUnder = (name: RowName) => {
+      const row = rows[name];
+      return row !== undefined && top >= row.top && top < row.top + row.height;
+    };
+    return names.find(isUnder) ?? "ruler";
+  }
+}

@@ -1,0 +1,57 @@
+/** The interface and shared helpers for lanes that `LaneCache` can scroll instead of repainting. */
+import type { LaneSource } from "../../../layout/laneColumns.ts";
+import { indicesBetween } from "../../../layout/laneScales.ts";
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import type { AxisPaintData, LaneContext } from "./axisPaintData.ts";
+
+/** A lane, split into scrollable history and a fixed frame. */
+export interface CachedLane {
+  readonly row: AxisRow;
+  /** The samples of the lane, in order of time. */
+  readonly source: LaneSource<{ readonly at: number }>;
+  /** The end of the scale that depends on the visible values. After a change, the whole lane is drawn again. */
+  readonly scale: number;
+  /** Draws the past from the horizontal position `left` to the right end, and perhaps parts further to the left. */
+  readonly paintPast: (context: LaneContext, left: number) => void;
+  /** Draws the parts that do not move: names at the ends of lines, the line below, and the label of the scale. */
+  readonly paintFrame: (context: CanvasRenderingContext2D) => void;
+}
+
+/** Largest horizontal distance in CSS pixels between a sample and anything that is drawn for it. */
+export const SAMPLE_OVERDRAW_PX = 5;
+
+/** The visible samples up to `until`, including those just off the left edge that are still partly visible. */
+export function visibleSamples<Sample extends { readonly at: number }>(
+  samples: readonly Sample[],
+  { window, width }: Pick<AxisPaintData, "window" | "width">,
+  until: number,
+): LaneSource<Sample> {
+  const reach = (SAMPLE_OVERDRAW_PX / width) * window.span;
+  return { samples, ...indicesBetween(samples, window.start - reach, until) };
+}
+
+/** Calls `paint` with a context that draws only within `row`. */
+export function withRowClip(context: LaneContext, { width }: AxisPaintData, row: AxisRow, paint: () => void): void {
+  context.save();
+  context.beginPath();
+  context.rect(0, row.top, width, row.height);
+  context.clip();
+  paint();
+  context.restore();
+}
+
+/** Draws the line at the bottom of a lane, and beside its top the label of its scale. */
+export function paintScale(
+  context: CanvasRenderingContext2D,
+  { width, ink, rows }: AxisPaintData,
+  row: AxisRow,
+  label: string,
+): void {
+  context.fillStyle = ink.line;
+  context.fillRect(0, row.top + row.height - 1, width, 1);
+  context.fillStyle = ink.lineStrong;
+  context.fillRect(width, row.top + 2, 4, 1);
+  context.fillStyle = ink.ink3;
+  context.font = ink.label;
+  context.fillText(label, width + 8, row.top + rows.scaleText);
+}

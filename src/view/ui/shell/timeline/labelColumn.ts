@@ -1,0 +1,23 @@
+/** Writes metric values into the column beside the timeline, outside React. */
+import { LANES } from "../../../layout/timelineRows.ts";
+import { writeText } from "../../drawing/figures/domUpdates.ts";
+import { formatLaneValues, type LaneText, type LaneValues } from "../../drawing/timeAxis/laneValues.ts";
+
+/** Returns the update function. `texts` are for the rows above the lanes, and `isPast` underlines the values. */
+export function createLabelUpdater(root: HTMLElement) {
+  const rows = (["band", "outages", ...LANES] as const).map((name) => ({
+    name,
+    value: root.querySelector(`[data-row="${name}"] dd`),
+    owner: root.querySelector(`[data-row="${name}"] span`),
+  }));
+  return (reading: LaneValues, texts: Readonly<Record<"band" | "outages", string>>, isPast: boolean) => {
+    const lanes = formatLaneValues(reading);
+    for (const { name, value, owner } of rows) {
+      const text: LaneText = name === "band" || name === "outages" ? { value: texts[name] } : lanes[name];
+      if (value !== null) writeText(value, text.value);
+      if (owner !== null) writeText(owner, text.owner ?? "");
+    }
+    root.toggleAttribute("data-past", isPast);
+    root.toggleAttribute("data-lagging", (reading.lag?.value ?? 0) > 0);
+  };
+}

@@ -1,0 +1,254 @@
+/** Renders the timeline's event markers as focusable SVG elements. */
+
+import { type Selection as D3Selection, select } from "d3";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { clusterMarks, type MarkCluster } from "../../../layout/markerClusters.ts";
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { type TimeWindow, timeToX } from "../../../layout/timeWindow.ts";
+import { withShownNames } from "../../../names/shownNames.ts";
+import type { LaneMark } from "../../../store/viewStore.ts";
+import { setVisible } from "../../drawing/figures/domUpdates.ts";
+import { MARKER_LABELS, MARKER_SHAPES } from "./markerShapes.ts";
+
+/** Shortest distance between two marks in CSS pixels: their width and a gap. Marks that are closer form a group. */
+const MIN_SPACING_PX = 15;
+
+/** Largest distance in CSS pixels from the centre of a mark at which it can be pressed. */
+const HIT_RADIUS_PX = 22;
+
+/** Estimated width of the widest letter in a label, as a share of the row's height, which grows with the text. */
+const CHARACTER_WIDTH_SHARE = 0.5;
+
+/** Distance in CSS pixels between the centre of a mark and its word. */
+const LABEL_OFFSET_PX = 9;
+
+/** A group's tooltip describes this many events and counts the rest. */
+const MAX_TOOLTIP_EVENTS = 4;
+
+interface MarksCallbacks {
+  /** Called with the texts and position of the mark that has the focus or pointer; with undefined if no mark has. */
+  readonly label: (lines: readonly string[] | undefined, x: number) => void;
+  /** Called when a marker is focused, to show the values at its time. */
+  readonly read: (mark: LaneMark) => void;
+  /** Called when a marker is activated, to seek to it. */
+  readonly choose: (mark: LaneMark) => void;
+  /** Called when no mark has the focus any more. */
+  readonly leave: () => void;
+  readonly words: (mark: LaneMark) => string;
+}
+
+interface MarksPicture {
+  /** Compared by identity: the array is replaced whenever a marker is added or another run opens. */
+  readonly marks: readonly LaneMark[];
+  readonly window: TimeWindow;
+  readonly width: number;
+  readonly row: AxisRow;
+  /** Height of the area in which a mark can be touched, in CSS pixels from the top of the row. */
+  readonly target: number;
+  /** Sequence number of the last event up to the playhead. Later markers are dimmed. */
+  readonly fact: number;
+}
+
+type Cluster = MarkCluster<LaneMark>;
+
+/** The word of a mark, with its ends in CSS pixels along the axis at the time when the marks were grouped. */
+interface MarkerLabel {
+  readonly element: SVGTextElement | null;
+  readonly left: number;
+  readonly right: number;
+}
+
+/**
+ * Regroups markers when they or the zoom change, and pans by moving the whole layer. The layer is one tab stop, with
+ * arrow keys to move between markers.
+ */
+export class MarkerLayer {
+  readonly #svg: D3Selection<SVGSVGElement, unknown, null, undefined>;
+  readonly #callbacks: MarksCallbacks;
+  #joined: { key: string; marks: readonly LaneMark[]; start: number } | undefined;
+  #clusters: readonly Cluster[] = [];
+  #words: MarkerLabel[] = [];
+  #picture: MarksPicture | undefined;
+  #shown: Cluster | undefined;
+
+  constructor(group: SVGSVGElement, callbacks: MarksCallbacks) {
+    this.#svg = select(group);
+    this.#callbacks = callbacks;
+    group.addEventListener("keydown", this.#onKey);
+    group.addEventListener("focusout", this.#onFocusOut);
+  }
+
+  /** Draws the marks of `picture`. If only the visible part has moved, the marks are moved, not drawn again. */
+  draw(picture: MarksPicture): void {
+    this.#picture = picture;
+    const { window, width } = picture;
+    const key = `${window.span} ${width} ${picture.target} ${picture.fact}`;
+    const moved = this.#joined === undefined ? Number.POSITIVE_INFINITY : Math.abs(window.start - this.#joined.start);
+    if (this.#joined?.key !== key || this.#joined.marks !== picture.marks || moved > window.span) {
+      this.#joined = { key, marks: picture.marks, start: window.start };
+      this.#join(picture);
+    }
+    if (this.#clusters.length === 0) return;
+    const shift = ((this.#joined.start - window.start) / window.span) * width;
+    this.#svg.style("transform", `translateX(${shift.toFixed(2)}px)`);
+    // Hide labels that an end of the axis would clip.
+    for (const { element, left, right } of this.#words) {
+      if (element !== null) setVisible(element, left + shift >= 0 && right + shift <= width);
+    }
+  }
+
+  destroy(): void {
+    const group = this.#svg.node();
+    group?.removeEventListener("keydown", this.#onKey);
+    group?.removeEventListener("focusout", this.#onFocusOut);
+    this.#svg.selectAll("*").remove();
+  }
+
+  #join(picture: MarksPicture): void {
+    const { window, width, row, target } = picture;
+    const near = picture.marks.filter(
+      (mark) => mark.at > window.start - window.span && mark.at < window.start + 2 * window.span,
+    );
+    this.#clusters = clusterMarks(
+      near,
+      (MIN_SPACING_PX / width) * window.span,
+      (mark) => MARKER_SHAPES[mark.kind].rank,
+    );
+    const places = this.#clusters.map((cluster) => timeToX(window, width, cluster.chief.at));
+    this.#words = [];
+    const focused = this.#svg.selectAll<SVGGElement, Cluster>("g").filter(isFocused).data()[0];
+    this.#svg
+      .selectAll<SVGGElement, Cluster>("g")
+      .data(this.#clusters, (cluster) => cluster.marks[0]?.event.sequence ?? -1)
+      .join((enter) => this.#enter(enter.append("g")))
+      .order()
+      .attr("class", ({ chief }) => `time-mark time-mark-${chief.kind}`)
+      .classed("is-later", ({ chief }) => chief.event.sequence > picture.fact)
+      .attr("transform", (_, at) => `translate(${places[at] ?? 0},${row.top + row.height / 2})`)
+      .attr("aria-label", (cluster) => this.#lines(cluster).join(". "))
+      .attr("tabindex", (cluster, at) => (cluster === focused || at === this.#clusters.length - 1 ? 0 : -1))
+      .each((cluster, at, elements) => {
+        const element = elements[at];
+        if (element === undefined) return;
+        const x = places[at] ?? 0;
+        const before = x - (places[at - 1] ?? Number.NEGATIVE_INFINITY);
+        const after = (places[at + 1] ?? Number.POSITIVE_INFINITY) - x;
+        const characterWidth = CHARACTER_WIDTH_SHARE * row.height;
+        this.#words.push(drawMarker(select(element), cluster, { x, before, after, width, characterWidth }));
+        const [left, right] = [Math.min(before / 2, HIT_RADIUS_PX), Math.min(after / 2, HIT_RADIUS_PX)];
+        const hit = select(element).select(".time-mark-hit");
+        hit.attr("x", -left).attr("width", left + right);
+        hit.attr("y", -row.height / 2).attr("height", target);
+      });
+  }
+
+  #enter(entered: D3Selection<SVGGElement, Cluster, SVGSVGElement, unknown>) {
+    entered.attr("role", "button").append("rect").attr("class", "time-mark-hit");
+    entered.append("path").attr("class", "time-mark-shape");
+    entered.append("path").attr("class", "time-mark-cross");
+    entered.append("text").attr("class", "time-mark-text fine strong").attr("dy", "0.35em");
+    return entered
+      .on("pointerenter focus", (_, cluster) => this.#show(cluster))
+      .on("pointerleave", this.#onLeave)
+      .on("click", (_, { chief }) => this.#callbacks.choose(chief));
+  }
+
+  #lines({ marks }: Cluster): readonly string[] {
+    const spelled = marks
+      .slice(0, MAX_TOOLTIP_EVENTS)
+      .map((mark) => `${formatClock(mark.at)}: ${this.#callbacks.words(mark)}`);
+    return marks.length > MAX_TOOLTIP_EVENTS ? [...spelled, `and ${marks.length - MAX_TOOLTIP_EVENTS} more`] : spelled;
+  }
+
+  #show(cluster: Cluster): void {
+    if (this.#picture === undefined) return;
+    this.#shown = cluster;
+    const { window, width } = this.#picture;
+    this.#callbacks.label(this.#lines(cluster), timeToX(window, width, cluster.chief.at));
+  }
+
+  readonly #onFocusOut = (event: FocusEvent): void => {
+    const { relatedTarget } = event;
+    this.#onLeave();
+    if (!(relatedTarget instanceof Node && this.#svg.node()?.contains(relatedTarget))) this.#callbacks.leave();
+  };
+
+  readonly #onLeave = (): void => {
+    this.#shown = undefined;
+    this.#callbacks.label(undefined, 0);
+  };
+
+  readonly #onKey = (event: KeyboardEvent): void => {
+    const elements = this.#svg.selectAll<SVGGElement, Cluster>("g").nodes();
+    const at = elements.findIndex(hasFocus);
+    const next = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: elements.length - 1 }[event.key];
+    const cluster = this.#clusters[at];
+    if (next !== undefined) this.#focus(elements, next);
+    else if ((event.key === "Enter" || event.key === " ") && cluster !== undefined)
+      this.#callbacks.choose(cluster.chief);
+    else if (event.key === "Escape" && this.#shown !== undefined) this.#onLeave();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+
+  #focus(elements: readonly SVGGElement[], at: number): void {
+    const chosen = elements[at];
+    const cluster = this.#clusters[at];
+    if (chosen === undefined || cluster === undefined) return;
+    for (const element of elements) element.setAttribute("tabindex", element === chosen ? "0" : "-1");
+    chosen.focus();
+    this.#callbacks.read(cluster.chief);
+  }
+}
+
+function isFocused(this: SVGGElement): boolean {
+  return hasFocus(this);
+}
+
+function hasFocus(element: Element): boolean {
+  return element === document.activeElement;
+}
+
+/** The place of a mark, the distances to its neighbours and the width of the axis, in CSS pixels. */
+interface MarkerSpace {
+  readonly x: number;
+  readonly before: number;
+  readonly after: number;
+  readonly width: number;
+  readonly characterWidth: number;
+}
+
+/** Draws the sign and the word of a mark. */
+function drawMarker(
+  element: D3Selection<SVGGElement, Cluster, null, undefined>,
+  { chief, marks }: Cluster,
+  { x, before, after, width, characterWidth }: MarkerSpace,
+): MarkerLabel {
+  const { filled, stroked, cross } = MARKER_SHAPES[chief.kind];
+  const alike = marks.filter((mark) => mark.kind === chief.kind).length;
+  const count = alike > 1 && after > 34 ? `×${alike}` : "";
+  const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
+  // One membership change's label would be wrong for a group of several.
+  const word = (chief.kind === "members" && alike > 1 ? undefined : label) ?? MARKER_LABELS[chief.kind];
+  const needed = 24 + characterWidth * (word.length + count.length + 1);
+  // If the word would extend beyond the end of the axis, it is on the left of its mark.
+  const isAtEnd = width - x < needed;
+  const hasRoom = (isAtEnd ? before - needed : after) > needed;
+  // A count alone stays on the right, since the mark before may have its own on the left.
+  const isLeft = isAtEnd && hasRoom;
+  element
+    .select(".time-mark-shape")
+    .attr("d", filled ?? stroked ?? "")
+    .classed("is-stroked", stroked !== undefined);
+  element.select(".time-mark-cross").attr("d", cross ?? "");
+  const words = hasRoom ? `${word}${count === "" ? "" : ` ${count}`}` : count;
+  const text = element
+    .select<SVGTextElement>(".time-mark-text")
+    .attr("x", isLeft ? -LABEL_OFFSET_PX : LABEL_OFFSET_PX)
+    .attr("text-anchor", isLeft ? "end" : "start")
+    .text(words);
+  const length = characterWidth * (words.length + 1);
+  const left = isLeft ? x - LABEL_OFFSET_PX - length : x + LABEL_OFFSET_PX;
+  return { element: text.node(), left, right: left + length };
+}

@@ -1,0 +1,111 @@
+/**
+ * Draws the timeline on its canvas: leaders, lanes, and the scale. Everything that has a name for screen readers or can
+ * have the focus is an HTML element instead.
+ */
+import { indicesBetween } from "../../../layout/laneScales.ts";
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { timeTicks } from "../../../layout/timeTicks.ts";
+import type { MarkKind } from "../../../store/viewStore.ts";
+import { hintsLane, lagLane, queueLane } from "./areaLanes.ts";
+import type { AxisPaintData } from "./axisPaintData.ts";
+import type { CachedLane } from "./cachedLane.ts";
+import { compactLagLane } from "./compactLagLane.ts";
+import type { LaneCache } from "./laneCache.ts";
+import { paintCoordinatorBand } from "./paintCoordinatorBand.ts";
+import { paintLeaderBand, paintShardLeaders } from "./paintLeaderBand.ts";
+import { paintOutageRow } from "./paintOutages.ts";
+import { recallLane } from "./recallLane.ts";
+import { textWidth } from "./textWidths.ts";
+import { paintAvailability, paintQuantiles, writesLane } from "./writeLanes.ts";
+
+/** The lanes whose history is painted once and then scrolled. */
+export function buildCachedLanes(picture: AxisPaintData): readonly CachedLane[] {
+  const { lag, queue, kept, recall, writes } = picture.rows;
+  const lanes = [
+    lag && (picture.rows.scaleWidth === 0 ? compactLagLane(picture, lag) : lagLane(picture, lag)),
+    queue && queueLane(picture, queue),
+    kept && hintsLane(picture, kept),
+    recall && recallLane(picture, recall),
+    writes && writesLane(picture, writes),
+  ];
+  return lanes.filter((lane) => lane !== undefined);
+}
+
+/** Draws the timeline. `past` still has the lanes of the previous picture, and reuses them if possible. */
+export function paintAxis(context: CanvasRenderingContext2D, picture: AxisPaintData, past: LaneCache): void {
+  const { width, pixelRatio, rows } = picture;
+  context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
+  context.clearRect(0, 0, width + rows.scaleWidth, rows.height);
+  context.textBaseline = "middle";
+  context.textAlign = "left";
+  context.save();
+  context.beginPath();
+  context.rect(0, 0, width, rows.height);
+  context.clip();
+  paintGuideLines(context, picture);
+  if (picture.shards !== undefined) paintShardLeaders(context, picture, picture.shards);
+  else if (picture.leaderless === undefined) paintLeaderBand(context, picture, rows.band);
+  else paintCoordinatorBand(context, picture, rows.band, picture.leaderless);
+  paintOutageRow(context, picture);
+  context.restore();
+  const lanes = buildCachedLanes(picture);
+  past.paint(context, picture, lanes);
+  for (const lane of lanes) lane.paintFrame(context);
+  if (rows.quantiles !== undefined) paintQuantiles(context, picture, rows.quantiles);
+  if (rows.availability !== undefined) paintAvailability(context, picture, rows.availability);
+  dimFuture(context, picture);
+  if (rows.ruler !== undefined) paintRuler(context, picture, rows.ruler);
+}
+
+/** Opacity of the part of the axis after the playhead. */
+const FUTURE_OPACITY = 0.4;
+
+/** Dims the axis between the playhead and the end of the run. */
+function dimFuture(context: CanvasRenderingContext2D, { width, rows, ink, playheadX, now, xOf }: AxisPaintData): void {
+  const from = Math.max(0, playheadX);
+  const until = Math.min(width, xOf(now));
+  if (until - from < 1) return;
+  context.globalAlpha = 1 - FUTURE_OPACITY;
+  context.fillStyle = ink.panel;
+  const bottom = rows.ruler?.top ?? rows.height;
+  context.fillRect(from, rows.band.top, until - from, bottom - rows.band.top);
+  context.globalAlpha = 1;
+}
+
+/** Kinds of marks with a thin line through all lanes, because they change the values there. */
+const GUIDE_LINE_KINDS: ReadonlySet<MarkKind> = new Set<MarkKind>(["crash", "restart", "partition", "heal"]);
+
+function paintGuideLines(context: CanvasRenderingContext2D, { lanes, window, rows, ink, xOf }: AxisPaintData): void {
+  if (rows.ruler === undefined) return;
+  context.fillStyle = ink.line;
+  const { from, to } = indicesBetween(lanes.marks, window.start, window.start + window.span);
+  for (const mark of lanes.marks.slice(from, to)) {
+    if (!GUIDE_LINE_KINDS.has(mark.kind)) continue;
+    const top = rows.outages.top + rows.outages.height;
+    context.fillRect(Math.round(xOf(mark.at)), top, 1, rows.ruler.top - top);
+  }
+}
+
+/** Half the width of the playhead's handle, in CSS pixels. */
+const HANDLE = 9;
+
+function paintRuler(context: CanvasRenderingContext2D, picture: AxisPaintData, row: AxisRow): void {
+  const { width, window, ink, xOf } = picture;
+  const nowX = picture.playheadX;
+  context.fillStyle = ink.lineStrong;
+  context.fillRect(0, row.top - 1, width, 1);
+  context.font = ink.label;
+  for (const { at, label } of timeTicks(window, width)) {
+    const x = xOf(at);
+    if (x < -1 || x > width + 1) continue;
+    context.fillStyle = ink.lineStrong;
+    context.fillRect(Math.round(x), row.top, 1, label === undefined ? 3 : 5);
+    if (label === undefined) continue;
+    const half = textWidth(context, ink, "label", label) / 2;
+    if ((at > 0 && x < half) || x + half > width) continue;
+    // The playhead's handle would cover this label, and the clock shows that time anyway.
+    if (Math.abs(x - nowX) < half + HANDLE) continue;
+    context.fillStyle = ink.ink3;
+    context.fillText(label, at === 0 ? x : x - half, row.top + row.height / 2 + 1);
+  }
+}

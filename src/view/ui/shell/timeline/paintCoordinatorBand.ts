@@ -1,0 +1,50 @@
+/** Replaces the leader band in a leaderless cluster: a mark where each write finished, in its coordinator's colour. */
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import { indicesBetween } from "../../../layout/laneScales.ts";
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { coordinatorHue } from "../../drawing/figures/coordinatorHues.ts";
+import type { AxisPaintData } from "./axisPaintData.ts";
+
+/** Widths are in CSS pixels. */
+const MAX_MARK_WIDTH = 8;
+const MIN_OUTLINED_WIDTH = 4;
+/** Width of a mark as a share of the average distance between two writes. */
+const SHARE = 0.45;
+
+type MarkContext = Pick<
+  CanvasRenderingContext2D,
+  "fillStyle" | "strokeStyle" | "lineWidth" | "fillRect" | "strokeRect"
+>;
+
+/** A hollow mark is a write whose coordinator is unknown. */
+export function paintCoordinatorBand(
+  context: MarkContext,
+  { lanes, window, width, ink, xOf }: AxisPaintData,
+  row: AxisRow,
+  cluster: ClusterConfig,
+): void {
+  const { from, to } = indicesBetween(lanes.writes, window.start, window.start + window.span);
+  const markWidth = Math.max(1, Math.min(MAX_MARK_WIDTH, Math.round((SHARE * width) / Math.max(1, to - from))));
+  const [top, height] = [row.top + 1, row.height - 3];
+  let painted = Number.NEGATIVE_INFINITY;
+  context.lineWidth = 1;
+  for (const { at, writer } of lanes.writes.slice(from, to)) {
+    const left = Math.round(xOf(at) - markWidth / 2);
+    // Only the first of several writes on the same pixel is drawn.
+    if (left === painted) continue;
+    painted = left;
+    const hue = writer === undefined ? undefined : coordinatorHue(writer, cluster);
+    const edge = hue === undefined ? ink.lineStrong : (ink.edge[hue] ?? ink.ink);
+    if (markWidth < MIN_OUTLINED_WIDTH) {
+      context.fillStyle = edge;
+      context.fillRect(left, top, markWidth, height);
+      continue;
+    }
+    if (hue !== undefined) {
+      context.fillStyle = ink.hue[hue] ?? ink.ink;
+      context.fillRect(left, top, markWidth, height);
+    }
+    context.strokeStyle = edge;
+    context.strokeRect(left + 0.5, top + 0.5, markWidth - 1, height - 1);
+  }
+}

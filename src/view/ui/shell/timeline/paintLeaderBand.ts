@@ -1,0 +1,168 @@
+/**
+ * Draws the band of leaders on the timeline. Each term has a colour and its number. Two leaders at the same time share
+ * the height, and a dashed outline is a time without a leader.
+ */
+
+import type { Leadership } from "../../../../model/protocol/frame.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { type LeaderInterval, leaderIntervalsBetween } from "../../../layout/leaderIntervals.ts";
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { nameAsOf, shownName } from "../../../names/shownNames.ts";
+import type { Palette } from "../../drawing/figures/palette.ts";
+import { defaultTermHue, GREY_HUE, stableTermHues, type TermHues } from "../../drawing/figures/termHues.ts";
+import type { AxisPaintData } from "./axisPaintData.ts";
+import { paintShardOutages } from "./paintOutages.ts";
+import { textWidth } from "./textWidths.ts";
+
+/** Distance in CSS pixels between a text and the left end of its part of the band. */
+const TEXT_MARGIN = 8;
+
+export function paintLeaderBand(context: CanvasRenderingContext2D, picture: AxisPaintData, row: AxisRow): void {
+  const { window, now, ink } = picture;
+  const until = Math.min(now, window.start + window.span);
+  const stable = stableTermHues(picture.lanes.leaderships);
+  const hues: TermHues = (term) => (picture.greyTerms?.includes(term) ? GREY_HUE : stable(term));
+  for (const piece of leaderIntervalsBetween(picture.pieces, window.start, until)) {
+    const left = Math.max(-2, picture.xOf(piece.from));
+    const right = Math.min(picture.xOf(until), picture.xOf(piece.to), picture.width + 2);
+    const box = { left, right, top: row.top, height: row.height };
+    if (piece.leaderships.length === 0) paintGap(context, ink, box);
+    else paintLeaders(context, ink, hues, piece, box);
+  }
+}
+
+/** Smallest height in CSS pixels of a shard's row that gets the shard's name. */
+const MIN_LABELLED_HEIGHT_PX = 11;
+
+/** Draws the leaders and write outages of each shard as a thin row, with the shard's name if there is space. */
+export function paintShardLeaders(
+  context: CanvasRenderingContext2D,
+  picture: AxisPaintData,
+  shards: readonly (readonly LeaderInterval[])[],
+): void {
+  const { window, now, ink, xOf } = picture;
+  const { band } = picture.rows;
+  const until = Math.min(now, window.start + window.span);
+  const height = band.height / shards.length;
+  for (const [shard, pieces] of shards.entries()) {
+    const row = { top: band.top + shard * height, height: Math.max(1, height - 1.5) };
+    for (const { from, to, leaderships } of leaderIntervalsBetween(pieces, window.start, until)) {
+      const [newest] = leaderships;
+      if (newest === undefined) continue;
+      const left = Math.max(-2, xOf(from));
+      const right = Math.min(xOf(until), xOf(to));
+      context.fillStyle = ink.edge[defaultTermHue(newest.term)] ?? ink.ink;
+      context.fillRect(left, row.top, Math.max(1, right - left), row.height);
+    }
+    paintShardOutages(context, picture, shard, row);
+    if (height >= MIN_LABELLED_HEIGHT_PX) paintShardName(context, ink, shardName(shard), row.top, height);
+  }
+}
+
+function paintShardName(
+  context: CanvasRenderingContext2D,
+  ink: Palette,
+  name: string,
+  top: number,
+  height: number,
+): void {
+  context.font = ink.strong;
+  context.fillStyle = ink.panel;
+  context.fillRect(0, top, textWidth(context, ink, "strong", name) + 10, height);
+  context.fillStyle = ink.ink;
+  context.fillText(name, 4, top + height / 2);
+}
+
+interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly height: number;
+}
+
+function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right, top, height }: Box): void {
+  context.strokeStyle = ink.lineStrong;
+  context.lineWidth = 1;
+  context.setLineDash([2, 3]);
+  context.beginPath();
+  for (const y of [top + 0.5, top + height - 0.5]) {
+    context.moveTo(left, y);
+    context.lineTo(right, y);
+  }
+  context.stroke();
+  context.setLineDash([]);
+}
+
+function paintLeaders(
+  context: CanvasRenderingContext2D,
+  ink: Palette,
+  hues: TermHues,
+  piece: LeaderInterval,
+  box: Box,
+): void {
+  const height = box.height / piece.leaderships.length;
+  for (const [place, { term }] of piece.leaderships.entries()) {
+    const fill = ink.hue[hues(term)] ?? ink.ink;
+    const edge = ink.edge[hues(term)] ?? ink.ink;
+    const top = box.top + place * height;
+    const width = Math.max(1, box.right - box.left);
+    context.fillStyle = fill;
+    context.fillRect(box.left, top, width, height);
+    if (width < 3) continue;
+    context.strokeStyle = edge;
+    context.lineWidth = 1;
+    context.strokeRect(box.left + 0.5, top + 0.5, width - 1, height - 1);
+  }
+  const [only, another] = piece.leaderships;
+  if (only !== undefined && another === undefined) paintName(context, ink, only, hues(only.term), box);
+  else paintNumbers(context, ink, piece.leaderships, box);
+}
+
+/** Writes term and leader in the longest form that fits. It has no verb, because the leader may have changed. */
+function paintName(
+  context: CanvasRenderingContext2D,
+  ink: Palette,
+  leadership: Leadership,
+  hue: number,
+  box: Box,
+): void {
+  const left = Math.max(0, box.left);
+  const room = box.right - left;
+  const leader = nameLeader(leadership);
+  context.font = ink.strong;
+  const text = [
+    `term ${leadership.term} · leader ${leader}`,
+    `${leadership.term} · ${leader}`,
+    `${leadership.term}`,
+  ].find((one) => textWidth(context, ink, "strong", one) + (one.length > 4 ? 2 * TEXT_MARGIN : 4) <= room);
+  if (text === undefined) return;
+  const margin = Math.min(TEXT_MARGIN, (room - textWidth(context, ink, "strong", text)) / 2);
+  context.fillStyle = ink.on[hue] ?? ink.ink;
+  context.fillText(text, left + margin, box.top + box.height / 2 + 1);
+}
+
+/** Labels concurrent leaders. Their stripes are too thin for text, so the names share one box, top stripe first. */
+function paintNumbers(
+  context: CanvasRenderingContext2D,
+  ink: Palette,
+  leaderships: readonly Leadership[],
+  box: Box,
+): void {
+  const left = Math.max(0, box.left) + 5;
+  const names = leaderships.map(nameLeader);
+  const full = leaderships.map((span) => `${nameLeader(span)} in term ${span.term}`).join(", ");
+  context.font = ink.strong;
+  const labels = [`leaders: ${full}`, `leaders ${names.join(" and ")}`, names.join(", ")];
+  const shown = labels.find((one) => textWidth(context, ink, "strong", one) + 18 <= box.right - left);
+  if (shown === undefined) return;
+  context.fillStyle = ink.panel;
+  context.beginPath();
+  context.roundRect(left, box.top + 2, textWidth(context, ink, "strong", shown) + 10, box.height - 4, 3);
+  context.fill();
+  context.fillStyle = ink.ink;
+  context.fillText(shown, left + 5, box.top + box.height / 2 + 1);
+}
+
+function nameLeader({ from, replicaId }: Leadership): string {
+  return nameAsOf(from, () => shownName(replicaId));
+}

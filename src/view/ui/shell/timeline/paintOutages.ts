@@ -1,0 +1,106 @@
+/** Draws write outages as amber bars. Hatching tells them from lag and from the colours of terms. */
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { describeOmittedOutages, listOutageLabels, type OutageBar } from "../../drawing/timeAxis/outageBars.ts";
+import type { AxisPaintData } from "./axisPaintData.ts";
+import { textWidth } from "./textWidths.ts";
+
+/** All in CSS pixels. */
+const MIN_BAR_WIDTH = 3;
+const MIN_LABELLED_HEIGHT = 13;
+const MIN_HATCHED_HEIGHT = 4;
+const HATCH_SPACING = 7;
+const TEXT_MARGIN = 6;
+
+const HATCH_OPACITY = 0.45;
+
+interface PlacedBar {
+  readonly bar: OutageBar;
+  readonly left: number;
+  readonly right: number;
+}
+
+function placeBars({ outages, now, width, xOf }: AxisPaintData, bars: readonly OutageBar[]): readonly PlacedBar[] {
+  return bars.flatMap((bar) => {
+    const left = xOf(bar.from);
+    const right = Math.max(left + MIN_BAR_WIDTH, xOf(bar.to ?? outages.knownUntil ?? now));
+    return right < 0 || left > width ? [] : { bar, left: Math.max(-1, left), right: Math.min(width + 1, right) };
+  });
+}
+
+function paintBar(
+  context: CanvasRenderingContext2D,
+  { ink }: AxisPaintData,
+  { left, right }: PlacedBar,
+  { top, height }: AxisRow,
+): void {
+  context.fillStyle = ink.amber;
+  context.fillRect(left, top, right - left, height);
+  if (height < MIN_HATCHED_HEIGHT) return;
+  context.beginPath();
+  for (let x = left - height; x < right; x += HATCH_SPACING) {
+    const [start, end] = [Math.max(left, x), Math.min(right, x + height)];
+    context.moveTo(start, top + height - (start - x));
+    context.lineTo(end, top + height - (end - x));
+  }
+  context.lineWidth = 1;
+  context.strokeStyle = ink.onAmber;
+  context.globalAlpha = HATCH_OPACITY;
+  context.stroke();
+  context.globalAlpha = 1;
+  context.strokeStyle = ink.amberText;
+  context.strokeRect(left + 0.5, top + 0.5, right - left - 1, height - 1);
+}
+
+/** Writes the longest label that fits inside the bar, or else in the free space before it, from `freeFrom` on. */
+function paintLabel(
+  context: CanvasRenderingContext2D,
+  { ink, outages, now }: AxisPaintData,
+  { bar, left, right }: PlacedBar,
+  { top, height }: AxisRow,
+  freeFrom: number,
+): void {
+  for (const label of listOutageLabels(bar, outages.knownUntil ?? now)) {
+    const width = textWidth(context, ink, "strong", label) + 2 * TEXT_MARGIN;
+    const isInside = width + 2 <= right - left;
+    // The extra margin keeps a label nearer to its own bar than to the previous bar.
+    if (!isInside && width + 2 * TEXT_MARGIN > left - freeFrom) continue;
+    context.fillStyle = ink.amber;
+    if (isInside) context.fillRect(left + 1, top + 1, width, height - 2);
+    context.font = ink.strong;
+    context.fillStyle = isInside ? ink.onAmber : ink.amberText;
+    context.fillText(label, (isInside ? left + 1 : left - width) + TEXT_MARGIN, top + (height + 1) / 2);
+    return;
+  }
+}
+
+/** Draws the row of outages below the leaders. */
+export function paintOutageRow(context: CanvasRenderingContext2D, picture: AxisPaintData): void {
+  const { outages, rows, ink } = picture;
+  const row = { top: rows.outages.top + 1, height: rows.outages.height - 1 };
+  let freeFrom = 0;
+  for (const placed of placeBars(picture, outages.overall)) {
+    paintBar(context, picture, placed, row);
+    if (row.height < MIN_LABELLED_HEIGHT) continue;
+    const followsOmitted = outages.omitted > 0 && placed.bar === outages.overall[0];
+    paintLabel(context, picture, placed, row, followsOmitted ? placed.left : freeFrom);
+    freeFrom = placed.right;
+  }
+  const [oldest] = outages.overall;
+  if (outages.omitted === 0 || oldest === undefined || row.height < MIN_LABELLED_HEIGHT) return;
+  const note = describeOmittedOutages(outages.omitted);
+  if (textWidth(context, ink, "label", note) + TEXT_MARGIN > picture.xOf(oldest.from)) return;
+  context.font = ink.label;
+  context.fillStyle = ink.ink2;
+  context.fillText(note, 0, row.top + row.height / 2);
+}
+
+/** Draws a shard's outages over its row of leaders, which is too thin for labels. */
+export function paintShardOutages(
+  context: CanvasRenderingContext2D,
+  picture: AxisPaintData,
+  shard: number,
+  row: AxisRow,
+): void {
+  for (const placed of placeBars(picture, picture.outages.byShard[shard] ?? []))
+    paintBar(context, picture, placed, row);
+}

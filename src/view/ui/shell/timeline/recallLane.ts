@@ -1,0 +1,47 @@
+/** The lane of search recall on the timeline: a thin line for every replica, and a thick one for the lowest recall. */
+import type { RecallSample } from "../../../../model/protocol/frame.ts";
+import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/laneColumns.ts";
+import { lastIndexAt, recallFloor } from "../../../layout/laneScales.ts";
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { type AxisPaintData, strokeLine } from "./axisPaintData.ts";
+import { type CachedLane, paintScale, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { paintEndLabels, paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
+
+/** The lowest recall is drawn when several samples are on the same pixel. */
+const STYLE = { rowOf: ({ recall }: RecallSample) => recall, keeps: "lowest" } as const;
+
+/**
+ * The lane of recall: for every replica, the share of the true neighbours that its searches find. The scale begins at
+ * 90, 75, 50 or 0 %, depending on the lowest value. A dead replica has no line.
+ */
+export function recallLane(picture: AxisPaintData, row: AxisRow): CachedLane {
+  const { recalls } = picture.lanes;
+  const { window, now, width } = picture;
+  const until = Math.min(now, window.start + window.span);
+  const source = visibleSamples(recalls, picture, until);
+  const columns = downsampleToColumns(source, STYLE, window, width);
+  const floor = recallFloor(extremeValue(columns, "lowest") ?? 1);
+  const heightOf = (share: number) => row.top + 3 + ((1 - share) / (1 - floor)) * (row.height - 5);
+  const shape = { columns, hasSteps: true, holds: true, heightOf, end: picture.xOf(now) };
+  return {
+    row,
+    source,
+    scale: floor,
+    paintPast: (context, left) =>
+      withRowClip(context, picture, row, () => {
+        const first = columnBefore(columns, left - SAMPLE_OVERDRAW_PX);
+        paintReplicaLines(context, picture, shape, first);
+        setLinePath(context, shape, columns.extreme, first);
+        strokeLine(context, picture.ink.ink2, 1.75);
+        paintHighlightedLine(context, picture, shape, first);
+      }),
+    paintFrame: (context) => {
+      const last = recalls[lastIndexAt(recalls, until)];
+      // A replica that finds all neighbours gets no name at the end of its line.
+      const ends = (last?.recall ?? []).map((share) => (share < 1 ? heightOf(share) : undefined));
+      withRowClip(context, picture, row, () => paintEndLabels(context, picture, ends, row));
+      // The label has no percent sign, because there is no space for one. The value beside the lane has it.
+      paintScale(context, picture, row, `${Math.round(floor * 100)}–100`);
+    },
+  };
+}

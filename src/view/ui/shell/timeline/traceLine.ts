@@ -1,0 +1,69 @@
+/**
+ * Adds the line of a lane to a path. Points on a horizontal line are omitted, because most values of a healthy run are
+ * equal.
+ */
+import type { LaneColumns } from "../../../layout/laneColumns.ts";
+
+/** The values of a lane, and how they are connected to a line. */
+export interface LineShape {
+  readonly columns: LaneColumns;
+  /** True for values that stay the same until the next sample, false for values that grow with time. */
+  readonly hasSteps: boolean;
+  /** True if the last value before a gap lasts until the gap; false if the line ends at that value. */
+  readonly holds: boolean;
+  readonly heightOf: (value: number) => number;
+  /** Horizontal position in CSS pixels up to which the last value lasts. */
+  readonly end: number;
+}
+
+type LinePen = Pick<CanvasPath, "moveTo" | "lineTo">;
+
+/** Shortest piece at the end of a line that is drawn, in CSS pixels. Some browsers draw a shorter one as a dot. */
+const MIN_SEGMENT_PX = 0.01;
+
+/**
+ * Adds the line of `values` to `pen`, from column `first` on. With `floor`, the height of a horizontal line, it adds
+ * the area between the two lines instead.
+ */
+export function traceLine(
+  pen: LinePen,
+  { columns, hasSteps, holds, heightOf, end }: LineShape,
+  values: Float64Array,
+  first: number,
+  floor?: number,
+): void {
+  let isDown = false;
+  /** The position of the last column, the height of the line there, and the position up to which the line is drawn. */
+  let [x, y, drawn] = [0, 0, 0];
+  const drawTo = (until: number) => {
+    if (until - drawn < MIN_SEGMENT_PX) return;
+    pen.lineTo(until, y);
+    drawn = until;
+  };
+  const lift = (until: number) => {
+    drawTo(until);
+    if (floor !== undefined) pen.lineTo(drawn, floor);
+    isDown = false;
+  };
+  for (let column = first; column < columns.count; column += 1) {
+    const place = columns.xs[column] ?? Number.NaN;
+    const height = heightOf(values[column] ?? Number.NaN);
+    if (Number.isNaN(height)) {
+      if (isDown) lift(holds ? place : x);
+    } else if (!isDown) {
+      if (floor === undefined) pen.moveTo(place, height);
+      else {
+        pen.moveTo(place, floor);
+        pen.lineTo(place, height);
+      }
+      isDown = true;
+      [y, drawn] = [height, place];
+    } else if (height !== y) {
+      drawTo(hasSteps ? place : x);
+      pen.lineTo(place, height);
+      [y, drawn] = [height, place];
+    }
+    x = place;
+  }
+  if (isDown) lift(Math.max(x, end));
+}

@@ -1,0 +1,54 @@
+/**
+ * Playback speed with optimistic updates. The simulation confirms a new speed only in a later frame, and without them
+ * the slider would jump back in the meantime.
+ */
+import { useEffect, useState } from "react";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { isSameRate } from "../../../layout/playbackSpeeds.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+/** Wall-clock milliseconds after which the slider gives up a requested speed that the run has not confirmed. */
+const CONFIRM_TIMEOUT_MS = 1_000;
+
+/** Wall-clock milliseconds for which a run has to be too slow before the page says so. */
+const SHORTFALL_DELAY_MS = 1_500;
+
+/** Share of the requested speed below which the run counts as too slow. */
+const MIN_SPEED_RATIO = 0.8;
+
+/** The playback speed in virtual seconds for each real second, and a function that changes it. */
+export function usePlaybackRate() {
+  const services = useServices();
+  const known = useView((state) => state.playbackRate);
+  const [asked, setAsked] = useState<number>();
+  useEffect(() => {
+    if (asked === undefined) return;
+    if (isSameRate(asked, known)) {
+      setAsked(undefined);
+      return;
+    }
+    const timer = setTimeout(() => setAsked(undefined), CONFIRM_TIMEOUT_MS);
+    return () => clearTimeout(timer);
+  }, [asked, known]);
+  const setRate = (rate: number) => {
+    setAsked(rate);
+    void notifyOnError(services, () => services.session.setPlaybackRate(rate));
+  };
+  return { rate: asked ?? known, setRate };
+}
+
+/** The playback speed that the run reaches, if that has been clearly below `rate` for some time; else undefined. */
+export function useSpeedShortfall(rate: number): number | undefined {
+  const reached = useView(({ playing, playbackRate, reachedRate }) =>
+    playing && isSameRate(playbackRate, rate) && reachedRate < MIN_SPEED_RATIO * playbackRate
+      ? Number(reachedRate.toPrecision(2))
+      : undefined,
+  );
+  const [certainOf, setCertainOf] = useState<number>();
+  const isShort = reached !== undefined;
+  useEffect(() => {
+    const timer = setTimeout(() => setCertainOf(isShort ? rate : undefined), isShort ? SHORTFALL_DELAY_MS : 0);
+    return () => clearTimeout(timer);
+  }, [isShort, rate]);
+  return certainOf === rate ? reached : undefined;
+}

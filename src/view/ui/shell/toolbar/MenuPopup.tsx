@@ -1,0 +1,110 @@
+/** The main menu. Faults and lessons come first, and everything else is grouped in submenus. */
+import { Menu } from "@base-ui/react/menu";
+import { Check } from "lucide-react";
+import { useShallow } from "zustand/react/shallow";
+import { buildClusterMembershipItems, selectMembershipMenuState } from "../../../controllers/membershipMenu.ts";
+import { isAwaitingGuess } from "../../../store/lessonProgress.ts";
+import type { ThemeChoice } from "../../../store/uiState.ts";
+import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
+import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
+import { ActionItems, CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
+import { Submenu } from "../../shared/controls/Submenu.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+const themes: readonly { readonly value: ThemeChoice; readonly label: string }[] = [
+  { value: "light", label: "Light" },
+  { value: "dark", label: "Dark" },
+  { value: "system", label: "System theme" },
+];
+
+function ThemeItems() {
+  const { store } = useServices();
+  const theme = useView((state) => state.theme);
+  return (
+    <Menu.RadioGroup value={theme} onValueChange={(chosen: ThemeChoice) => store.setState({ theme: chosen })}>
+      <Menu.GroupLabel className="menu-heading">Theme</Menu.GroupLabel>
+      {themes.map(({ value, label }) => (
+        <Menu.RadioItem key={value} className="menu-item" value={value} closeOnClick>
+          {label}
+          <Menu.RadioItemIndicator className="menu-item-key">
+            <Check size={16} aria-hidden="true" />
+          </Menu.RadioItemIndicator>
+        </Menu.RadioItem>
+      ))}
+    </Menu.RadioGroup>
+  );
+}
+
+/** Menu items for membership changes, each with a note on its cost. */
+function MembershipItems() {
+  const services = useServices();
+  const facts = useView(useShallow(selectMembershipMenuState));
+  const isHeld = useView((state) => state.failure !== undefined || isAwaitingGuess(state));
+  return buildClusterMembershipItems(facts).map(({ id, name, note, perform }) => (
+    <Menu.Item key={id} className="menu-item" disabled={isHeld} onClick={() => void perform(services)}>
+      <MenuItemLabel name={name} note={note} />
+    </Menu.Item>
+  ));
+}
+
+/** The switch for single-letter shortcuts. */
+function SingleKeysItem() {
+  const { store } = useServices();
+  const singleKeys = useView((state) => state.singleKeys);
+  return (
+    <CheckItem checked={singleKeys} onChange={(on) => store.setState({ singleKeys: on })}>
+      Single-key shortcuts
+    </CheckItem>
+  );
+}
+
+function Separator() {
+  return <Menu.Separator className="menu-line" />;
+}
+
+export default function MenuPopup(props: PopupProps) {
+  const isInLesson = useView(({ lesson }) => lesson !== undefined);
+  return (
+    <PopupMenu {...props}>
+      <ActionItems ids={["palette"]} />
+      <Separator />
+      <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
+      <Separator />
+      <ActionItems ids={["view-drill", "lessons", "present"]} />
+      {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
+      <Separator />
+      <Submenu name="Cluster">
+        <ActionItems ids={["cluster", "kind", "settings", "guarantees"]} />
+        <Separator />
+        <ActionItems ids={["powerOff", "powerOn"]} />
+        <Separator />
+        <MembershipItems />
+        <ActionItems ids={["databases"]} />
+      </Submenu>
+      <Submenu name="Data">
+        <ActionItems ids={["search", "answers", "load"]} />
+      </Submenu>
+      <Submenu name="Display">
+        <ActionItems ids={["showAll"]} />
+        <Separator />
+        <ThemeItems />
+      </Submenu>
+      <Submenu name="Run">
+        <ActionItems ids={["restartRun", "startAfresh", "seed", "endScript"]} />
+        <Separator />
+        <ActionItems ids={["rushHour", "badImport"]} />
+        <Separator />
+        <ActionItems ids={["runs", "share"]} />
+        <Separator />
+        <ActionItems ids={["addScene", "ownLesson"]} />
+      </Submenu>
+      <Separator />
+      <ActionItems ids={["undo", "redo"]} />
+      <Submenu name="Help">
+        <ActionItems ids={["keys"]} />
+        <SingleKeysItem />
+        <ActionItems ids={["glossary", "about"]} />
+      </Submenu>
+    </PopupMenu>
+  );
+}

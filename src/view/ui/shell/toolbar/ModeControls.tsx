@@ -1,0 +1,203 @@
+/** Controls for the replication mode, write quorum (W), read quorum (R) and replica count (N), with their warnings. */
+
+import { Minus, Plus, TriangleAlert } from "lucide-react";
+import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config.ts";
+import { replicasToAcknowledge, waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { changeConfig } from "../../../controllers/dispatchCommand.ts";
+import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
+import { getQuorumWarnings } from "../../../store/clusterSelectors.ts";
+import { useAction } from "../../shared/controls/ActionButton.tsx";
+import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { Tooltip } from "../../shared/controls/Tooltip.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+
+const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
+  { value: "asynchronous", label: "Async", tail: "hronous" },
+  { value: "quorum", label: "Quorum" },
+  { value: "synchronous", label: "Sync", tail: "hronous" },
+  { value: "leaderless", label: "Leaderless" },
+];
+
+/** In a sharded cluster, the chosen mode applies to every shard. */
+export function ModeSelector({ label, cluster }: { readonly label: string; readonly cluster: ClusterConfig }) {
+  const services = useServices();
+  const choose = (mode: ReplicationMode) => void setReplicationMode(services, mode);
+  return <SegmentedControl label={label} value={cluster.mode} choices={MODES} onChoose={choose} />;
+}
+
+interface StepperProps {
+  readonly letter: string;
+  readonly name: string;
+  readonly tip: string;
+  /** The label after the number. It is shown in the mode popup but hidden in the toolbar. */
+  readonly word: string;
+  readonly value: number;
+  readonly max: number;
+  /** True when the mode or the read policy determines `value`, rather than this number's own setting. */
+  readonly isOff: boolean;
+  /** True when the number cannot be changed at present. */
+  readonly isFixed: boolean;
+  /** Called with 1 or -1. If the setting is off, the first press only turns it on. */
+  readonly onStep: (by: number) => void;
+}
+
+/** A number with buttons to change it. At a limit, the button keeps the focus, and is announced as disabled. */
+function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }: StepperProps) {
+  const step = (by: number) => {
+    const next = isOff && by > 0 ? value : value + by;
+    return ariaButtonProps(!isFixed && next >= 1 && next <= max, () => onStep(by));
+  };
+  return (
+    <fieldset className="row">
+      <legend className="only-read">{name}</legend>
+      <Tooltip text={tip}>
+        <button type="button" className="tip-sign" aria-label={`What ${letter} means`}>
+          {letter}
+        </button>
+      </Tooltip>
+      <span className="box line gap-0">
+        <button type="button" className="bar-step centre rows" aria-label={`Decrease ${letter}`} {...step(-1)}>
+          <Minus size={14} aria-hidden="true" />
+        </button>
+        <output className="strong at-middle pad-x-1" aria-label={`${name} of ${max}${isOff ? ", off" : ""}`}>
+          {isOff ? <span className="faint">{value}</span> : value}
+        </output>
+        <button type="button" className="bar-step centre rows" aria-label={`Increase ${letter}`} {...step(1)}>
+          <Plus size={14} aria-hidden="true" />
+        </button>
+      </span>
+      <span className="bar-quorum-word">{word}</span>
+    </fieldset>
+  );
+}
+
+function writeTip({ mode, replicaCount, controller }: ClusterConfig): string {
+  switch (mode) {
+    case "asynchronous":
+      return "W does not apply in asynchronous mode. The leader acknowledges a write without waiting for followers.";
+    case "quorum":
+    case "leaderless":
+      return controller
+        ? "W: the size of the in-sync set while enough replicas are healthy."
+        : "W: how many replicas must store a write before it is acknowledged.";
+    case "synchronous":
+      return `W does not apply in synchronous mode. A write waits for all ${controller ? "in-sync" : replicaCount} replicas.`;
+  }
+}
+
+/** The explanation of R, with the reason when it has no effect at present. */
+function readTip(cluster: ClusterConfig): string {
+  const what = "R: how many replicas must answer a read.";
+  const { readPolicy } = cluster;
+  if (waitsForR(cluster)) return what;
+  const now = `The current read policy is “${READ_POLICY_LABELS[readPolicy]}”.`;
+  return `${what} It applies only to quorum reads. Press + to switch to them. ${now}`;
+}
+
+function formatAnswerCount(readQuorum: number): string {
+  return readQuorum === 1 ? "one replica" : `${readQuorum} replicas`;
+}
+
+interface QuorumSteppersProps {
+  readonly cluster: ClusterConfig;
+  /** Called before the cluster form opens. */
+  readonly onLeave?: (() => void) | undefined;
+}
+
+/** Shows N on a button that opens the cluster form. */
+function ReplicaCount({ cluster: { replicaCount }, onLeave }: QuorumSteppersProps) {
+  const { perform } = useAction("cluster");
+  const openForm = () => {
+    onLeave?.();
+    perform();
+  };
+  return (
+    <span className="row">
+      <Tooltip text="N: the number of replicas. Press the number to change the replicas, shards or zones.">
+        <button type="button" className="tip-sign" aria-label="What N means">
+          N
+        </button>
+      </Tooltip>
+      <Button aria-label={`N, replicas: ${replicaCount}`} aria-haspopup="dialog" onClick={openForm}>
+        {replicaCount}
+      </Button>
+      <span className="bar-quorum-word">replicas</span>
+    </span>
+  );
+}
+
+/** The controls for W, R and N. */
+export function QuorumSteppers({ cluster, onLeave }: QuorumSteppersProps) {
+  const services = useServices();
+  const { readQuorum, replicaCount } = cluster;
+  const isFixed = !waitsForW(cluster);
+  // Steps start from the newest numbers, because the displayed ones may be outdated after two quick presses.
+  const stepWrite = (by: number) =>
+    void changeConfig(services, ({ cluster: newest }) => {
+      const next = newest.writeQuorum + by;
+      if (!waitsForW(newest) || next < 1 || next > newest.replicaCount) return undefined;
+      return { kind: "setQuorum", writeQuorum: next, readQuorum: newest.readQuorum };
+    });
+  const stepRead = (by: number) =>
+    void changeConfig(
+      services,
+      ({ cluster: newest }) => {
+        const { stalenessBound } = newest;
+        if (!waitsForR(newest)) return { kind: "setPolicy", readPolicy: "quorum", stalenessBound };
+        const next = newest.readQuorum + by;
+        if (next < 1 || next > newest.replicaCount) return undefined;
+        return { kind: "setQuorum", writeQuorum: newest.writeQuorum, readQuorum: next };
+      },
+      ({ kind }, { cluster: newest }) =>
+        kind === "setPolicy"
+          ? `Quorum reads are on: each read waits for ${formatAnswerCount(newest.readQuorum)}.`
+          : undefined,
+    );
+  return (
+    <>
+      <Stepper
+        letter="W"
+        name="W, write quorum"
+        tip={writeTip(cluster)}
+        word="per write"
+        value={replicasToAcknowledge(cluster)}
+        max={replicaCount}
+        isOff={isFixed}
+        isFixed={isFixed}
+        onStep={stepWrite}
+      />
+      <Stepper
+        letter="R"
+        name="R, read quorum"
+        tip={readTip(cluster)}
+        word="per read"
+        value={waitsForR(cluster) ? readQuorum : 1}
+        max={replicaCount}
+        isOff={!waitsForR(cluster)}
+        isFixed={false}
+        onStep={stepRead}
+      />
+      <ReplicaCount cluster={cluster} onLeave={onLeave} />
+    </>
+  );
+}
+
+/** Warnings when the write quorum W or the read quorum R is unsafe; empty otherwise. */
+export function QuorumWarningList({ cluster }: { readonly cluster: ClusterConfig }) {
+  const { loss, overlap } = getQuorumWarnings(cluster);
+  const warnings = [loss, overlap].filter((warning) => warning !== undefined);
+  if (warnings.length === 0) return null;
+  return (
+    <div className="line small wrap" role="status">
+      {warnings.map((warning) => (
+        <p key={warning} className="bar-warning row strong">
+          <TriangleAlert size={14} aria-hidden="true" />
+          <span>{warning}</span>
+        </p>
+      ))}
+    </div>
+  );
+}

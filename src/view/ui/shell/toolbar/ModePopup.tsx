@@ -1,0 +1,229 @@
+/** The popup for choosing the replication mode, failover, sharding, and N, W and R. */
+
+import { Popover } from "@base-ui/react/popover";
+import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import type { ReplicationMode } from "../../../../model/protocol/config.ts";
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards.ts";
+import { resetWhatIfValues } from "../../../controllers/closePreview.ts";
+import { type Failover, setFailover } from "../../../controllers/failoverSettings.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../../controllers/shardSettings.ts";
+import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
+import { MODE_TITLES } from "../../../store/clusterKind.ts";
+import { selectSupports } from "../../../store/featureSupport.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { getShardingBlocker } from "../../../store/shardConversion.ts";
+import { actionById } from "../../shared/actions/actions.ts";
+import type { ActionId } from "../../shared/actions/actionTypes.ts";
+import { performAction } from "../../shared/actions/performAction.ts";
+import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
+import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
+import { ModeSelector, QuorumSteppers, QuorumWarningList } from "./ModeControls.tsx";
+import { dotsWidth, ModeDots } from "./ModeDots.tsx";
+import { ShardOptions } from "./ShardOptions.tsx";
+
+const FAILOVERS: readonly SegmentedChoice<Failover>[] = [
+  { value: "election", label: "By election" },
+  { value: "controller", label: "By a controller" },
+];
+
+/** Describes the "Sharded cluster" option using the current shard settings, or the defaults. */
+function describeShards(shards: ShardsConfig | undefined): string {
+  const { count, machines } = shards ?? DEFAULT_SHARDS;
+  return `The data is split into ${plural(count, "shard")} on ${plural(machines, "machine")}.`;
+}
+
+/** The icon for shards: a small table of rows and columns. */
+function ShardsIcon({ width }: { readonly width: number }) {
+  const places = [0, 1, 2].flatMap((row) => [0, 1, 2].map((column) => [row, column] as const));
+  return (
+    <svg width={width} height={30} aria-hidden="true">
+      {places.map(([row, column]) => (
+        <circle
+          key={`${row} ${column}`}
+          cx={8.5 + 15 * column}
+          cy={5 + 10 * row}
+          r={3.4}
+          fill={row === column ? "currentColor" : "none"}
+          stroke="currentColor"
+          strokeWidth={1.4}
+        />
+      ))}
+    </svg>
+  );
+}
+
+interface ChoiceProps {
+  readonly ref?: Ref<HTMLButtonElement> | undefined;
+  readonly name: string;
+  readonly words: string;
+  readonly digit: number;
+  readonly isChosen: boolean;
+  /** Why the option cannot be chosen. The reason replaces `words`. */
+  readonly unavailable?: string | undefined;
+  readonly onChoose: () => void;
+  readonly children: ReactNode;
+}
+
+/** One option in the list, with its icon and digit shortcut. */
+function Choice({ ref, name, words, digit, isChosen, unavailable, onChoose, children }: ChoiceProps) {
+  return (
+    <li>
+      <button
+        ref={ref}
+        type="button"
+        className="mode-choice inverts row gap-4 wide round pad-y-2 pad-x-4"
+        aria-pressed={isChosen}
+        {...ariaButtonProps(unavailable === undefined, onChoose)}
+      >
+        {children}
+        <span className="grow">
+          <strong className="large bold block">{name}</strong>
+          <span className="mode-choice-words">{unavailable ?? words}</span>
+        </span>
+        <kbd className="medium">{digit}</kbd>
+      </button>
+    </li>
+  );
+}
+
+/** Sharding replays the run, so it depends on the initial settings, which a frame does not have. */
+async function queryShardingBlocker(session: ClusterSession): Promise<string | undefined> {
+  return getShardingBlocker((await session.inputs()).inputs);
+}
+
+function ShardedChoice(props: ChoiceProps) {
+  const { answer } = useRunQuery(queryShardingBlocker);
+  const locked = useView(whyShardingIsLocked);
+  return <Choice {...props} unavailable={props.isChosen ? undefined : (locked ?? answer)} />;
+}
+
+export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps) {
+  const services = useServices();
+  const cluster = useView((state) => state.config?.cluster);
+  const shards = useView((state) => state.sharded?.config);
+  const canCompare = useView((state) => selectSupports(state, "comparison"));
+  const isPuzzle = useView(isPuzzleOpen);
+  const chosen = useRef<HTMLButtonElement>(null);
+  const choose = (kind: ReplicationMode) => {
+    onOpen(false);
+    // A puzzle's cluster stays sharded, so there the mode applies to each shard.
+    if (shards !== undefined && !isPuzzle) void notifyOnError(services, () => disableSharding(services, kind));
+    else if (kind !== cluster?.mode) void setReplicationMode(services, kind);
+  };
+  const chooseShards = () => {
+    onOpen(false);
+    if (shards === undefined) void toggleSharding(services);
+  };
+  /** Selects the option for a digit key. Returns false for any other key. */
+  const press = (key: string): boolean => {
+    const kind = MODE_DISPLAY_ORDER[Number(key) - 1];
+    if (kind !== undefined) choose(kind);
+    else if (key === String(MODE_DISPLAY_ORDER.length + 1)) chooseShards();
+    else return false;
+    return true;
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!(event.ctrlKey || event.metaKey || event.altKey) && press(event.key)) event.preventDefault();
+  };
+  const pressEarly = useEffectEvent((key: string) => void press(key));
+  useEffect(() => {
+    if (isOpen && early !== undefined) pressEarly(early);
+  }, [isOpen, early]);
+  // Close any what-if preview, because the popup shows and changes the real run.
+  useEffect(() => {
+    if (isOpen) resetWhatIfValues(services);
+  }, [services, isOpen]);
+  if (cluster === undefined) return null;
+  const chosenMode = shards === undefined ? cluster.mode : undefined;
+  const open = (id: ActionId) => {
+    onOpen(false);
+    void performAction(actionById(id), services);
+  };
+  return (
+    <Popover.Root open={isOpen} onOpenChange={onOpen}>
+      <Popover.Portal container={anchor.current?.closest("header")}>
+        <Popover.Positioner className="popup-positioner" anchor={anchor} sideOffset={6} align="start">
+          <Popover.Popup
+            className="popup mode-list pad-y-2 pad-x-2"
+            initialFocus={chosen}
+            finalFocus={anchor}
+            onKeyDown={onKeyDown}
+          >
+            <Popover.Title className="only-read">Replication mode</Popover.Title>
+            <ul>
+              {MODE_DISPLAY_ORDER.map((kind, at) => (
+                <Choice
+                  key={kind}
+                  ref={kind === chosenMode ? chosen : undefined}
+                  name={MODE_TITLES[kind]}
+                  words={describeReplicationMode(kind, cluster)}
+                  digit={at + 1}
+                  isChosen={kind === chosenMode}
+                  onChoose={() => choose(kind)}
+                >
+                  <ModeDots cluster={{ ...cluster, mode: kind }} />
+                </Choice>
+              ))}
+              <ShardedChoice
+                ref={shards === undefined ? undefined : chosen}
+                name="Sharded cluster"
+                words={describeShards(shards)}
+                digit={MODE_DISPLAY_ORDER.length + 1}
+                isChosen={shards !== undefined}
+                onChoose={chooseShards}
+              >
+                <ShardsIcon width={dotsWidth(cluster)} />
+              </ShardedChoice>
+            </ul>
+            {shards === undefined ? null : (
+              <div className="mode-shards row wrap pad-y-2 pad-x-4">
+                <span aria-hidden="true">In each shard</span>
+                <ModeSelector label="In each shard" cluster={cluster} />
+              </div>
+            )}
+            {isPuzzle ? null : (
+              <div className="mode-shards row wrap pad-y-2 pad-x-4">
+                {hasLeader(cluster) ? (
+                  <>
+                    <span aria-hidden="true">Failover</span>
+                    <SegmentedControl
+                      label="Failover"
+                      value={hasController(cluster) ? "controller" : "election"}
+                      choices={FAILOVERS}
+                      onChoose={(failover) => void setFailover(services, failover)}
+                    />
+                  </>
+                ) : null}
+                <Button aria-haspopup="dialog" onClick={() => open("cluster")}>
+                  Describe your cluster…
+                </Button>
+              </div>
+            )}
+            {shards === undefined ? null : <ShardOptions shards={shards} />}
+            <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
+              <QuorumSteppers cluster={cluster} onLeave={() => onOpen(false)} />
+            </div>
+            <div className="mode-warnings raised pad-x-4">
+              <QuorumWarningList cluster={cluster} />
+            </div>
+            <div className="row gap-4 wrap pad-y-2 pad-x-4">
+              {canCompare ? <LinkButton onPress={() => open("view-compare")}>Compare modes</LinkButton> : null}
+              <LinkButton onPress={() => open("databases")}>Equivalent database settings</LinkButton>
+              <LinkButton onPress={() => open("worth")}>Benefit of sharding</LinkButton>
+            </div>
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}

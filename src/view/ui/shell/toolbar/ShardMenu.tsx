@@ -1,0 +1,64 @@
+/** The shard switcher's list. It leads to the same view of another shard, and says which shards are in trouble. */
+import { Menu } from "@base-ui/react/menu";
+import { Check } from "lucide-react";
+import type { ReactNode } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { diagnoseShards } from "../../../narration/shardProblemLabels.ts";
+import { countFailedWrites } from "../../../store/failedRequests.ts";
+import { countLostWrites } from "../../../store/lostWrites.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
+import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
+import { PopupMenu } from "../../shared/controls/PopupMenu.tsx";
+import { useEqualView, useView } from "../../shared/hooks/appContext.ts";
+import "./viewMenu.css";
+
+interface ShardChoice {
+  /** Undefined for the overview. */
+  readonly shard: number | undefined;
+  readonly name: string;
+  readonly note: string | undefined;
+}
+
+function listChoices({ sharded, config, clients }: ViewState): readonly ShardChoice[] {
+  if (sharded === undefined || config === undefined) return [];
+  const problems = diagnoseShards(sharded, config.cluster, clients);
+  const shards = sharded.shards.map((own, shard): ShardChoice => {
+    const why = problems[shard]?.why;
+    const [lost, failed] = [countLostWrites(own).total, countFailedWrites(own)];
+    const notes = [
+      ...(why === undefined ? [] : [`cannot write: ${why}`]),
+      ...(lost === 0 ? [] : [plural(lost, "lost write")]),
+      ...(failed === 0 ? [] : [plural(failed, "failed write")]),
+    ];
+    return { shard, name: `Shard ${shardName(shard)}`, note: notes.join(", ") || undefined };
+  });
+  return [{ shard: undefined, name: "All shards", note: "The machines and their replicas" }, ...shards];
+}
+
+export default function ShardMenu(props: PopupProps): ReactNode {
+  const choices = useEqualView(listChoices);
+  const opened = useView(({ shard }) => shard);
+  const showShard = useView((state) => state.showShard);
+  return (
+    <PopupMenu {...props} align="start">
+      <Menu.RadioGroup className="view-menu" aria-label="Shards" value={opened}>
+        {choices.map(({ shard, name, note }) => (
+          <Menu.RadioItem
+            key={name}
+            className="menu-item"
+            value={shard ?? -1}
+            closeOnClick
+            onClick={() => showShard(shard)}
+          >
+            <Menu.RadioItemIndicator className="view-menu-check" keepMounted>
+              <Check size={16} aria-hidden="true" />
+            </Menu.RadioItemIndicator>
+            <MenuItemLabel name={name} note={note} />
+          </Menu.RadioItem>
+        ))}
+      </Menu.RadioGroup>
+    </PopupMenu>
+  );
+}

@@ -1,0 +1,46 @@
+/** The controls for a sharded cluster's placement and self-healing. Both apply from the start, so a change replays the run. */
+
+import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shardSettings.ts";
+import { selectSupports } from "../../../store/featureSupport.ts";
+import { formatShortDuration } from "../../../store/format.ts";
+import { FeatureFields } from "../../shared/controls/FeatureFields.tsx";
+import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
+  const services = useServices();
+  const { healAfter } = shards;
+  const time = healAfter ?? PAGE_HEAL_DELAY;
+  const canHeal = useView((state) => selectSupports(state, "healing"));
+  return (
+    <div className="rows pad-y-2 pad-x-4">
+      <div className="mode-shards row wrap">
+        <span aria-hidden="true">Placement</span>
+        <SegmentedControl
+          label="Placement"
+          value={shards.placement}
+          choices={PLACEMENTS.map((value) => ({ value, label: PLACEMENT_NAMES[value] }))}
+          onChoose={(value) => void notifyOnError(services, () => setPlacement(services, value))}
+        />
+      </div>
+      <FeatureFields feature="healing">
+        <div className="mode-shards row wrap">
+          <span aria-hidden="true">Rebuild lost replicas</span>
+          <SegmentedControl
+            label="Rebuild lost replicas"
+            value={healAfter === undefined || !canHeal ? "never" : "after"}
+            choices={[
+              { value: "after", label: `After ${formatShortDuration(time)}` },
+              { value: "never", label: "Never" },
+            ]}
+            onChoose={(value) =>
+              void notifyOnError(services, () => setRepairDelay(services, value === "after" ? time : undefined))
+            }
+          />
+        </div>
+      </FeatureFields>
+    </div>
+  );
+}

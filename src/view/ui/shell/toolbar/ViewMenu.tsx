@@ -1,0 +1,48 @@
+/** The View switcher's list. Each entry says what its view shows, or why the view is unavailable. */
+import { Menu } from "@base-ui/react/menu";
+import { Check } from "lucide-react";
+import type { ReactNode } from "react";
+import { getViewName, VIEW_NAMES, VIEWS, type ViewName } from "../../../store/views.ts";
+import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
+import { getViewAction, openView } from "../../shared/actions/mainViewActions.ts";
+import { formatShortcut } from "../../shared/actions/performAction.ts";
+import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
+import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
+import { PopupMenu } from "../../shared/controls/PopupMenu.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import "./viewMenu.css";
+
+function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
+  const services = useServices();
+  const action = getViewAction(name);
+  const unavailable = useView((state) => getUnavailableReason(action, state));
+  const { picture, description, key } = VIEWS[name];
+  return (
+    <Menu.RadioItem
+      className="menu-item"
+      value={name}
+      disabled={unavailable !== undefined}
+      closeOnClick
+      onClick={() => void openView(services, picture)}
+    >
+      <Menu.RadioItemIndicator className="view-menu-check" keepMounted>
+        <Check size={16} aria-hidden="true" />
+      </Menu.RadioItemIndicator>
+      <MenuItemLabel name={action.name} note={unavailable ?? description} />
+      {key === undefined ? null : <span className="menu-item-key">{formatShortcut(key)}</span>}
+    </Menu.RadioItem>
+  );
+}
+
+export default function ViewMenu(props: PopupProps): ReactNode {
+  const shown = useView(({ picture }) => getViewName(picture));
+  return (
+    <PopupMenu {...props} align="start">
+      <Menu.RadioGroup className="view-menu" aria-label="Views" value={shown}>
+        {VIEW_NAMES.map((name) => (
+          <ViewItem key={name} name={name} />
+        ))}
+      </Menu.RadioGroup>
+    </PopupMenu>
+  );
+}

@@ -1,0 +1,18 @@
+import { ChevronDown } from "lucide-react";
+import type { ReactNode } from "react";
+import { getViewName, VIEWS } from "../../../store/views.ts";
+import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+
+const ViewMenu = lazyPopup("The list of views", () => import("./ViewMenu.tsx"));
+
+/** The button that names the view and opens the list of views. A crowded toolbar shows only the word "View". */
+export function ViewSwitcher({ isShort }: { readonly isShort: boolean }): ReactNode {
+  const name = useView(({ picture }) => `View: ${VIEWS[getViewName(picture)].label}`);
+  return (
+    <PopupButton className="bar-view" name={name} opens="menu" popup={ViewMenu}>
+      {isShort ? "View" : name}
+      <ChevronDown size={16} aria-hidden="true" />
+    </PopupButton>
+  );
+}

@@ -1,0 +1,105 @@
+/** The writes behind the counters of lost, at-risk and failed writes, as of the playhead. */
+
+import { useShallow } from "zustand/react/shallow";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { describeFailedQueries, describeFailedWrites } from "../../../narration/counterText.ts";
+import { selectDrillResult } from "../../../store/drillResult.ts";
+import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
+import { selectLossFigures } from "../../../store/lostWrites.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { WriteListName } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { FieldError } from "../../shared/controls/Field.tsx";
+import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { useDiagramLag } from "../../shared/hooks/diagramLag.ts";
+import { countListedWrites } from "./listCounts.ts";
+import { usePausedRun } from "./usePausedRun.ts";
+import { useWriteList } from "./useWriteList.ts";
+import { FailedWriteRow, LostWriteRow } from "./WriteRow.tsx";
+import { describeCommonestCause, describeLosses, describeUnlisted } from "./writeListText.ts";
+
+function selectOpenShard(state: ViewState): number | undefined {
+  return isShardOverview(state) ? undefined : state.sharded?.shown;
+}
+
+function summarizeList(state: ViewState, list: WriteListName): string {
+  if (hasOpenQuestion(state)) return "The list appears once you have answered the question.";
+  if (list === "lost") return describeLosses(selectLossFigures(state));
+  return [describeFailedWrites(state) ?? "No write has failed so far.", describeFailedQueries(state) ?? []]
+    .flat()
+    .join(" ");
+}
+
+function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLeave: () => void }) {
+  const shard = useView(selectOpenShard);
+  const omittedClients = useView((state) => selectDrillResult(state)?.isolatedClients);
+  const total = useView((state) => countListedWrites(state)[list]);
+  const { answer, problem, reached } = useWriteList({ shard, omittedClients });
+  const now = useView((state) => state.virtualNow);
+  const isOutdated = useDiagramLag() !== "none";
+  if (problem !== undefined) return <FieldError>{problem}</FieldError>;
+  if (answer === undefined || isOutdated)
+    return (
+      <p>
+        <span role="status">Replaying the run to find the writes…</span>{" "}
+        {reached === undefined ? null : `${Math.floor((100 * reached) / now)}%`}
+      </p>
+    );
+  const unlisted = describeUnlisted(total, answer[list].length);
+  const cause = list === "failed" ? describeCommonestCause(answer.failed) : undefined;
+  return (
+    <>
+      {cause === undefined ? null : <p>{cause}</p>}
+      {answer[list].length === 0 ? null : (
+        <ol className="scrolls dialog-rows rows gap-0" aria-label="Writes, newest first">
+          {list === "lost"
+            ? answer.lost.map((write) => (
+                <LostWriteRow key={`${write.shard} ${write.ended.sequence}`} write={write} onLeave={onLeave} />
+              ))
+            : answer.failed.map((write) => (
+                <FailedWriteRow key={`${write.shard} ${write.ended.sequence}`} write={write} onLeave={onLeave} />
+              ))}
+        </ol>
+      )}
+      {unlisted === undefined ? null : <p className="note">{unlisted}</p>}
+    </>
+  );
+}
+
+export function WriteListDialog({ list }: { readonly list: WriteListName }) {
+  const openDialog = useView((state) => state.openDialog);
+  const leave = usePausedRun();
+  const shard = useView(selectOpenShard);
+  const isWithheld = useView(hasOpenQuestion);
+  const summary = useView((state) => summarizeList(state, list));
+  const counts = useView(useShallow(countListedWrites));
+  const isOnlyRisk = useView((state) => selectLossFigures(state).lost === 0) && counts.lost > 0;
+  const names = { lost: isOnlyRisk ? "Writes at risk" : "Lost writes", failed: "Failed writes" };
+  return (
+    <DialogFrame
+      title={shard === undefined ? names[list] : `${names[list]} in shard ${shardName(shard)}`}
+      description={summary}
+      focus="dialog"
+      wide
+    >
+      {isWithheld || counts.lost === 0 || counts.failed === 0 ? null : (
+        <SegmentedControl<WriteListName>
+          label="Which writes to list"
+          value={list}
+          choices={[
+            { value: "lost", label: names.lost },
+            { value: "failed", label: names.failed },
+          ]}
+          onChoose={(chosen) => openDialog({ kind: "writes", list: chosen })}
+        />
+      )}
+      {isWithheld || counts[list] === 0 ? null : <Writes list={list} onLeave={leave} />}
+      <div className="last">
+        <Button onClick={() => openDialog({ kind: "verdicts" })}>Show the guarantees</Button>
+      </div>
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,116 @@
+/** One write in the list: which write it was, what happened to it, and the ways to its moments and its explanation. */
+
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../../model/protocol/writeList.ts";
+import { seekTo } from "../../../controllers/seek.ts";
+import { areLossesPending } from "../../../store/lostWrites.ts";
+import { getShownShard } from "../../../store/shardSelection.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
+import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "./writeListText.ts";
+
+interface RowProps<Write> {
+  readonly write: Write;
+  /** Called before the page shows a moment or an explanation. */
+  readonly onLeave: () => void;
+}
+
+interface NamedMoment extends WriteMoment {
+  readonly verb: string;
+}
+
+interface WriteRowProps extends RowProps<ListedWrite> {
+  readonly outcome: string;
+  readonly tone: "lost" | "warning";
+  readonly reason: string;
+  /** In order of time. "Why?" explains the last one. */
+  readonly moments: readonly [NamedMoment, ...NamedMoment[]];
+}
+
+function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowProps) {
+  const services = useServices();
+  const isSharded = useView((state) => state.sharded !== undefined);
+  // A what-if preview is frozen, and a seek would go to the same time in the user's own run.
+  const canSeek = useView((state) => state.preview === undefined);
+  const words = describeListedWrite(write, useNarrationContext(), isSharded);
+  const { shard } = write;
+  // Opening another shard would end the preview, too.
+  const canExplain = useView((state) => canSeek || getShownShard(state) === shard);
+  const explain = (): void => {
+    const { at, sequence } = moments.at(-1) ?? moments[0];
+    onLeave();
+    services.store.getState().askWhy({ kind: "fact", at, sequence }, shard);
+  };
+  const show = async ({ at, sequence }: WriteMoment, label: string): Promise<void> => {
+    onLeave();
+    await seekTo(services, { at, sequence, shard });
+    services.store.getState().notify(`${label}: ${words}.`);
+  };
+  return (
+    <li className="line-above pad-y-1 pad-x-1">
+      <div className="row apart">
+        <p className="strong breaks">{words}</p>
+        {canExplain ? (
+          <button
+            type="button"
+            className="link-button target fixed"
+            aria-label={`Why? ${outcome}: ${words}`}
+            onClick={explain}
+          >
+            Why?
+          </button>
+        ) : null}
+      </div>
+      <p>
+        <strong className={tone}>{outcome}.</strong> {reason}
+      </p>
+      <p className="row wrap gap-3">
+        {moments.map((moment) => {
+          const label = `${moment.verb} at ${formatClock(moment.at)}`;
+          return canSeek ? (
+            <button
+              key={label}
+              type="button"
+              className="link-button target"
+              aria-label={`${label}: ${words}. Go to this moment`}
+              onClick={() => void show(moment, label)}
+            >
+              {label}
+            </button>
+          ) : (
+            <span key={label}>{label}</span>
+          );
+        })}
+      </p>
+    </li>
+  );
+}
+
+export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
+  const { ended, lost, isLate, fate } = write;
+  const isAtRisk = useView(areLossesPending) || fate === "stranded";
+  const acknowledged = { ...ended, verb: isLate ? FAILURE_LABELS.succeededLate : "Acknowledged" };
+  return (
+    <WriteRow
+      write={write}
+      outcome={isAtRisk ? "At risk" : "Lost"}
+      tone={isAtRisk ? "warning" : "lost"}
+      reason={explainLoss(write)}
+      moments={lost === undefined ? [acknowledged] : [acknowledged, { ...lost, verb: isAtRisk ? "Replaced" : "Lost" }]}
+      onLeave={onLeave}
+    />
+  );
+}
+
+export function FailedWriteRow({ write, onLeave }: RowProps<FailedWrite>) {
+  return (
+    <WriteRow
+      write={write}
+      outcome={FAILURE_LABELS[write.outcome]}
+      tone="warning"
+      reason={explainFailure(write)}
+      moments={[{ ...write.ended, verb: "Given up" }]}
+      onLeave={onLeave}
+    />
+  );
+}

@@ -1,0 +1,11 @@
+import { countFailures } from "../../../../model/protocol/requests.ts";
+import { selectWriteFailures } from "../../../store/failedRequests.ts";
+import { selectLossFigures } from "../../../store/lostWrites.ts";
+import type { WriteListName } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+
+/** How many writes each list has to account for, according to the counters. */
+export function countListedWrites(state: ViewState): Readonly<Record<WriteListName, number>> {
+  const { lost, omittedLate, atRisk } = selectLossFigures(state);
+  return { lost: lost + omittedLate + atRisk, failed: countFailures(selectWriteFailures(state)) };
+}

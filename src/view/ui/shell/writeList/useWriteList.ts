@@ -1,0 +1,34 @@
+import { useCallback, useEffect, useRef, useState } from "react";
+import type { Micros } from "../../../../base/units.ts";
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { WriteList, WriteListQuestion } from "../../../../model/protocol/writeList.ts";
+import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
+
+/** The session replays for this long at a time, so a long replay shows its progress and ends when the list closes. */
+const REPLAY_BUDGET_MS = 250;
+
+/** The writes as of the playhead. `reached` is how far an unfinished replay has got. */
+export function useWriteList({
+  shard,
+  omittedClients,
+}: WriteListQuestion): RunQueryResult<WriteList> & { readonly reached: Micros | undefined } {
+  const [reached, setReached] = useState<Micros>();
+  const isOpen = useRef(true);
+  useEffect(() => {
+    isOpen.current = true;
+    return () => {
+      isOpen.current = false;
+    };
+  }, []);
+  const ask = useCallback(
+    async (session: ClusterSession): Promise<WriteList> => {
+      for (;;) {
+        const list = await session.ask("writeList", { shard, omittedClients, budgetMs: REPLAY_BUDGET_MS });
+        setReached(list.reached);
+        if (list.reached === undefined || !isOpen.current) return list;
+      }
+    },
+    [shard, omittedClients],
+  );
+  return { ...useRunQuery(ask), reached };
+}

@@ -1,0 +1,77 @@
+import { Pencil, Play } from "lucide-react";
+import { useState } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import { decodeLesson } from "../../../../data/scenarios/lessonFile.ts";
+import { parseScenarioText } from "../../../../data/scenarios/scenarioText.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { deleteStoredLesson, loadStoredLessons, type StoredLesson } from "../../../storage/lessonStorage.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
+import { useCloseDialog, useServices } from "../../shared/hooks/appContext.ts";
+import { matchesQuery } from "../glossary/rankMatches.ts";
+import { editSavedLesson } from "../lessonEditor/lessonDraft.ts";
+import { openScenario } from "../lessons/openScenario.ts";
+
+/** Title and description of a saved lesson, or the reason why it cannot be read. */
+function describeSavedLesson({ text }: StoredLesson): { readonly title: string; readonly about: string } {
+  const read = parseScenarioText(text);
+  const part = read.ok ? decodeLesson(read.value) : undefined;
+  if (part === undefined) return { title: "Unreadable lesson", about: read.ok ? "" : read.problem };
+  const { title, facts, scenes } = part;
+  const length = `${plural(facts.minutes, "minute")}, ${plural(scenes.length, "scene")}`;
+  return { title: title === "" ? "Untitled" : title, about: `${facts.question} ${length}`.trim() };
+}
+
+/** Lists the user's lessons saved in this browser, with buttons to start, edit or delete them. */
+export function UserLessonList({ query }: { readonly query: string }) {
+  const services = useServices();
+  const close = useCloseDialog();
+  const [kept, setKept] = useState(() => loadStoredLessons());
+  const open = (work: () => Promise<unknown>) => {
+    close();
+    void notifyOnError(services, work);
+  };
+  const remove = (id: string) => {
+    deleteStoredLesson(id);
+    if (services.store.getState().ownLesson?.id === id) services.store.setState({ ownLesson: undefined });
+    setKept(loadStoredLessons());
+  };
+  const matches = kept
+    .map((lesson) => ({ lesson, ...describeSavedLesson(lesson) }))
+    .filter(({ title, about }) => matchesQuery({ title, description: about, synonyms: [] }, query));
+  if (query !== "" && matches.length === 0) return null;
+  return (
+    <section className="rows" aria-labelledby="own-lessons">
+      <h3 className="catalog-heading bold" id="own-lessons">
+        My lessons
+      </h3>
+      {kept.length === 0 ? (
+        <p className="note pad-x-1">
+          To write a lesson, pause any run and choose Run, then “Add a scene” from the menu.
+        </p>
+      ) : null}
+      <ul className="rows">
+        {matches.map(({ lesson, title, about }) => (
+          <li key={lesson.id} className="row frame wrap pad-y-2 pad-x-3">
+            <div className="spreads narrow">
+              <h4 className="bold balanced">{title}</h4>
+              <p className="note">{about}</p>
+            </div>
+            <Button
+              aria-label={`Start: ${title}`}
+              onClick={() => open(() => openScenario(services, lesson.text, lesson.id))}
+            >
+              <Play size={16} aria-hidden="true" />
+              Start
+            </Button>
+            <Button aria-label={`Edit: ${title}`} onClick={() => open(() => editSavedLesson(services, lesson))}>
+              <Pencil size={16} aria-hidden="true" />
+              Edit
+            </Button>
+            <DeleteButton what={title} onDelete={() => remove(lesson.id)} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,29 @@
+import type { CatalogEntry } from "../../../../data/lessons/catalog.ts";
+import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
+import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
+import { startLesson } from "../../../controllers/runLifecycle.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { followLecture } from "../lessons/followedLecture.ts";
+import { openLessonByName } from "../lessons/lessonNavigation.ts";
+import { loadBuiltInPuzzle } from "../puzzle/puzzleLoading.ts";
+
+function loadCornerCase(name: string): LoadedScenario | undefined {
+  const scenario = loadBuiltInScenario(name);
+  return scenario.ok ? builtInToLoadedScenario(scenario.value) : undefined;
+}
+
+/** Opens a lesson, puzzle or corner case in a run of its own and, if `presents` is true, presents it to a class. */
+export function startCatalogEntry(services: AppServices, { kind, name, title }: CatalogEntry, presents = false): void {
+  const presentIfAsked = () => presents && services.store.setState({ presents });
+  if (kind === "lesson") {
+    followLecture(services, undefined);
+    openLessonByName(services, name);
+    presentIfAsked();
+    return;
+  }
+  const scenario = kind === "puzzle" ? loadBuiltInPuzzle(name) : loadCornerCase(name);
+  if (scenario === undefined) services.store.getState().notify(`“${title}” could not be loaded. Reload the page.`);
+  // A puzzle has its own projector mode, and opening one ends a presentation that has already begun.
+  else void startLesson(services, scenario).then(presentIfAsked);
+}

@@ -1,0 +1,36 @@
+/** A toggle for each cure. They look alike, so that none gives away the answer. */
+import { Square, SquareCheck } from "lucide-react";
+import { changeConfig } from "../../../controllers/dispatchCommand.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { CURES } from "./cures.ts";
+
+export function CureButtons({ isCompact = false }: { readonly isCompact?: boolean }) {
+  const services = useServices();
+  const config = useView((state) => state.config);
+  if (config === undefined) return null;
+  return (
+    <div className={isCompact ? "row wrap" : "rows"}>
+      {CURES.map(({ label, term, isOn, createCommand }) => {
+        const Icon = isOn(config) ? SquareCheck : Square;
+        const toggle = async () => {
+          await changeConfig(services, (latest) => createCommand(latest, !isOn(latest)));
+          if (!isPuzzleOpen(services.store.getState())) await services.session.play();
+        };
+        return (
+          <Button
+            key={term}
+            className={isCompact ? "grow unbroken" : "overload-cure"}
+            aria-pressed={isOn(config)}
+            onClick={() => void notifyOnError(services, toggle)}
+          >
+            {isCompact && !isOn(config) ? null : <Icon className="fixed" size="1em" aria-hidden="true" />}
+            {isCompact ? term : label}
+          </Button>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,116 @@
+/** Edits a question's possible answers and its "tempting" answer, which is the most common wrong one. */
+import { Plus } from "lucide-react";
+import { useId } from "react";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { Choice, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
+import { NumberField } from "../../shared/controls/NumberField.tsx";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { RangeBoundField, TextField } from "./fields.tsx";
+import { listGuessOptions, removeReasonsForChoice, UNBOUNDED_RANGE } from "./WrongAnswerFields.tsx";
+
+interface KindProps<Kind extends SceneQuestion["kind"]> {
+  readonly ask: Extract<SceneQuestion, { kind: Kind }>;
+  readonly onAsk: (ask: SceneQuestion) => void;
+}
+
+const MIN_CHOICES = 2;
+const MAX_CHOICES = 4;
+
+/** Fields for a question with choices. Each choice has the range of numbers for which it is the right answer. */
+export function MultipleChoiceFields({ ask, onAsk }: KindProps<"choose">) {
+  const group = useId();
+  const { choices, tempting } = ask;
+  const change = (at: number, choice: Choice) => onAsk({ ...ask, choices: choices.with(at, choice) });
+  const remove = (at: number) => {
+    const left = choices.toSpliced(at, 1);
+    const stays = Math.min(tempting > at ? tempting - 1 : tempting, left.length - 1);
+    onAsk({ ...ask, choices: left, tempting: stays, wrong: removeReasonsForChoice(ask, at) });
+  };
+  const add = () => onAsk({ ...ask, choices: [...choices, { say: "", is: UNBOUNDED_RANGE }] });
+  return (
+    <fieldset className="rows gap-3">
+      <legend className="small quiet">Choices (each is correct between its minimum and maximum)</legend>
+      {choices.map(({ say, is }, at) => {
+        const number = at + 1;
+        return (
+          // The key changes with the number of choices, so that no field keeps the text of a removed one.
+          <div className="rows gap-1" key={`${choices.length}-${number}`}>
+            <TextField label={`Choice ${number}`} value={say} onText={(text) => change(at, { say: text, is })} />
+            <div className="line ends">
+              <RangeBoundField
+                label={`Minimum ${number}`}
+                value={is.low}
+                open={UNBOUNDED_RANGE.low}
+                onValue={(low) => change(at, { say, is: { ...is, low } })}
+              />
+              <RangeBoundField
+                label={`Maximum ${number}`}
+                value={is.high}
+                open={UNBOUNDED_RANGE.high}
+                onValue={(high) => change(at, { say, is: { ...is, high } })}
+              />
+              <label className="row gap-1 target">
+                <input
+                  type="radio"
+                  name={group}
+                  checked={at === tempting}
+                  onChange={() => onAsk({ ...ask, tempting: at })}
+                />
+                <span>
+                  tempting<span className="only-read">: choice {number}</span>
+                </span>
+              </label>
+              {choices.length > MIN_CHOICES ? (
+                <DeleteButton what={`choice ${number}`} onDelete={() => remove(at)} />
+              ) : null}
+            </div>
+          </div>
+        );
+      })}
+      {choices.length < MAX_CHOICES ? (
+        <Button onClick={add}>
+          <Plus size={16} aria-hidden="true" />
+          Add a choice
+        </Button>
+      ) : null}
+    </fieldset>
+  );
+}
+
+/** The field for a question whose answer is a replica. */
+export function ReplicaAnswerFields({ ask, onAsk, cluster }: KindProps<"pick"> & { readonly cluster: ClusterConfig }) {
+  return (
+    <SelectField
+      label="Common wrong answer"
+      value={String(ask.tempting)}
+      choices={listGuessOptions(ask, cluster)}
+      onChoose={(tempting) => onAsk({ ...ask, tempting: Number(tempting) })}
+    />
+  );
+}
+
+const MAX_MAGNITUDE = 1_000_000_000;
+
+/** Fields for a question whose answer is a number on a scale. */
+export function NumericAnswerFields({ ask, onAsk }: KindProps<"number">) {
+  const { scale, unit, near, tempting } = ask;
+  const range = (label: string, min = -MAX_MAGNITUDE) => ({ label, unit, min, max: MAX_MAGNITUDE });
+  const scaled = (next: typeof scale) => {
+    if (next.low >= next.high) return "The scale’s start must be less than its end.";
+    return onAsk({ ...ask, scale: next });
+  };
+  return (
+    <div className="columns rows gap-3 ends">
+      <NumberField range={range("Scale from")} value={scale.low} onValue={(low) => scaled({ ...scale, low })} />
+      <NumberField range={range("Scale to")} value={scale.high} onValue={(high) => scaled({ ...scale, high })} />
+      <NumberField range={range("Tolerance", 0)} value={near} onValue={(value) => onAsk({ ...ask, near: value })} />
+      <NumberField
+        range={range("Common wrong answer")}
+        value={tempting}
+        onValue={(value) => onAsk({ ...ask, tempting: value })}
+      />
+    </div>
+  );
+}

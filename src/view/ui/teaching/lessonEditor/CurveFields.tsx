@@ -1,0 +1,51 @@
+import type { PlannedScene, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import { NumberField } from "../../shared/controls/NumberField.tsx";
+import { CurveField, type DrawQuestion } from "../lessons/CurveField.tsx";
+import { curveUnit, resampleCurve } from "../lessons/drawnCurve.ts";
+import "../lessons/lesson.css";
+
+interface CurveFieldsProps {
+  readonly ask: DrawQuestion;
+  readonly planned: PlannedScene | undefined;
+  readonly onAsk: (ask: SceneQuestion) => void;
+}
+
+const MAX_VALUE = 1_000_000_000;
+
+/** Edits a curve question. The author draws the wrong curve that most students would draw. */
+export function CurveFields({ ask, planned, onAsk }: CurveFieldsProps) {
+  const { highest, near, tempting } = ask;
+  const unit = curveUnit(ask);
+  const take = (parts: Partial<DrawQuestion>) => onAsk({ ...ask, ...parts });
+  const { at, answer } = planned ?? {};
+  return (
+    <>
+      <div className="columns rows gap-3 ends">
+        <NumberField
+          range={{ label: "Top of the scale", unit, min: 0.001, max: MAX_VALUE }}
+          value={highest}
+          onValue={(value) => take({ highest: value, tempting: tempting.map((one) => Math.min(one, value)) })}
+        />
+        <NumberField
+          range={{ label: "Average tolerance", unit, min: 0, max: MAX_VALUE }}
+          value={near}
+          onValue={(value) => take({ near: value })}
+        />
+      </div>
+      {at === undefined || answer === undefined ? null : (
+        <div>
+          <p className="small quiet">Common wrong curve</p>
+          <div className="lesson-field relative">
+            <CurveField
+              question={{ ...ask, words: "Common wrong curve." }}
+              from={at}
+              to={answer.reveal}
+              drawn={tempting}
+              onDraw={(change) => take({ tempting: change(resampleCurve(tempting)) })}
+            />
+          </div>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,226 @@
+import "./editor.css";
+import { Download, Link, Play } from "lucide-react";
+import { useEffect, useRef, useState } from "react";
+import { MAX_LINK_LENGTH } from "../../../../data/link/fragment.ts";
+import { linkFragment } from "../../../../data/link/link.ts";
+import type { LessonMetadata } from "../../../../model/protocol/lessonScenes.ts";
+import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { type LessonDraft, listMissingTexts, withScene } from "../../../store/lessonDraft.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { download } from "../../shared/controls/download.ts";
+import { FieldError } from "../../shared/controls/Field.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { buildShareUrl, LinkField } from "../../shared/controls/LinkField.tsx";
+import { NumberField } from "../../shared/controls/NumberField.tsx";
+import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { ActionSelectors } from "./ActionSelectors.tsx";
+import { TextField } from "./fields.tsx";
+import {
+  addScene,
+  draftToRunContent,
+  draftToScenarioText,
+  getInputsIfDifferent,
+  playDraft,
+  reopenLessonEditor,
+  saveLesson,
+} from "./lessonDraft.ts";
+import { SceneForm } from "./SceneForm.tsx";
+import { SceneList } from "./SceneList.tsx";
+import { useSceneAnswers } from "./useSceneAnswers.ts";
+
+interface LessonProps {
+  readonly lesson: LessonDraft;
+  readonly onChange: (lesson: LessonDraft) => void;
+}
+
+function MetadataForm({ lesson, onChange }: LessonProps) {
+  const { title, facts } = lesson;
+  const take = (parts: Partial<LessonMetadata>) => onChange({ ...lesson, facts: { ...facts, ...parts } });
+  const minutes = (value: number) =>
+    Number.isInteger(value) ? take({ minutes: value }) : "Enter a whole number of minutes.";
+  return (
+    <section className="rows gap-3" aria-label="Lesson details">
+      <h3 className="bold">Lesson details</h3>
+      <TextField label="Title" value={title} onText={(text) => onChange({ ...lesson, title: text })} />
+      <TextField label="Main question" lines={2} value={facts.question} onText={(question) => take({ question })} />
+      <NumberField range={{ label: "Minutes", unit: "", min: 1, max: 600 }} value={facts.minutes} onValue={minutes} />
+      <TextField label="Takeaway" lines={2} value={facts.takeHome} onText={(takeHome) => take({ takeHome })} />
+      <TextField label="Suggested experiment" lines={2} value={facts.tryThis} onText={(tryThis) => take({ tryThis })} />
+      <ActionSelectors
+        label="The experiment’s first step"
+        actions={facts.firstStep ?? []}
+        cluster={lesson.inputs.config.cluster}
+        onActions={(actions) => take({ firstStep: actions.length === 0 ? undefined : actions })}
+      />
+    </section>
+  );
+}
+
+/** The name of the lesson's file, such as `my-lesson.json`, without characters that some systems forbid. */
+function fileNameOf({ title }: LessonDraft): string {
+  const name = title
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
+    .replaceAll(/^-|-$/g, "");
+  return `${name === "" ? "lesson" : name}.json`;
+}
+
+/** Scrolls to the new link, which may be below the visible part of the dialog. */
+function intoView(opened: HTMLElement | null): void {
+  opened?.scrollIntoView({ block: "nearest" });
+}
+
+function ExportButtons({ lesson }: Pick<LessonProps, "lesson">) {
+  const [link, setLink] = useState<{ readonly lesson: LessonDraft; readonly address: string }>();
+  // Hide the link once an edit has made it out of date.
+  const address = link?.lesson === lesson ? link.address : undefined;
+  return (
+    <>
+      <div className="gap-3 row wrap">
+        <Button
+          onClick={() =>
+            download(fileNameOf(lesson), new Blob([draftToScenarioText(lesson)], { type: "application/json" }))
+          }
+        >
+          <Download size={16} aria-hidden="true" />
+          File
+        </Button>
+        <Button
+          aria-expanded={address !== undefined}
+          onClick={() => setLink({ lesson, address: buildShareUrl(linkFragment(draftToRunContent(lesson))) })}
+        >
+          <Link size={16} aria-hidden="true" />
+          Link
+        </Button>
+      </div>
+      {address === undefined ? null : address.length > MAX_LINK_LENGTH ? (
+        <FieldError>This lesson is too long for a link. Download the file instead.</FieldError>
+      ) : (
+        <div className="wide" ref={intoView}>
+          <LinkField address={address} />
+        </div>
+      )}
+    </>
+  );
+}
+
+function ProblemList({ lesson, problems }: Pick<LessonProps, "lesson"> & { readonly problems: readonly string[] }) {
+  const open = listMissingTexts(lesson);
+  return (
+    <div role="status">
+      {problems.map((problem) => (
+        <FieldError key={problem}>{problem}</FieldError>
+      ))}
+      {open.length === 0 ? null : (
+        <details>
+          <summary>Still missing: {open.length}</summary>
+          <ul className="points">
+            {open.map((point) => (
+              <li key={point}>{point}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** Offers to replace the lesson's run with the open run. The author must confirm, because the scenes may not fit. */
+function ReplaceRunPrompt({ lesson, onChange }: LessonProps) {
+  const services = useServices();
+  const [other, setOther] = useState<RunInputs>();
+  useEffect(() => {
+    let isOver = false;
+    void notifyOnError(services, () => getInputsIfDifferent(services, lesson)).then(
+      (inputs) => isOver || setOther(inputs),
+    );
+    return () => {
+      isOver = true;
+    };
+  }, [services, lesson]);
+  if (other === undefined) return null;
+  return (
+    <div className="gap-3 row wrap">
+      <p>This lesson was written for a different run.</p>
+      <Button onClick={() => onChange({ ...lesson, inputs: other })}>Use the current run</Button>
+    </div>
+  );
+}
+
+function Editor({ lesson, onChange }: LessonProps) {
+  const services = useServices();
+  const close = useCloseDialog();
+  const sentence = useRef<HTMLTextAreaElement>(null);
+  const { plan, problem } = useSceneAnswers(lesson, lesson.scenes);
+  const [saveError, setSaveError] = useState<string>();
+  useEffect(() => setSaveError(saveLesson(lesson)), [lesson]);
+  const { place, scenes } = lesson;
+  const scene = scenes[place];
+  const begin = () => {
+    close();
+    services.store.setState({ ownLesson: undefined });
+    services.store.getState().notify(`“${lesson.title}” is saved in Lessons. Your next scene will start a new lesson.`);
+  };
+  const failed = problem === undefined ? [] : [`The answers could not be computed: ${problem}`];
+  return (
+    <DialogFrame
+      title="My lesson"
+      description="Each scene pauses the run and shows one sentence. To add one, close this dialog, go to the right moment and choose Run, then “Add a scene”."
+      wide="gallery"
+      focus={sentence}
+    >
+      <ReplaceRunPrompt lesson={lesson} onChange={onChange} />
+      <div className="editor rows one-column gap-4 tops">
+        {scene === undefined ? <p>The lesson has no scenes yet.</p> : null}
+        <SceneList lesson={lesson} plan={plan} onChange={onChange} />
+        {scene === undefined ? null : (
+          <SceneForm
+            key={place}
+            lesson={lesson}
+            scene={scene}
+            planned={plan?.[place]}
+            focus={sentence}
+            onScene={(next) => onChange(withScene(lesson, place, next))}
+          />
+        )}
+        <MetadataForm lesson={lesson} onChange={onChange} />
+      </div>
+      <ProblemList lesson={lesson} problems={[...failed, ...(saveError === undefined ? [] : [saveError])]} />
+      {scene === undefined ? null : (
+        <div className="gap-3 row wrap">
+          <Button kind="main" onClick={() => void playDraft(services, lesson)}>
+            <Play size={16} aria-hidden="true" />
+            Try it
+          </Button>
+          <ExportButtons lesson={lesson} />
+          <LinkButton onPress={begin}>Start a new lesson</LinkButton>
+        </div>
+      )}
+    </DialogFrame>
+  );
+}
+
+interface LessonEditorDialogProps {
+  /** An operation to run first. It then reopens the dialog without this prop. */
+  readonly first?: "addScene" | "takeRun" | undefined;
+}
+
+/** The editor for user-written lessons. */
+export default function LessonEditorDialog({ first }: LessonEditorDialogProps) {
+  const services = useServices();
+  const { store } = services;
+  const lesson = useView((state) => state.ownLesson);
+  useEffect(() => {
+    if (first === undefined) return;
+    const prepare = first === "addScene" ? addScene : reopenLessonEditor;
+    void notifyOnError(services, () => prepare(services)).then(() => {
+      const { dialog, closeDialog } = store.getState();
+      // If the dialog was not reopened, the operation failed and a notice already says why.
+      if (dialog?.kind === "ownLesson" && dialog.first !== undefined) closeDialog();
+    });
+  }, [services, store, first]);
+  if (lesson === undefined || first !== undefined) return null;
+  return <Editor lesson={lesson} onChange={(ownLesson) => store.setState({ ownLesson })} />;
+}

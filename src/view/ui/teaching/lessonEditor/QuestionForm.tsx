@@ -1,0 +1,249 @@
+import { TriangleAlert } from "lucide-react";
+import { useState } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { after, between, type Micros, micros, seconds, toSeconds } from "../../../../base/units.ts";
+import {
+  findQuestionProblems,
+  formatMeasureValue,
+  formatSceneAnswer,
+} from "../../../../data/scenarios/lessonAnswers.ts";
+import {
+  answerKindsOf,
+  isSameMeasure,
+  listQuestionTemplates,
+  suggestedAnswerKind,
+  suggestedQuestion,
+} from "../../../../data/scenarios/questionTemplates.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type {
+  Measure,
+  PlannedScene,
+  Scene,
+  SceneQuestion,
+  SceneTime,
+} from "../../../../model/protocol/lessonScenes.ts";
+import type { LessonDraft } from "../../../store/lessonDraft.ts";
+import { NumberField } from "../../shared/controls/NumberField.tsx";
+import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { MultipleChoiceFields, NumericAnswerFields, ReplicaAnswerFields } from "./AnswerKindFields.tsx";
+import { CurveFields } from "./CurveFields.tsx";
+import { TextField } from "./fields.tsx";
+import { type QuestionOptions, useQuestionOptions } from "./useSceneAnswers.ts";
+import { keepGeneralReasons, WrongAnswerFields } from "./WrongAnswerFields.tsx";
+
+const DEFAULT_ANSWER_DELAY = seconds(3);
+/** The longest simulated time between a scene and the answer to its question. */
+const MAX_ANSWER_DELAY_SECONDS = 3_600;
+
+const EVENT_LABELS: Readonly<Record<Exclude<SceneTime, Micros>["next"], string>> = {
+  election: "when an election begins",
+  leader: "when a replica becomes leader",
+  lost: "when an acknowledged write is lost",
+  broken: "when a guarantee is violated",
+  turn: "at the next key event",
+};
+
+const kindLabels: Readonly<Record<SceneQuestion["kind"], string>> = {
+  choose: "Choices",
+  number: "A number",
+  pick: "A replica",
+  draw: "A curve",
+};
+
+interface OutcomeProps {
+  readonly at: Micros;
+  readonly until: SceneTime;
+  readonly awaited: QuestionOptions["awaited"];
+  readonly onUntil: (until: SceneTime) => void;
+}
+
+function OutcomeFields({ at, until, awaited, onUntil }: OutcomeProps) {
+  const chosen = typeof until === "number" ? undefined : until.next;
+  const known = awaited.map(({ next, at: reveal }) => ({
+    value: next,
+    label: `${EVENT_LABELS[next]}, ${formatClock(reveal)}`,
+  }));
+  const isKnown = chosen === undefined || awaited.some(({ next }) => next === chosen);
+  const missing = isKnown ? [] : [{ value: chosen, label: EVENT_LABELS[chosen] }];
+  return (
+    <div className="columns rows gap-3 ends">
+      <SelectField
+        label="Reveal the answer"
+        value={chosen ?? "later"}
+        choices={[{ value: "later", label: "some time after the scene" }, ...known, ...missing]}
+        onChoose={(value) => onUntil(value === "later" ? after(at, DEFAULT_ANSWER_DELAY) : { next: value })}
+      />
+      {typeof until === "number" ? (
+        <NumberField
+          range={{ label: "Time after the scene", unit: "s", min: 0.001, max: MAX_ANSWER_DELAY_SECONDS }}
+          value={toSeconds(between(at, until))}
+          onValue={(span) => onUntil(after(at, seconds(span)))}
+        />
+      ) : null}
+    </div>
+  );
+}
+
+/** Checks that every placeholder in a text, such as `{answer}`, is one that the run can fill in. */
+function createPlaceholderValidator({ provided }: SceneQuestion) {
+  return (text: string) => {
+    const names = ["answer", ...provided.map(({ name }) => name)];
+    const unknown = [...text.matchAll(/\{([^{}]*)\}/g)]
+      .map(([, name = ""]) => name)
+      .find((one) => !names.includes(one));
+    const known = names.map((name) => `{${name}}`).join(", ");
+    return unknown === undefined ? undefined : `Unknown placeholder {${unknown}}. You can use ${known}.`;
+  };
+}
+
+interface QuestionFieldsProps {
+  readonly ask: SceneQuestion;
+  readonly planned: PlannedScene | undefined;
+  readonly cluster: ClusterConfig;
+  readonly unit: string;
+  readonly onAsk: (ask: SceneQuestion) => void;
+}
+
+function RunAnswer({ ask, planned }: Pick<QuestionFieldsProps, "ask" | "planned">) {
+  if (planned === undefined) return <p className="note">Computing the answer…</p>;
+  const { answer } = planned;
+  const faults = findQuestionProblems(ask, answer);
+  return (
+    <>
+      {answer === undefined ? null : (
+        <p>
+          Answer in this run: <strong>{formatSceneAnswer(ask, answer)}</strong>
+          {ask.kind === "choose" ? ` (${formatMeasureValue(ask.measure, answer.value)})` : ""}, at{" "}
+          {formatClock(answer.reveal)}.
+        </p>
+      )}
+      {faults.map((fault) => (
+        <p className="line strong" key={fault}>
+          <TriangleAlert className="sign" size={16} aria-hidden="true" />
+          <span>Needs fixing: {fault}.</span>
+        </p>
+      ))}
+    </>
+  );
+}
+
+function KindFields({ ask, planned, cluster, onAsk }: Omit<QuestionFieldsProps, "unit">) {
+  switch (ask.kind) {
+    case "choose":
+      return <MultipleChoiceFields ask={ask} onAsk={onAsk} />;
+    case "pick":
+      return <ReplicaAnswerFields ask={ask} cluster={cluster} onAsk={onAsk} />;
+    case "number":
+      return <NumericAnswerFields ask={ask} onAsk={onAsk} />;
+    case "draw":
+      return <CurveFields ask={ask} planned={planned} onAsk={onAsk} />;
+  }
+}
+
+function QuestionFields({ ask, planned, cluster, unit, onAsk }: QuestionFieldsProps) {
+  const kinds = answerKindsOf(ask.measure);
+  const become = (kind: SceneQuestion["kind"]) =>
+    onAsk({
+      ...ask,
+      ...suggestedAnswerKind(kind, unit, planned?.answer?.value ?? Number.NaN),
+      wrong: keepGeneralReasons(ask),
+    });
+  return (
+    <>
+      <div role="status">
+        <RunAnswer ask={ask} planned={planned} />
+      </div>
+      <TextField label="Question" lines={2} value={ask.words} onText={(words) => onAsk({ ...ask, words })} />
+      {kinds.length > 1 ? (
+        <SegmentedControl
+          label="Answer type"
+          value={ask.kind}
+          choices={kinds.map((kind) => ({ value: kind, label: kindLabels[kind] }))}
+          onChoose={become}
+        />
+      ) : null}
+      <KindFields ask={ask} planned={planned} cluster={cluster} onAsk={onAsk} />
+      <TextField
+        label="Why students give that answer"
+        lines={2}
+        value={ask.because}
+        onText={(because) => onAsk({ ...ask, because })}
+      />
+      <WrongAnswerFields ask={ask} cluster={cluster} check={createPlaceholderValidator(ask)} onAsk={onAsk} />
+      <TextField
+        label="Explanation ({answer} inserts the answer)"
+        lines={2}
+        value={ask.after}
+        check={createPlaceholderValidator(ask)}
+        onText={(words) => onAsk({ ...ask, after: words })}
+      />
+      <TextField label="Hint (optional)" value={ask.hint} onText={(hint) => onAsk({ ...ask, hint })} />
+    </>
+  );
+}
+
+interface QuestionFormProps {
+  readonly lesson: LessonDraft;
+  readonly scene: Scene;
+  readonly planned: PlannedScene | undefined;
+  readonly onAsk: (ask: SceneQuestion | undefined) => void;
+}
+
+/** Edits a scene's question. Until the scene has one, it only lists the questions that can be asked. */
+export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProps) {
+  const { ask } = scene;
+  const at = typeof scene.at === "number" ? scene.at : planned?.at;
+  const [draft, setDraft] = useState<SceneTime>();
+  const until = ask?.until ?? draft ?? after(at ?? micros(0), DEFAULT_ANSWER_DELAY);
+  const { questions, awaited } = useQuestionOptions(lesson, at, until);
+  if (at === undefined) return <p className="note">Finding this scene in the run…</p>;
+  const { config } = lesson.inputs;
+  const all = listQuestionTemplates(config);
+  const placeOf = (asked: Measure) => all.findIndex(({ measure }) => isSameMeasure(measure, asked));
+  const own = ask && placeOf(ask.measure);
+  const choices = (questions ?? []).map((question) => ({
+    question,
+    value: `question-${placeOf(question.askable.measure)}`,
+    label: `${question.askable.name}: ${formatMeasureValue(question.askable.measure, question.answer.value)}`,
+  }));
+  const value = own === undefined ? "none" : `question-${own}`;
+  const isOffered = own === undefined || choices.some((choice) => choice.value === value);
+  const present = isOffered ? [] : [{ value, label: all[own]?.name ?? "The original question" }];
+  const choose = (chosen: string) => {
+    if (chosen === "none") return onAsk(undefined);
+    const question = choices.find((choice) => choice.value === chosen)?.question;
+    if (question === undefined) return;
+    const fresh = suggestedQuestion(question, until);
+    if (ask === undefined) return onAsk(fresh);
+    // Keep any text that the author wrote for the previous question.
+    const isUsual = ask.words === "" || all.some(({ words }) => words === ask.words);
+    onAsk({ ...fresh, words: isUsual ? fresh.words : ask.words, because: ask.because, hint: ask.hint });
+  };
+  return (
+    <fieldset className="pad-y-3 rows gap-3 line-above">
+      <legend className="bold">Question</legend>
+      <OutcomeFields
+        at={at}
+        until={until}
+        awaited={awaited}
+        onUntil={(next) => (ask === undefined ? setDraft(next) : onAsk({ ...ask, until: next }))}
+      />
+      <SelectField
+        label={questions === undefined ? "Finding possible questions…" : "What to ask (with this run’s answer)"}
+        value={value}
+        choices={[{ value: "none", label: "no question" }, ...present, ...choices]}
+        onChoose={choose}
+      />
+      {ask === undefined ? null : (
+        <QuestionFields
+          ask={ask}
+          planned={planned}
+          cluster={config.cluster}
+          unit={all[own ?? -1]?.unit ?? ""}
+          onAsk={onAsk}
+        />
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,180 @@
+/** Edits the feedback for wrong answers: the fact that rules each one out, what it would cost, and how to try it. */
+import { Plus } from "lucide-react";
+import { nameOf, replicaIds } from "../../../../base/ids.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { GuessReason, NumberRange, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { ActionSelectors } from "./ActionSelectors.tsx";
+import { RangeBoundField, TextField } from "./fields.tsx";
+
+export const UNBOUNDED_RANGE: NumberRange = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+
+function isUnbounded({ low, high }: NumberRange): boolean {
+  return low === UNBOUNDED_RANGE.low && high === UNBOUNDED_RANGE.high;
+}
+
+/** Returns the explanations that apply to any wrong guess. Only these remain valid when the kind of answer changes. */
+export function keepGeneralReasons({ wrong = [] }: SceneQuestion): readonly GuessReason[] | undefined {
+  const left = wrong.filter(({ guesses }) => isUnbounded(guesses));
+  return left.length === 0 ? undefined : left;
+}
+
+/** The explanations after the choice at the index `place` was removed. Those for later choices move up by one. */
+export function removeReasonsForChoice(
+  { wrong = [] }: SceneQuestion,
+  place: number,
+): readonly GuessReason[] | undefined {
+  const left = wrong.flatMap((reason): GuessReason[] => {
+    const { low } = reason.guesses;
+    if (isUnbounded(reason.guesses) || low < place) return [reason];
+    return low === place ? [] : [{ ...reason, guesses: { low: low - 1, high: low - 1 } }];
+  });
+  return left.length === 0 ? undefined : left;
+}
+
+/** Returns dropdown options for the guesses that an explanation can refer to. */
+export function listGuessOptions(ask: SceneQuestion, { replicaCount }: ClusterConfig) {
+  if (ask.kind === "choose")
+    return ask.choices.map(({ say }, at) => ({
+      value: String(at),
+      label: say === "" ? `choice ${at + 1}` : `“${say}”`,
+    }));
+  const replicas = replicaIds(replicaCount).map((id) => ({ value: String(id), label: nameOf(id) }));
+  return ask.kind === "pick" ? [...replicas, { value: "0", label: "nobody" }] : [];
+}
+
+interface OneProps extends Omit<WrongAnswerFieldsProps, "onAsk"> {
+  readonly reason: GuessReason;
+  readonly onReason: (reason: GuessReason) => void;
+}
+
+function GuessField({ ask, reason, cluster, onReason }: OneProps) {
+  const { guesses } = reason;
+  const take = (range: NumberRange) => onReason({ ...reason, guesses: range });
+  if (ask.kind === "number") {
+    return (
+      <div className="columns rows gap-3 ends">
+        <RangeBoundField
+          label="Guesses from"
+          value={guesses.low}
+          open={UNBOUNDED_RANGE.low}
+          onValue={(low) => take({ ...guesses, low })}
+        />
+        <RangeBoundField
+          label="Guesses to"
+          value={guesses.high}
+          open={UNBOUNDED_RANGE.high}
+          onValue={(high) => take({ ...guesses, high })}
+        />
+      </div>
+    );
+  }
+  return (
+    <SelectField
+      label="Show to students who guessed"
+      value={isUnbounded(guesses) ? "every" : String(guesses.low)}
+      choices={[{ value: "every", label: "any wrong answer" }, ...listGuessOptions(ask, cluster)]}
+      onChoose={(value) => take(value === "every" ? UNBOUNDED_RANGE : { low: Number(value), high: Number(value) })}
+    />
+  );
+}
+
+function OneReason(props: OneProps) {
+  const { reason, cluster, check, onReason } = props;
+  const { fact, cost, look, trial } = reason;
+  const replicas = replicaIds(cluster.replicaCount);
+  const isOther = look !== undefined && replicas.every((id) => id !== look);
+  return (
+    <>
+      <GuessField {...props} />
+      <TextField
+        label="Evidence against this guess"
+        lines={2}
+        value={fact}
+        check={check}
+        onText={(text) => onReason({ ...reason, fact: text })}
+      />
+      <TextField
+        label="What would follow if it were true (optional)"
+        lines={2}
+        value={cost}
+        check={check}
+        onText={(text) => onReason({ ...reason, cost: text })}
+      />
+      <SelectField
+        label="Where to see the evidence"
+        value={look === undefined ? "none" : nameOf(look)}
+        choices={[{ value: "none", label: "nobody" }, ...(isOther ? [nameOf(look)] : []), ...replicas.map(nameOf)]}
+        onChoose={(name) =>
+          onReason({
+            ...reason,
+            look: name === "none" ? undefined : (replicas.find((id) => nameOf(id) === name) ?? look),
+          })
+        }
+      />
+      <div className="columns rows gap-3 ends">
+        <ActionSelectors
+          label="Action that tests the guess"
+          actions={trial?.actions ?? []}
+          cluster={cluster}
+          onActions={(actions) =>
+            onReason({ ...reason, trial: actions.length === 0 ? undefined : { say: trial?.say ?? "", actions } })
+          }
+        />
+      </div>
+      {trial === undefined ? null : (
+        <TextField
+          label="Link text for the test"
+          value={trial.say}
+          onText={(say) => onReason({ ...reason, trial: { ...trial, say } })}
+        />
+      )}
+    </>
+  );
+}
+
+interface WrongAnswerFieldsProps {
+  readonly ask: SceneQuestion;
+  readonly cluster: ClusterConfig;
+  /** Returns an error message if the text has an unknown placeholder. */
+  readonly check: (text: string) => string | undefined;
+  readonly onAsk: (ask: SceneQuestion) => void;
+}
+
+/** The lesson shows the first explanation that matches the student's guess. */
+export function WrongAnswerFields({ ask, cluster, check, onAsk }: WrongAnswerFieldsProps) {
+  const { wrong = [] } = ask;
+  const take = (reasons: readonly GuessReason[]) =>
+    onAsk({ ...ask, wrong: reasons.length === 0 ? undefined : reasons });
+  const add = () =>
+    take([...wrong, { guesses: UNBOUNDED_RANGE, fact: "", cost: "", look: undefined, trial: undefined }]);
+  return (
+    <>
+      {wrong.map((reason, at) => (
+        <fieldset
+          className="rows gap-3"
+          // The key changes with the number of explanations, so that no field keeps the text of a removed one.
+          key={`${wrong.length}-${at + 1}`}
+        >
+          <legend className="small quiet">
+            Wrong answer {at + 1}
+            <DeleteButton what={`wrong answer ${at + 1}`} onDelete={() => take(wrong.toSpliced(at, 1))} />
+          </legend>
+          <OneReason
+            ask={ask}
+            reason={reason}
+            cluster={cluster}
+            check={check}
+            onReason={(next) => take(wrong.with(at, next))}
+          />
+        </fieldset>
+      ))}
+      <Button onClick={add}>
+        <Plus size={16} aria-hidden="true" />
+        Explain a wrong answer
+      </Button>
+    </>
+  );
+}

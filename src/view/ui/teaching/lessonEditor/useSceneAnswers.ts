@@ -1,0 +1,88 @@
+/** Computes the answers to a draft lesson's questions, and recomputes them only after edits that can affect them. */
+import { useEffect, useMemo, useState } from "react";
+import { errorMessage } from "../../../../base/formatText.ts";
+import type { Micros } from "../../../../base/units.ts";
+import {
+  type AnsweredQuestion,
+  filterMeaningfulQuestions,
+  listQuestionTemplates,
+  measuringScene,
+} from "../../../../data/scenarios/questionTemplates.ts";
+import {
+  AWAITABLE_EVENTS,
+  type PlannedScene,
+  type Scene,
+  type SceneTime,
+} from "../../../../model/protocol/lessonScenes.ts";
+import type { LessonDraft } from "../../../store/lessonDraft.ts";
+import { useServices } from "../../shared/hooks/appContext.ts";
+
+const DEBOUNCE_MS = 250;
+
+/** `plan` is undefined while it is being computed. `problem` is the error message if that fails. */
+interface PlanResult {
+  readonly plan: readonly PlannedScene[] | undefined;
+  readonly problem: string | undefined;
+}
+
+/** The key changes only when the answers might change. */
+function buildCacheKey(scenes: readonly Scene[]): string {
+  return JSON.stringify(
+    scenes.map(({ at, ask }) => [at, ask && [ask.kind === "draw", ask.until, ask.measure, ask.provided]]),
+  );
+}
+
+/** The answers that the run of a lesson gives to the questions of `scenes`. */
+export function useSceneAnswers({ inputs, until }: LessonDraft, scenes: readonly Scene[]): PlanResult {
+  const { planScenes } = useServices();
+  const key = buildCacheKey(scenes);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key says all of the scenes that an answer depends on.
+  const order = useMemo(() => ({ inputs, scenes, until }), [inputs, until, key]);
+  const [done, setDone] = useState<PlanResult & { readonly order: typeof order }>();
+  useEffect(() => {
+    if (order.scenes.length === 0) return undefined;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const tell = (found: PlanResult) => signal.aborted || setDone({ ...found, order });
+    const timer = setTimeout(() => {
+      planScenes(order.inputs, order.scenes, order.until, signal).then(
+        (plan) => tell({ plan, problem: undefined }),
+        (error: unknown) => tell({ plan: undefined, problem: errorMessage(error) }),
+      );
+    }, DEBOUNCE_MS);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
+  }, [planScenes, order]);
+  return done?.order === order ? done : { plan: undefined, problem: undefined };
+}
+
+/**
+ * The questions that can be asked at one time (undefined while loading), and the events that an answer can wait for.
+ */
+export interface QuestionOptions {
+  readonly questions: readonly AnsweredQuestion[] | undefined;
+  readonly awaited: readonly { readonly next: (typeof AWAITABLE_EVENTS)[number]; readonly at: Micros }[];
+}
+
+/** Finds the questions that make sense if asked at `at` and answered at `until`. */
+export function useQuestionOptions(lesson: LessonDraft, at: Micros | undefined, until: SceneTime): QuestionOptions {
+  const askables = useMemo(() => listQuestionTemplates(lesson.inputs.config), [lesson.inputs.config]);
+  const probes =
+    at === undefined
+      ? []
+      : [
+          ...askables.map(({ measure }) => measuringScene(at, until, measure)),
+          ...AWAITABLE_EVENTS.map((next) => measuringScene(at, { next }, { of: "leader" })),
+        ];
+  const { plan } = useSceneAnswers(lesson, probes);
+  const answers = plan?.map(({ answer }) => answer);
+  return {
+    questions: answers && filterMeaningfulQuestions(askables, answers),
+    awaited: AWAITABLE_EVENTS.flatMap((next, place) => {
+      const reveal = answers?.[askables.length + place]?.reveal;
+      return reveal === undefined ? [] : [{ next, at: reveal }];
+    }),
+  };
+}

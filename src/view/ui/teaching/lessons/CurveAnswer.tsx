@@ -1,0 +1,138 @@
+/** Lets the user answer a question by drawing a curve, and then compares the drawing with the actual curve. */
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { toSeconds } from "../../../../base/units.ts";
+import { widestGap } from "../../../../data/scenarios/lessonAnswers.ts";
+import type { SceneAnswer } from "../../../../model/protocol/lessonScenes.ts";
+import { saveSketch, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { type SketchLane, selectSketchLane } from "../../../store/sketchLane.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { CurveField, type DrawQuestion } from "./CurveField.tsx";
+import { CurvePlot } from "./CurvePlot.tsx";
+import { curvePath, curveUnit, resampleCurve } from "./drawnCurve.ts";
+import { answerLessonQuestion } from "./lessonPlayback.ts";
+
+interface FieldFrameProps {
+  readonly question: DrawQuestion;
+  readonly lane: SketchLane;
+  readonly children: ReactNode;
+}
+
+/** The labelled axes around a curve. */
+function FieldFrame({ question, lane, children }: FieldFrameProps) {
+  const { from, to, highest, replica } = lane;
+  const middle = (toSeconds(from) + toSeconds(to)) / 2;
+  return (
+    <div>
+      <p className="apart quiet line gap-0" aria-hidden="true">
+        <span>
+          {highest} {curveUnit(question)}
+        </span>
+        <span>
+          {lane.lane} of r{replica}
+        </span>
+      </p>
+      <div className="lesson-field relative">{children}</div>
+      <p className="apart quiet line gap-0" aria-hidden="true">
+        <span>{toSeconds(from)} s</span>
+        <span>{middle} s</span>
+        <span>{toSeconds(to)} s</span>
+      </p>
+    </div>
+  );
+}
+
+/** The curve drawn in the current scene, submitted or not. Undefined before the first stroke. */
+function getDrawnCurve(state: ViewState): readonly number[] | undefined {
+  const progress = selectLessonProgress(state);
+  const guess = progress?.guesses[progress.at];
+  return typeof guess === "object" ? guess : undefined;
+}
+
+function changeDrawnCurve({ store }: AppServices, change: (points: readonly number[]) => readonly number[]): void {
+  const progress = selectLessonProgress(store.getState());
+  if (progress !== undefined)
+    store.setState({ course: saveSketch(progress, change(resampleCurve(getDrawnCurve(store.getState())))) });
+}
+
+/** Submits the drawn curve as the answer. Has no effect if nothing was drawn. */
+function submitCurve(services: AppServices): void {
+  const drawn = getDrawnCurve(services.store.getState());
+  if (drawn !== undefined) answerLessonQuestion(services, drawn);
+}
+
+/** The field for the time from the question to its answer, and the button that submits the drawn curve. */
+export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
+  const services = useServices();
+  const lane = useView(useShallow(selectSketchLane));
+  const drawn = useView(getDrawnCurve);
+  if (lane === undefined) return null;
+  return (
+    <div className="rows">
+      <FieldFrame question={question} lane={lane}>
+        {drawn === undefined ? <p className="cover rows centre large strong">Draw here</p> : null}
+        <CurveField
+          question={question}
+          from={lane.from}
+          to={lane.to}
+          drawn={drawn}
+          onDraw={(change) => changeDrawnCurve(services, change)}
+          onDone={() => submitCurve(services)}
+        />
+      </FieldFrame>
+      <Button
+        className="large lesson-next at-start"
+        kind="main"
+        disabled={drawn === undefined}
+        onClick={() => submitCurve(services)}
+      >
+        {drawn === undefined ? "Draw your curve first" : "Submit my curve"}
+      </Button>
+    </div>
+  );
+}
+
+interface CurveOutcomeProps {
+  readonly question: DrawQuestion;
+  readonly truth: SceneAnswer;
+  readonly drawn: readonly number[] | undefined;
+}
+
+/** Says when the drawn curve differs most from the actual curve, and by how much. */
+function describeLargestError(
+  question: DrawQuestion,
+  { curve }: SceneAnswer,
+  drawn: readonly number[],
+  lane: SketchLane,
+): string {
+  const { share, by } = widestGap(curve, drawn);
+  const at = toSeconds(lane.from) + (toSeconds(lane.to) - toSeconds(lane.from)) * share;
+  const size = `${Math.abs(by).toFixed(1)} ${curveUnit(question)}`;
+  return `At ${at.toFixed(1)} s it was ${size} ${by < 0 ? "lower" : "higher"} than you drew.`;
+}
+
+/** Shows both curves and describes their largest difference. */
+export function CurveOutcome({ question, truth, drawn }: CurveOutcomeProps) {
+  const lane = useView(useShallow(selectSketchLane));
+  if (lane === undefined) return null;
+  const words = drawn === undefined ? "The actual curve." : describeLargestError(question, truth, drawn, lane);
+  return (
+    <figure className="rows">
+      <FieldFrame question={question} lane={lane}>
+        <CurvePlot
+          drawn={drawn === undefined ? "" : curvePath(drawn, lane.highest)}
+          truth={curvePath(truth.curve, lane.highest)}
+          name={words}
+        />
+      </FieldFrame>
+      <figcaption>
+        {drawn === undefined ? null : (
+          <span className="quiet">The line is your guess. The shaded curve is the result. </span>
+        )}
+        {words}
+      </figcaption>
+    </figure>
+  );
+}

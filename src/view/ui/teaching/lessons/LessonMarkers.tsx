@@ -1,0 +1,157 @@
+/** A lesson's markers on the stage: a ring around the replica or client to watch, and labels after an answer. */
+import { type Address, CONTROLLER } from "../../../../base/ids.ts";
+import { explainWrongGuess, explanationHolds } from "../../../../data/scenarios/lessonAnswers.ts";
+import { type Box, centreOf, inflateBox, type Point } from "../../../layout/geometry.ts";
+import { findSpaceBeside } from "../../../layout/replicaAnnotations.ts";
+import type { StageLayout } from "../../../layout/stageLayout.ts";
+import {
+  getCurrentScene,
+  getSceneAnswer,
+  getSceneQuestion,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessonProgress.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
+import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
+import "./lesson.css";
+
+/** A label on a replica, after a question was answered. */
+interface Pin {
+  readonly replica: number;
+  readonly say: string;
+  readonly isRight: boolean;
+}
+
+/**
+ * Labels the guessed and the correct replica. They appear only after the reveal, so the class cannot see the guess
+ * early.
+ */
+function getAnswerPins(progress: LessonProgress): readonly Pin[] {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (progress.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
+  const guess = progress.guesses[progress.at];
+  const right = { replica: truth.value, say: guess === truth.value ? "✓ your guess" : "✓ leader", isRight: true };
+  if (typeof guess !== "number" || guess === truth.value) return [right];
+  return [right, { replica: guess, say: "your guess", isRight: false }];
+}
+
+const toScaledPx = (length: number) => `calc(${length}px * var(--grow))`;
+
+/** Converts a point on the stage to a CSS position. */
+const placeAt = ({ x, y }: Point) => ({ left: toScaledPx(x), top: toScaledPx(y) });
+
+/** The space reserved for a label, in stage units. */
+const PIN_SIZE = { width: 132, height: 30 };
+
+/** Positions labels beside their replicas, dropping any that do not fit. The answer list has the same information. */
+export function placePins<Placed extends Pick<Pin, "replica">>(layout: StageLayout, pins: readonly Placed[]) {
+  const others: Box[] = [];
+  return pins.flatMap((pin) => {
+    const place = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
+    const room = place && findSpaceBeside(layout, place, PIN_SIZE, others);
+    if (room === undefined) return [];
+    others.push(room);
+    return [{ ...pin, room }];
+  });
+}
+
+/**
+ * Returns the replica or client to highlight: the scene's subject or, after the reveal, the evidence for the answer.
+ */
+export function getHighlightedMember(progress: LessonProgress): Address | undefined {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (progress.step === "said" || progress.step === "asking") return getCurrentScene(progress)?.look;
+  if (progress.step !== "answered" || question === undefined || truth === undefined) return undefined;
+  if (!explanationHolds(question, truth)) return undefined;
+  return explainWrongGuess(question, truth, progress.guesses[progress.at])?.look ?? question.look;
+}
+
+/** The member that a diagram highlights for the open lesson. A preview shows another run, so it has no highlight. */
+export function useHighlightedMember(): Address | undefined {
+  return useView((state) => {
+    const progress = selectLessonProgress(state);
+    return progress && state.preview === undefined ? getHighlightedMember(progress) : undefined;
+  });
+}
+
+/** Outer radius of the ring in CSS pixels. With enough space, the ring is between the replica and its name. */
+export function getHighlightRadius({ reach, cardGap }: StageLayout["sizes"]): number {
+  return reach + Math.max(3, Math.min(6, cardGap));
+}
+
+const CLIENT_RING_GAP_PX = 8;
+
+/** Centre, width and height of the ring around `member` in CSS pixels; undefined if it is not on the stage. */
+function ringAround(
+  { replicas, clients, controller, sizes }: StageLayout,
+  member: Address | undefined,
+): (Box & { readonly borderRadius?: string }) | undefined {
+  const replica = replicas.find(({ replicaId }) => replicaId === member);
+  // Learners are drawn smaller than voters.
+  const size = 2 * getHighlightRadius(replica?.own ?? sizes);
+  if (replica !== undefined) return { x: replica.x, y: replica.y, width: size, height: size };
+  if (member === CONTROLLER && controller !== undefined) {
+    // The ring uses the margin above the box.
+    const { width, height } = inflateBox(controller, controller.y);
+    return { ...centreOf(controller), width, height, borderRadius: toScaledPx(2 * controller.y) };
+  }
+  const pill = clients.find(({ clientId }) => clientId === member)?.pill;
+  if (pill === undefined) return undefined;
+  return {
+    ...centreOf(pill),
+    width: pill.width + 2 * CLIENT_RING_GAP_PX,
+    height: pill.height + 2 * CLIENT_RING_GAP_PX,
+  };
+}
+
+/** Shows each what-if value beside its replica. */
+function NumberPins({ layout }: { readonly layout: StageLayout }) {
+  const numbers = useView(({ dragging }) => dragging?.drag.numbers);
+  const pins = [...new Set(numbers?.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
+  return placePins(layout, pins).map(({ replica, room }) => (
+    <span key={replica} className="what-if-pin large" style={placeAt(centreOf(room))}>
+      <MemberWhatIfValues member={replica} />
+    </span>
+  ));
+}
+
+/** The marks of a lesson on the stage. Screen readers skip them, because the text of the lesson says the same. */
+export default function LessonMarkers({ layout }: { readonly layout: StageLayout }) {
+  const progress = useView(selectLessonProgress);
+  // Lessons on a sharded cluster refer to machines, which the shard grid highlights instead.
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  // The markers describe the lesson's own run, so hide them during a preview.
+  const isPreview = useView(({ preview }) => preview !== undefined);
+  const ring =
+    progress === undefined || isSharded || isPreview ? undefined : ringAround(layout, getHighlightedMember(progress));
+  useRootAttribute("ringed", ring === undefined ? undefined : "");
+  if (progress === undefined || isSharded) return null;
+  return (
+    <div className="lesson-marks" aria-hidden="true">
+      {ring === undefined ? null : (
+        <span
+          className="lesson-highlight"
+          data-shows={progress.step === "answered" ? "" : undefined}
+          style={{
+            ...placeAt(ring),
+            width: toScaledPx(ring.width),
+            height: toScaledPx(ring.height),
+            borderRadius: ring.borderRadius,
+          }}
+        />
+      )}
+      {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, say, isRight, room }) => (
+        <span
+          key={replica}
+          className="lesson-pin inverts medium strong unbroken ink box"
+          data-right={isRight ? "" : undefined}
+          style={placeAt(centreOf(room))}
+        >
+          {say}
+        </span>
+      ))}
+      <NumberPins layout={layout} />
+    </div>
+  );
+}

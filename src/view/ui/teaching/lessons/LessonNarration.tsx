@@ -1,0 +1,153 @@
+/** The text for the current step of a lesson: the scene's sentence, its question, or the answer. */
+import {
+  explainTemptingAnswer,
+  explainWrongGuess,
+  explanationHolds,
+  findSceneTextProblems,
+  formatAnswerExplanation,
+  formatSceneAnswer,
+  formatSceneText,
+  isCorrectGuess,
+} from "../../../../data/scenarios/lessonAnswers.ts";
+import {
+  getCurrentScene,
+  getNarratedProgress,
+  getSceneAnswer,
+  getSceneQuestion,
+  getStopTime,
+  hasAnswerableQuestion,
+  type LessonPhase,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessonProgress.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { UnbrokenText } from "./UnbrokenText.tsx";
+
+/** A title, and a second sentence in smaller type. */
+interface StepText {
+  /** The situation that a question is about. It is shown before the question. */
+  readonly premise?: string | undefined;
+  readonly title: string;
+  readonly more: string;
+  /** Why the user's guess was wrong. It is shown below the explanation. */
+  readonly correction?: string | undefined;
+}
+
+/** The explanation of an answer and, after a wrong guess, the fact that contradicts the guess. */
+function describeOutcome(progress: LessonProgress): StepText {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (question === undefined || truth === undefined || Number.isNaN(truth.value))
+    return { title: "The question has no answer in this run.", more: question?.words ?? "" };
+  if (!explanationHolds(question, truth))
+    return { title: `In this run the answer is: ${formatSceneAnswer(question, truth)}.`, more: "" };
+  const guess = progress.guesses[progress.at];
+  const reason = explainWrongGuess(question, truth, guess);
+  // Some lessons have only a general explanation for the most common wrong guess.
+  const isMissed = question.wrong === undefined && guess !== undefined && !isCorrectGuess(question, truth, guess);
+  return {
+    title: formatAnswerExplanation(question, truth),
+    more: isMissed ? explainTemptingAnswer(question) : "",
+    correction: reason && `${reason.fact} ${reason.cost}`.trim(),
+  };
+}
+
+/** Returns the sentence of scene `at` with its values filled in, or an empty string if it is false for this run. */
+export function getSceneSentence({ chapter, plan }: LessonProgress, at: number): string {
+  const scene = chapter.scenes[at];
+  return scene === undefined || findSceneTextProblems(scene, plan[at]).length > 0
+    ? ""
+    : formatSceneText(scene, plan[at]);
+}
+
+/** The lesson's own text for this step; empty when the author has not written one yet. */
+function getAuthoredText(progress: LessonProgress): StepText {
+  const [scene, question] = [getCurrentScene(progress), getSceneQuestion(progress)];
+  if (progress.step === "over") return { title: progress.chapter.facts.takeHome, more: "" };
+  if (scene === undefined) return { title: "", more: "" };
+  // A scene's sentence is true only once the run has reached the scene.
+  if (progress.step === "coming")
+    return { title: progress.at === 0 ? progress.chapter.facts.question : "The run continues.", more: "" };
+  if (getStopTime(progress) === undefined)
+    return { title: "The lesson’s next event does not happen in this run.", more: "" };
+  const say = getSceneSentence(progress, progress.at);
+  if (question !== undefined && !hasAnswerableQuestion(progress))
+    return { title: say, more: "The question is skipped because it has no answer in this run." };
+  if (question === undefined || progress.step === "said") return { title: say, more: "" };
+  if (progress.step === "asking") return { premise: say, title: question.words, more: "" };
+  return progress.step === "watching"
+    ? { premise: say, title: question.words, more: "Watch." }
+    : describeOutcome(progress);
+}
+
+/** Texts for the steps of a lesson whose author has not written any yet. */
+const FALLBACK_TITLES: Readonly<Record<LessonPhase, string>> = {
+  coming: "The run continues.",
+  said: "The run pauses here.",
+  asking: "What happens next?",
+  watching: "Watch.",
+  answered: "Here is the result.",
+  over: "This is the end of the lesson.",
+};
+
+/** Returns the text for the current step. The answer appears only after the user has guessed or skipped. */
+export function describeLessonStep(progress: LessonProgress): StepText {
+  const text = getAuthoredText(progress);
+  if (text.title !== "") return text;
+  // A lesson can be played before all its texts are written.
+  return { title: text.premise || text.more || FALLBACK_TITLES[progress.step], more: "" };
+}
+
+/** Longer titles use a smaller font. */
+const LONG_TITLE_CHARS = 56;
+/** So does a question that is longer than this together with its premise, to leave space for the answers. */
+const LONG_QUESTION_CHARS = 130;
+
+/** Says whether the guess was right. Empty before the reveal. */
+function describeGuessResult(progress: LessonProgress): string {
+  const [question, truth, guess] = [
+    getSceneQuestion(progress),
+    getSceneAnswer(progress),
+    progress.guesses[progress.at],
+  ];
+  if (progress.step !== "answered" || question === undefined || truth === undefined || guess === undefined) return "";
+  if (Number.isNaN(truth.value)) return "";
+  return isCorrectGuess(question, truth, guess) ? "Your guess was right." : "Your guess was wrong.";
+}
+
+/** A title with a second sentence. Screen readers announce every change, after the `verdict` on a guess. */
+export function LessonHeading({
+  premise = "",
+  title,
+  more,
+  correction = "",
+  verdict = "",
+}: StepText & { readonly verdict?: string }) {
+  const isLong = title.length > LONG_TITLE_CHARS || premise.length + title.length > LONG_QUESTION_CHARS;
+  return (
+    <div className="rows" role="status">
+      {verdict === "" ? null : <p className="only-read">{verdict}</p>}
+      {premise === "" ? null : (
+        <p className="lesson-premise large ink">
+          <UnbrokenText text={premise} />
+        </p>
+      )}
+      <h2 className="lesson-title bold balanced" data-long={isLong ? "" : undefined}>
+        <UnbrokenText text={title} />
+      </h2>
+      {more === "" ? null : <p className="large quiet balanced">{more}</p>}
+      {correction === "" ? null : (
+        <p className="lesson-correction">
+          <UnbrokenText text={correction} />
+        </p>
+      )}
+    </div>
+  );
+}
+
+export default function LessonNarration() {
+  const progress = useView(selectLessonProgress);
+  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  if (progress === undefined) return null;
+  const told = getNarratedProgress(progress, isAwaited);
+  return <LessonHeading {...describeLessonStep(told)} verdict={describeGuessResult(told)} />;
+}

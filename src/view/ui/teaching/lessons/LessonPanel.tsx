@@ -1,0 +1,53 @@
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
+import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
+import "./lesson.css";
+
+interface LessonPanelProps {
+  readonly name: string;
+  /** The current step of the lesson, or undefined in the sandbox. */
+  readonly step?: string | undefined;
+  /** Identifies the current step. The text scrolls back to the top when this changes. */
+  readonly place?: string | undefined;
+  /** True to hide the toolbar's settings, which would give away the answer. */
+  readonly covers?: boolean | undefined;
+  readonly head?: ReactNode;
+  readonly told: ReactNode;
+  /** The controls below the text. */
+  readonly children?: ReactNode;
+}
+
+/** True while the element `end` is scrolled out of sight. */
+function useIsOutOfView(end: RefObject<Element | null>): boolean {
+  const [isCut, setCut] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((seen) => setCut(seen.at(-1)?.isIntersecting === false));
+    if (end.current !== null) observer.observe(end.current);
+    return () => observer.disconnect();
+  }, [end]);
+  return isCut;
+}
+
+/** The panel layout shared by lessons, puzzles and the sandbox: a header, scrollable text and controls. */
+export function LessonPanel({ name, step, place = "", covers = false, head, told, children }: LessonPanelProps) {
+  const text = useRef<HTMLDivElement>(null);
+  const end = useRef<HTMLSpanElement>(null);
+  const isCut = useIsOutOfView(end);
+  useRootAttribute("lesson", step ?? "");
+  useRootAttribute("covers", covers ? "" : undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new place has a new text
+  useEffect(() => {
+    if (text.current !== null) text.current.scrollTop = 0;
+  }, [place]);
+  return (
+    <section className="lesson column breaks tall low" aria-label={name} data-step={step}>
+      <div className="row gap-1 fixed target">{head}</div>
+      <div className="lesson-narration scroller rows gap-3" ref={text}>
+        {told}
+        <span className="lesson-end" ref={end} />
+      </div>
+      <div className="lesson-actions rows gap-3 fixed" data-more={isCut ? "" : undefined}>
+        {children}
+      </div>
+    </section>
+  );
+}

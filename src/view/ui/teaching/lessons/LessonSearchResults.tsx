@@ -1,0 +1,194 @@
+/** Shows the results of the search that a lesson step is about, and marks those that are stale or missing. */
+
+import { useEffect, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { homeReplicaOf, nameOf, type ReplicaId } from "../../../../base/ids.ts";
+import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import type { UserSearchHit } from "../../../../model/protocol/receipt.ts";
+import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
+import { formatProductValue, getProductNote } from "../../../narration/productNotes.ts";
+import { getAnswerViaReplica } from "../../../store/clientResults.ts";
+import {
+  getSceneAnswer,
+  isSceneOnMap,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessonProgress.ts";
+import { configForNewRun } from "../../../store/membershipView.ts";
+import { buildStorefrontResults } from "../../../store/storefrontResults.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { findStepSearch, NOT_FOUND_NOTE, type RevealedSearch, useSearchReveal } from "./searchReveal.ts";
+
+/** A search answered by the client's local replica. */
+interface LocalSearch extends RevealedSearch {
+  readonly server: ReplicaId;
+}
+
+/** The search that the question is about. Undefined where the read policy may send it to another replica. */
+function findLocalSearch(state: ViewState, progress: LessonProgress): LocalSearch | undefined {
+  const cluster = configForNewRun(state)?.cluster;
+  if (cluster === undefined || (hasLeader(cluster) && cluster.readPolicy !== "any")) return undefined;
+  const found = findStepSearch(state, progress);
+  return found && { ...found, server: homeReplicaOf(found.shop, cluster.replicaCount) };
+}
+
+/** A product that the search found, or one that it missed. */
+interface Row {
+  readonly name: string;
+  readonly isShown: boolean;
+  readonly price: string;
+  /** Description of the mistake; empty when the product is right. */
+  readonly wrong: string;
+}
+
+/** Lists the products that a replica returned or missed, with the same notes as the shop window. */
+function buildResultRows(comparison: SearchComparison, state: ViewState, server: ReplicaId): readonly Row[] {
+  const { config } = state;
+  const answer = config && getAnswerViaReplica(comparison, { ...state, config }, server);
+  return (answer === undefined ? [] : buildStorefrontResults(comparison, answer).products).map((product) => {
+    const { item, isShown, mark } = product;
+    const { words = "", value = "" } = (mark && getProductNote(product)) ?? {};
+    const price = isShown ? formatProductValue(item.payload) : "";
+    return { name: item.payload.name, isShown, price, wrong: `${words} ${value}`.trim() };
+  });
+}
+
+/** The table grows beyond the default only to show mistakes, so that the user's guess stays visible. */
+const DEFAULT_ROWS = 2;
+const MAX_ROWS = 4;
+const MAX_NOWRAP_CHARS = 20;
+
+/** Renders nothing if the map or the shop window already shows the results. */
+export function LessonSearchResults() {
+  const isMap = useView(isSceneOnMap);
+  const isPreview = useView(({ preview }) => preview !== undefined);
+  const presents = useView((state) => state.presents);
+  if (useSearchReveal() || isMap) return null;
+  // Outside a presentation the what-if answer covers the table, which must keep its size under the pointer.
+  if (isPreview && presents) return <PreviewResults />;
+  return (
+    <>
+      <MissingProduct />
+      <LocalResults />
+    </>
+  );
+}
+
+/** Shows the product that a client wrote and then failed to find, unless the table already lists it. */
+function MissingProduct() {
+  const sought = useView(
+    useShallow((state) => {
+      const progress = selectLessonProgress(state);
+      if (progress?.step !== "answered" || getSceneAnswer(progress)?.value !== 0) return undefined;
+      const own = findStepSearch(state, progress)?.sought;
+      return own?.note === NOT_FOUND_NOTE && findLocalSearch(state, progress) !== undefined ? undefined : own;
+    }),
+  );
+  if (sought === undefined) return null;
+  return (
+    <p className="medium bold">
+      <del>{sought.payload.name}</del> {sought.note}
+    </p>
+  );
+}
+
+/** Renders nothing unless the step is about a search answered by the client's local replica. */
+function LocalResults() {
+  const { session, store } = useServices();
+  const place = useView((state) => {
+    const progress = selectLessonProgress(state);
+    return progress === undefined || findLocalSearch(state, progress) === undefined
+      ? undefined
+      : `${state.runId} ${progress.at}`;
+  });
+  const [found, setFound] = useState<{
+    readonly place: string;
+    readonly server: ReplicaId;
+    readonly text: string;
+    readonly rows: readonly Row[];
+  }>();
+  useEffect(() => {
+    const progress = selectLessonProgress(store.getState());
+    const asked = progress && findLocalSearch(store.getState(), progress);
+    if (place === undefined || asked === undefined) return;
+    const { server, question, k } = asked;
+    if (question.vector === undefined) return;
+    // If the search fails, the table is omitted, because the text of the answer is sufficient.
+    session.ask("search", question.vector, k).then(
+      (comparison) =>
+        setFound({ place, server, text: question.text, rows: buildResultRows(comparison, store.getState(), server) }),
+      () => setFound(undefined),
+    );
+  }, [session, store, place]);
+  if (found === undefined || found.place !== place) return null;
+  return <ResultsTable source={`Search on ${nameOf(found.server)}`} text={found.text} rows={found.rows} />;
+}
+
+const FAULT_NOTES: Readonly<Record<NonNullable<UserSearchHit["fault"]>, string>> = {
+  missing: NOT_FOUND_NOTE,
+  skipped: "missed by the index",
+  outdated: "stale",
+  ghost: "was deleted",
+  unconfirmed: "not acknowledged yet",
+};
+
+function hitToRow({ name, fault, isLost, isUnsearchable }: UserSearchHit, isShown: boolean): Row {
+  if (isUnsearchable && !isLost) return { name, isShown, price: "", wrong: "awaits a refresh" };
+  return { name, isShown, price: "", wrong: fault === undefined ? "" : isLost ? "lost" : FAULT_NOTES[fault] };
+}
+
+/**
+ * Shows what the client received in the what-if run. Searching again would be wrong, because the replicas may have
+ * caught up by the time that run ends.
+ */
+function PreviewResults() {
+  const { search, text } = useView(
+    useShallow((state) => {
+      const progress = selectLessonProgress(state);
+      const asked = progress && findStepSearch(state, progress);
+      return { search: state.searches.find(({ clientId }) => clientId === asked?.shop), text: asked?.question.text };
+    }),
+  );
+  if (search?.answeredBy === undefined || text === undefined) return null;
+  const rows = [
+    ...search.missing.map((hit) => hitToRow(hit, false)),
+    ...search.neighbours.map((hit) => hitToRow(hit, true)),
+  ];
+  return <ResultsTable source={`Results for ${nameOf(search.clientId)}`} text={text} rows={rows} />;
+}
+
+interface ResultsTableProps {
+  readonly source: string;
+  /** The text of the search; empty if the run has only its vector. */
+  readonly text: string;
+  readonly rows: readonly Row[];
+}
+
+function ResultsTable({ source, text, rows }: ResultsTableProps) {
+  const shown = rows
+    .toSorted((one, other) => Number(one.wrong === "") - Number(other.wrong === ""))
+    .filter(({ wrong }, at) => at < (wrong === "" ? DEFAULT_ROWS : MAX_ROWS));
+  const more = rows.length - shown.length;
+  return (
+    <table className="lesson-found medium facts wide">
+      <caption className="quiet">{text === "" ? source : `${source}: “${text}”`}</caption>
+      <tbody>
+        {shown.map(({ name, isShown, price, wrong }) => (
+          <tr key={`${name} ${wrong}`} className={wrong === "" ? undefined : "bold"}>
+            <th scope="row" className={wrong === "" ? "one-line wide plain" : "one-line wide"}>
+              {isShown ? name : <del>{name}</del>}
+            </th>
+            <td className="unbroken">{price}</td>
+            <td className={wrong.length > MAX_NOWRAP_CHARS ? undefined : "unbroken"}>{wrong}</td>
+          </tr>
+        ))}
+        {more === 0 ? null : (
+          <tr>
+            <td colSpan={3}>and {more} more</td>
+          </tr>
+        )}
+      </tbody>
+    </table>
+  );
+}

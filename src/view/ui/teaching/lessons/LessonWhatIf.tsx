@@ -1,0 +1,33 @@
+/** Offers a question's what-if values once it has been answered. */
+import { useEffect } from "react";
+import { buildWhatIfInputs } from "../../../../data/scenarios/whatIfRuns.ts";
+import { startWhatIf } from "../../../controllers/whatIfPreviews.ts";
+import { getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { WhatIfPrompt } from "../whatIf/WhatIfPrompt.tsx";
+
+export function LessonWhatIf() {
+  const services = useServices();
+  const progress = useView((state) => {
+    const open = selectLessonProgress(state);
+    // Offer the values only on the original run. The user's own changes could override them and make their text false.
+    return open?.step === "answered" && !open.isChanged ? open : undefined;
+  });
+  const isAwaited = useView(({ awaitsPicture, dragging }) => awaitsPicture && dragging === undefined);
+  useEffect(() => {
+    const [question, from] = [progress && getSceneQuestion(progress), progress?.plan[progress.at]?.at];
+    const { drag } = question ?? {};
+    if (progress === undefined || question === undefined || drag === undefined || from === undefined || isAwaited)
+      return;
+    const { until: end } = progress.chapter;
+    const until = drag.until ?? question.until;
+    return startWhatIf(services, {
+      drag,
+      from,
+      until,
+      end,
+      inputsOf: (open, choice) => buildWhatIfInputs(open, drag, choice, end),
+    });
+  }, [services, progress, isAwaited]);
+  return progress === undefined ? null : <WhatIfPrompt />;
+}

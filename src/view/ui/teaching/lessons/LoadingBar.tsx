@@ -1,0 +1,8 @@
+import type { ReactNode } from "react";
+import { isLessonLoading } from "../../../store/lectureState.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+
+/** Shows that a lesson or a replay is being computed. The worker does not report how far it has got. */
+export function LoadingBar(): ReactNode {
+  return useView(isLessonLoading) ? <progress className="wide block" aria-label="Computing the run" /> : null;
+}

@@ -1,0 +1,268 @@
+/**
+ * A sequence diagram of one write or election in a lesson, with a line for each replica and client and an arrow for
+ * each message. It is the space-time diagram reduced to the messages that the lesson's text mentions.
+ */
+
+import { ticks } from "d3";
+import { useEffect, useState } from "react";
+import { type Address, CONTROLLER, homeReplicaOf, isClient, nameOf } from "../../../../base/ids.ts";
+import { type Micros, micros, toMillis } from "../../../../base/units.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { MessageShape } from "../../../../model/protocol/messages.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import {
+  extractMessageSequence,
+  MAX_SEQUENCE_EVENTS,
+  type MessageSequence,
+  type SequenceArrow,
+  sequenceParticipants,
+} from "../../../layout/messageSequence.ts";
+import { selectMessageDiagramSpan } from "../../../store/lessonProgress.ts";
+import { getPreviousWriteLatency } from "../../../store/whatIfState.ts";
+import { stableTermHues } from "../../drawing/figures/termHues.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
+import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
+import { useHighlightedMember } from "./LessonMarkers.tsx";
+import "./messageDiagram.css";
+
+/** An arrow shows its latency only if it spans at least this fraction of the diagram's width. */
+const MIN_LABELLED_ARROW_WIDTH = 0.06;
+
+const VOTE_LABELS: Partial<Record<MessageShape, string>> = {
+  voteRequest: "vote?",
+  voteGranted: "yes",
+  voteRefused: "no",
+};
+
+const ms = (time: number) => `${Math.round(toMillis(micros(time)))} ms`;
+/** Rounds both ends before subtracting, so that the latencies along a path add up to the total. */
+const formatLatency = ({ sent, arrives }: SequenceArrow) =>
+  `${Math.round(toMillis(arrives)) - Math.round(toMillis(sent))} ms`;
+const toPercent = (part: number) => `${100 * part}%`;
+const memberName = (member: Address) => (isClient(member) ? `client ${nameOf(member)}` : nameOf(member));
+
+/**
+ * Fetches the messages for the current step. During a what-if preview, the old diagram stays until the next is ready.
+ */
+function useStepMessages(): { readonly way: MessageSequence | undefined } | undefined {
+  const services = useServices();
+  const [from, to] = [
+    useView((state) => selectMessageDiagramSpan(state)?.from),
+    useView((state) => selectMessageDiagramSpan(state)?.to),
+  ];
+  const preview = useView((state) => state.preview);
+  const hasDrag = useView(({ dragging }) => dragging !== undefined);
+  const [found, setFound] = useState<{ readonly to: Micros; readonly way: MessageSequence | undefined }>();
+  useEffect(() => {
+    if (from === undefined || to === undefined) return undefined;
+    let isWanted = true;
+    void notifyOnError(services, () =>
+      services.session.ask("chronicle", { from, to, limit: MAX_SEQUENCE_EVENTS }),
+    ).then(
+      (part) =>
+        isWanted && setFound({ to, way: part && extractMessageSequence(part, preview === undefined ? undefined : to) }),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [services, from, to, preview]);
+  return found?.to === to || hasDrag ? found : undefined;
+}
+
+/** The diagram in words, for screen readers. */
+function describeDiagram({ arrows, waited }: MessageSequence): string {
+  const steps = arrows
+    .filter(({ isDecisive }) => isDecisive)
+    .map(
+      (arrow) =>
+        `${memberName(arrow.from)} to ${memberName(arrow.to)}: ${arrow.label ?? VOTE_LABELS[arrow.shape] ?? formatLatency(arrow)}.`,
+    );
+  return ["Messages over time.", ...steps, ...(waited === undefined ? [] : [`Acknowledged after ${ms(waited)}.`])].join(
+    " ",
+  );
+}
+
+function regionOf(member: Address, { regions, replicaCount }: ClusterConfig): string | undefined {
+  const server = isClient(member) ? homeReplicaOf(member, replicaCount) : member;
+  return regions.find(({ replicas }) => replicas.some((id) => id === server))?.name;
+}
+
+interface ArrowProps {
+  readonly arrow: SequenceArrow;
+  readonly length: Micros;
+  /** The height of a member's line, from 0 to 1. */
+  readonly heightOf: (member: Address) => number;
+}
+
+/** The line of a message. One that arrives after the end of the diagram stops there. */
+function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }, length, heightOf }: ArrowProps) {
+  const hueOf = stableTermHues(useView(({ lanes }) => lanes.leaderships));
+  if (sent >= length) return null;
+  const reach = Math.min(1, (length - sent) / (arrives - sent));
+  const x = toPercent(Math.min(1, arrives / length));
+  const y = toPercent(heightOf(from) + reach * (heightOf(to) - heightOf(from)));
+  const isCopy = reach === 1 && (shape === "entries" || shape === "copy");
+  return (
+    <g className="message-diagram-arrow" data-decisive={isDecisive ? "" : undefined}>
+      {isCopy ? <rect className="message-diagram-entry" x={x} y={y} fill={`var(--term-${hueOf(term ?? 1)})`} /> : null}
+      <line
+        x1={toPercent(sent / length)}
+        y1={toPercent(heightOf(from))}
+        x2={x}
+        y2={y}
+        markerEnd={reach === 1 && isDecisive ? "url(#message-diagram-head)" : undefined}
+      />
+    </g>
+  );
+}
+
+/** Labels a decisive message with its latency or vote, clear of the other members' lines. */
+function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly gap: number }) {
+  const { from, to, sent, arrives, shape, isDecisive } = arrow;
+  const words =
+    arrow.label ??
+    VOTE_LABELS[shape] ??
+    ((arrives - sent) / length < MIN_LABELLED_ARROW_WIDTH ? undefined : formatLatency(arrow));
+  if (!isDecisive || words === undefined) return null;
+  const rise = heightOf(to) - heightOf(from);
+  const along = gap / 2 / Math.abs(rise);
+  // A reply is labelled near its end, so that its label lines up with the request's label.
+  const part = rise > 0 ? along : 1 - along;
+  const isFirst =
+    to === CONTROLLER || shape === "voteRequest" || shape === "write" || shape === "entries" || shape === "copy";
+  return (
+    <text
+      className="message-diagram-words bold"
+      x={toPercent((sent + part * (arrives - sent)) / length)}
+      y={toPercent(heightOf(from) + part * rise)}
+      dx={isFirst ? "-0.7em" : "0.7em"}
+      dy={isFirst === rise > 0 ? "0.25em" : "-0.25em"}
+      textAnchor={isFirst ? "end" : "start"}
+    >
+      {words}
+    </text>
+  );
+}
+
+/** Marks how long the client waited before the what-if value was changed. */
+function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
+  const former = useView((state) =>
+    state.preview === undefined ? undefined : getPreviousWriteLatency(state.dragging),
+  );
+  if (former === undefined || former > toMillis(length)) return null;
+  const x = toPercent(former / toMillis(length));
+  const isRight = 2 * former > toMillis(length);
+  return (
+    <g className="message-diagram-previous">
+      <line x1={x} x2={x} y2="100%" />
+      <text
+        className="message-diagram-words"
+        x={x}
+        y="100%"
+        dx={isRight ? "-0.3em" : "0.3em"}
+        dy="-0.7em"
+        textAnchor={isRight ? "end" : "start"}
+      >
+        was {Math.round(former)} ms
+      </text>
+    </g>
+  );
+}
+
+function Diagram({ way }: { readonly way: MessageSequence }) {
+  const cluster = useView(({ config }) => config?.cluster);
+  const looked = useHighlightedMember();
+  const { arrows, length, waited, search } = way;
+  const members = sequenceParticipants(way);
+  const gap = 1 / members.length;
+  const heightOf = (member: Address) => (members.indexOf(member) + 0.5) * gap;
+  return (
+    <div className="message-diagram-frame" role="img" aria-label={describeDiagram(way)}>
+      <div className="message-diagram-names">
+        {members.map((member) => (
+          <p key={member} className="message-diagram-name" data-looked={member === looked ? "" : undefined}>
+            <b className="bold">{memberName(member)}</b>{" "}
+            <span className="quiet">{cluster && regionOf(member, cluster)}</span> <MemberWhatIfValues member={member} />
+          </p>
+        ))}
+      </div>
+      <svg className="message-diagram-plot" aria-hidden="true">
+        <marker
+          id="message-diagram-head"
+          viewBox="0 0 10 10"
+          refX="9"
+          refY="5"
+          markerWidth="4.5"
+          markerHeight="4.5"
+          orient="auto"
+        >
+          <path d="M0 0L10 5L0 10Z" />
+        </marker>
+        {waited === undefined ? null : (
+          <>
+            <rect className="message-diagram-wait" width={toPercent(waited / length)} height="100%" />
+            <text className="message-diagram-acknowledged bold" y="-0.7em">
+              acknowledged after {ms(waited)}
+            </text>
+          </>
+        )}
+        <OriginalLatency length={length} />
+        {search === undefined ? null : (
+          <text
+            className="message-diagram-words bold"
+            x={toPercent(search.answered / length)}
+            y={toPercent(heightOf(search.client))}
+            dx="0.5em"
+            dy="-0.7em"
+          >
+            search: {ms(search.answered - search.asked)}
+          </text>
+        )}
+        {members.map((member) => (
+          <line
+            key={member}
+            className="message-diagram-line"
+            x2="100%"
+            y1={toPercent(heightOf(member))}
+            y2={toPercent(heightOf(member))}
+          />
+        ))}
+        {ticks(0, length, 3).map((at) => (
+          <text
+            key={at}
+            className="message-diagram-tick"
+            x={toPercent(at / length)}
+            y="100%"
+            dy="1em"
+            textAnchor="middle"
+          >
+            {ms(at)}
+          </text>
+        ))}
+        {arrows.map((arrow) => (
+          <ArrowLine key={arrow.id} arrow={arrow} length={length} heightOf={heightOf} />
+        ))}
+        {(search === undefined ? arrows : []).map((arrow) => (
+          <ArrowLabel key={arrow.id} arrow={arrow} length={length} heightOf={heightOf} gap={gap} />
+        ))}
+      </svg>
+    </div>
+  );
+}
+
+/** Replaces the stage during lesson steps that are about messages. */
+export default function MessageDiagram() {
+  const found = useStepMessages();
+  useReportViewReady(found !== undefined);
+  if (found === undefined) return null;
+  return (
+    <section className="message-diagram rows" aria-label="Messages over time">
+      {found.way === undefined ? (
+        <p className="centre rows quiet">There has been no write or failover since the last scene.</p>
+      ) : (
+        <Diagram way={found.way} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,24 @@
+import { Presentation } from "lucide-react";
+import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+
+/** Presents the current lesson or puzzle to a class. Hidden on phones and in iframes. */
+export function PresentButton() {
+  const { store } = useServices();
+  const presents = useView((state) => state.presents);
+  if (useMediaQuery(PHONE_VIEWPORT) || presents || isEmbedded()) return null;
+  return (
+    <Button
+      className="fixed"
+      kind="quiet"
+      title="Present to a class (F)"
+      onClick={() => store.setState({ presents: true })}
+    >
+      <Presentation size={18} aria-hidden="true" />
+      Present<span className="only-read"> to a class</span> <kbd>F</kbd>
+    </Button>
+  );
+}

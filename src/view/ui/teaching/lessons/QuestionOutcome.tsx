@@ -1,0 +1,116 @@
+/** Shows the correct answer beside the user's guess, with links to further experiments. */
+import { Check } from "lucide-react";
+import { capitalize } from "../../../../base/formatText.ts";
+import {
+  explainWrongGuess,
+  formatGuess,
+  formatSceneAnswer,
+  isCorrectGuess,
+  trueChoices,
+} from "../../../../data/scenarios/lessonAnswers.ts";
+import type { Guess, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { CurveOutcome } from "./CurveAnswer.tsx";
+import { askAboutAnotherRun } from "./lessonNavigation.ts";
+import { MODE_CONDITION_PHRASES, replayQuestionInMode } from "./replayInMode.ts";
+import { tryGuess } from "./sandbox.ts";
+
+interface OutcomeProps {
+  readonly question: SceneQuestion;
+  readonly truth: SceneAnswer;
+  readonly guess: Guess | undefined;
+}
+
+/** A row in the list of answers. */
+interface Answer {
+  readonly say: string;
+  readonly isRight: boolean;
+  readonly isYours: boolean;
+}
+
+/** All choices of the question, or only the right answer and the guess for questions without choices. */
+function listAnswers({ question, truth, guess }: OutcomeProps): readonly Answer[] {
+  if (question.kind === "choose") {
+    const right = trueChoices(question.choices, truth);
+    return question.choices.map((choice, at) => ({
+      say: choice.say,
+      isRight: right.includes(choice),
+      isYours: guess === at,
+    }));
+  }
+  const holds = guess !== undefined && isCorrectGuess(question, truth, guess);
+  const value = formatSceneAnswer(question, truth);
+  // A formatted duration already includes its unit.
+  const said = question.kind === "number" && !/[a-z]/.test(value) ? `${value} ${question.unit}` : value;
+  const right = { say: question.measure.of === "kept" ? `${said} left` : said, isRight: true, isYours: false };
+  if (guess === undefined) return [right];
+  // A close numeric guess counts as right, but gets its own row beside the exact value.
+  if (holds && (question.kind !== "number" || guess === truth.value)) return [{ ...right, isYours: true }];
+  return [right, { say: formatGuess(question, guess), isRight: holds, isYours: true }];
+}
+
+function Results(props: OutcomeProps) {
+  return (
+    <ul className="lesson-results line wrap" aria-label="Answers">
+      {listAnswers(props).map(({ say, isRight: holds, isYours }) => (
+        <li
+          key={`${say} ${isYours}`}
+          className="row gap-1 box large pad-y-1 pad-x-3"
+          data-right={holds ? "" : undefined}
+          data-yours={isYours ? "" : undefined}
+        >
+          {isYours ? `Your guess: ${say}` : say}
+          {holds ? <Check size={18} aria-label="right" /> : null}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The right answer and the guess. For a curve, their largest difference is also described. */
+export function QuestionOutcome(props: OutcomeProps) {
+  const { question, truth, guess } = props;
+  if (question.kind !== "draw") return <Results {...props} />;
+  return <CurveOutcome question={question} truth={truth} drawn={typeof guess === "object" ? guess : undefined} />;
+}
+
+/** A link that plays the same question in another mode of replication. */
+export function OtherModeLink({ question: { again: mode } }: Pick<OutcomeProps, "question">) {
+  const services = useServices();
+  const own = useView(({ config }) => config?.cluster.mode);
+  if (mode === undefined || own === mode || own === undefined) return null;
+  return (
+    <LinkButton onPress={() => replayQuestionInMode(services, mode)}>Replay {MODE_CONDITION_PHRASES[mode]}</LinkButton>
+  );
+}
+
+/** Links to try a wrong guess, to get another question, and to see the answer in another mode of replication. */
+export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
+  const services = useServices();
+  const hasAnother = useView((state) => selectLessonProgress(state)?.chapter.facts.another !== undefined);
+  const isMissed = guess !== undefined && !isCorrectGuess(question, truth, guess);
+  const trial = explainWrongGuess(question, truth, guess)?.trial;
+  return (
+    <ul className="lesson-links">
+      {trial === undefined ? null : (
+        <li>
+          <LinkButton onPress={() => tryGuess(services, trial)}>
+            {trial.say === "" ? "Try your guess" : capitalize(trial.say)}
+          </LinkButton>
+        </li>
+      )}
+      {isMissed && hasAnother ? (
+        <li>
+          <LinkButton onPress={() => askAboutAnotherRun(services)}>Try a similar question</LinkButton>
+        </li>
+      ) : null}
+      {question.again === undefined ? null : (
+        <li>
+          <OtherModeLink question={question} />
+        </li>
+      )}
+    </ul>
+  );
+}

@@ -1,0 +1,141 @@
+/** The panel of a lesson's sandbox ("What if" on screen): narration, fault buttons and a button back to the lesson. */
+
+import { Minus, Pause, Play, Plus } from "lucide-react";
+import { useEffect } from "react";
+import { hasController } from "../../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import { replicasToAcknowledge, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { selectStory } from "../../../narration/selectStory.ts";
+import { selectShardedStory } from "../../../narration/shardedStories.ts";
+import { isNarratedDiagram } from "../../../store/diagramStory.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { actionById } from "../../shared/actions/actions.ts";
+import { performAction } from "../../shared/actions/performAction.ts";
+import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { RecoveryButtons } from "../cures/RecoveryButtons.tsx";
+import { useRealRunView } from "../whatIf/useRealRunView.ts";
+import { ChoiceButton } from "./AnswerControls.tsx";
+import { LessonHeading } from "./LessonNarration.tsx";
+import { LessonPanel } from "./LessonPanel.tsx";
+import {
+  areClientsIdle,
+  getFaultTarget,
+  getNextMode,
+  getOpenSandbox,
+  leaveSandbox,
+  playOnFirstCommand,
+  SANDBOX_ACTIONS,
+  startClientWrites,
+} from "./sandbox.ts";
+
+/** Shows how many replicas a write waits for, with buttons to change the number if the mode allows it. */
+function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
+  const services = useServices();
+  const copies = replicasToAcknowledge(cluster);
+  const step = (key: "+" | "-", name: string, next: number) => {
+    const Sign = key === "+" ? Plus : Minus;
+    const canStep = next >= 1 && next <= cluster.replicaCount;
+    return waitsForW(cluster) ? (
+      <button
+        type="button"
+        className="lesson-step box rows centre"
+        aria-label={name}
+        {...ariaButtonProps(canStep, () => void SANDBOX_ACTIONS[key](services))}
+      >
+        <Sign size="1em" aria-hidden="true" />
+      </button>
+    ) : null;
+  };
+  return (
+    <fieldset className="lesson-quorum row strong ink frame target">
+      <legend className="only-read">Write quorum</legend>
+      {step("-", "Decrease the write quorum", copies - 1)}
+      <output className="grow to-middle unbroken">
+        {hasController(cluster) ? "In sync: up to" : "Write quorum:"} {copies} of {cluster.replicaCount}
+      </output>
+      {step("+", "Increase the write quorum", copies + 1)}
+    </fieldset>
+  );
+}
+
+/** Buttons that crash or isolate a replica, and change the write quorum or the replication mode. */
+export function SandboxButtons() {
+  const services = useServices();
+  // The buttons act on the real run, even while a what-if preview is shown.
+  const name = useRealRunView((state) => getFaultTarget(state)?.name);
+  const isCut = useRealRunView(({ cuts }) => cuts.length > 0);
+  const cluster = useRealRunView(({ config }) => config?.cluster);
+  const showsLoad = useView(({ picture }) => picture === "load");
+  const choice = (key: keyof typeof SANDBOX_ACTIONS, say: string) => (
+    <ChoiceButton sign={key.toUpperCase()} say={say} onChoose={() => void SANDBOX_ACTIONS[key](services)} />
+  );
+  const cut = isCut ? "Heal the network" : name && `Isolate ${name}`;
+  const mode = cluster && getNextMode(cluster.mode);
+  return (
+    <div className="sandbox-controls line wrap" role="group" aria-label="What if">
+      {name === undefined ? null : choice("k", `Kill ${name}`)}
+      {cut === undefined ? null : choice("d", cut)}
+      {showsLoad ? <RecoveryButtons /> : null}
+      {cluster === undefined || showsLoad ? null : <WriteQuorumStepper cluster={cluster} />}
+      {mode === undefined || showsLoad ? null : choice("c", `Switch to ${mode}`)}
+    </div>
+  );
+}
+
+/** Suggests something to try until the user makes a change, and then narrates the effect. */
+export function describeSandbox(state: ViewState): { readonly title: string; readonly more: string } {
+  const { lesson, undoRuns } = state;
+  if (undoRuns.at(-1)?.lesson === lesson) {
+    const ofDiagram = isNarratedDiagram(state.picture) ? state.shownStory : undefined;
+    const { sentence, reason } = ofDiagram ?? selectShardedStory(state) ?? selectStory(state);
+    return { title: sentence, more: reason };
+  }
+  const about = getOpenSandbox(state)?.about ?? "";
+  return { title: about === "" ? "What if…" : about, more: "" };
+}
+
+function PlayLink() {
+  const services = useServices();
+  const isPlaying = useView(({ playing }) => playing);
+  const Sign = isPlaying ? Pause : Play;
+  return (
+    <LinkButton isTarget onPress={() => performAction(actionById("playPause"), services)}>
+      <Sign size={16} aria-hidden="true" /> {isPlaying ? "Pause" : "Let it run"}
+    </LinkButton>
+  );
+}
+
+export function SandboxPanel() {
+  const services = useServices();
+  const { title, more } = useEqualView(describeSandbox);
+  const isIdle = useView((state) => state.picture !== "load" && areClientsIdle(state));
+  useEffect(() => playOnFirstCommand(services), [services]);
+  return (
+    <LessonPanel
+      name="What if"
+      head={<p className="quiet">Changes here do not affect the lesson</p>}
+      told={
+        <>
+          <LessonHeading title={title} more={more} />
+          <SandboxButtons />
+          {isIdle ? (
+            <p>
+              The clients have stopped writing.{" "}
+              <LinkButton onPress={() => startClientWrites(services)}>Send more writes</LinkButton>
+            </p>
+          ) : null}
+        </>
+      }
+    >
+      <div className="row wrap gap-4">
+        <Button className="large lesson-next" kind="main" onClick={() => void leaveSandbox(services)}>
+          Back to the lesson <kbd>X</kbd>
+        </Button>
+        <PlayLink />
+      </div>
+    </LessonPanel>
+  );
+}

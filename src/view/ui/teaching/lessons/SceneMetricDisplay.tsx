@@ -1,0 +1,51 @@
+/** Shows a scene's key metric, large enough to read from the back of a lecture hall. */
+import { micros, toMillis, toSeconds } from "../../../../base/units.ts";
+import type { SceneMetric } from "../../../../model/protocol/lessonScenes.ts";
+import { formatCount } from "../../../store/format.ts";
+import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { countLostWrites } from "../../../store/lostWrites.ts";
+import { selectSketchLane } from "../../../store/sketchLane.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+
+/** Formats the metric's current value. Returns an empty string if there is none yet. */
+function formatMetricValue(state: ViewState, { of, replica }: SceneMetric): string {
+  const { counters, replicas, lanes } = state;
+  const measured = replicas.filter(({ replicaId }) => replica === undefined || replicaId === replica);
+  switch (of) {
+    case "saved":
+      return formatCount(counters?.writesAcknowledged ?? 0);
+    case "lost":
+      return formatCount(countLostWrites(state).total);
+    case "lag":
+      return `${toSeconds(micros(Math.max(0, ...measured.map(({ lag }) => lag)))).toFixed(1)} s`;
+    case "queue":
+      return formatCount(Math.max(0, ...measured.map(({ queueDepth }) => queueDepth)));
+    case "writeTime": {
+      const last = lanes.writes.findLast(({ outcome }) => outcome === "acknowledged");
+      return last === undefined ? "" : `${Math.round(toMillis(last.latency))} ms`;
+    }
+  }
+}
+
+/**
+ * Returns the scene's metric, or undefined while an answer is shown or the view state has not caught up with the scene.
+ */
+export function getVisibleMetric(state: ViewState): SceneMetric | undefined {
+  const progress = selectLessonProgress(state);
+  // A curve question already plots this metric.
+  if (progress === undefined || progress.step === "answered" || selectSketchLane(state) !== undefined) return undefined;
+  const isKnown = progress.step === "coming" || state.travelled.end >= (progress.plan[progress.at]?.at ?? 0);
+  return isKnown ? getCurrentScene(progress)?.figure : undefined;
+}
+
+export function SceneMetricDisplay() {
+  const figure = useView(getVisibleMetric);
+  const words = useView((state) => (figure === undefined ? "" : formatMetricValue(state, figure)));
+  if (figure === undefined || words === "") return null;
+  return (
+    <p className="lesson-figure large quiet">
+      <strong className="ink bold">{words}</strong> {figure.label}
+    </p>
+  );
+}

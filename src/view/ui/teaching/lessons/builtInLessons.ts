@@ -1,0 +1,45 @@
+/** Loads the built-in lessons in the form that the app plays. */
+import { lessonNames } from "../../../../data/lessons/catalog.ts";
+import { findLessonFile } from "../../../../data/lessons/lessonIndex.ts";
+import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
+import { markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+
+/** A loaded scenario that has scenes and questions. */
+export type LoadedLesson = LoadedScenario & { readonly chapter: NonNullable<LoadedScenario["chapter"]> };
+
+type LessonFacts = LoadedLesson["chapter"]["facts"];
+
+/** Returns the lesson, or the reason why it cannot be loaded. `seed` overrides the lesson's seed. */
+export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | { readonly problem: string } {
+  const file = findLessonFile(name);
+  if (file === undefined) return { problem: `There is no lesson “${name}”. Open Lessons (L) to see them all.` };
+  const checked = checkScenario(file);
+  const made = checked.ok ? compileScenario(checked.value, { seed }) : checked;
+  if (!made.ok) return { problem: made.problem };
+  const { title, about, config, commands, view, lesson, scenes, until } = made.value;
+  if (lesson === undefined) return { problem: `“${name}” is a scenario, not a lesson.` };
+  const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
+  return { name, title, about, inputs, at: view.at, speed: view.speed, chapter: { facts: lesson, scenes, until } };
+}
+
+/** Returns all built-in lessons in teaching order. */
+export function loadBuiltInLessons(): readonly LoadedLesson[] {
+  return lessonNames.flatMap((name) => {
+    const lesson = loadBuiltInLesson(name);
+    return "problem" in lesson ? [] : [lesson];
+  });
+}
+
+const factsByName = new Map<string, LessonFacts>();
+
+/** Returns the question, length and takeaway of a lesson in the catalog. The result is cached. */
+export function getBuiltInLessonFacts(name: string): LessonFacts {
+  const cached = factsByName.get(name);
+  if (cached !== undefined) return cached;
+  const lesson = loadBuiltInLesson(name);
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  factsByName.set(name, lesson.chapter.facts);
+  return lesson.chapter.facts;
+}

@@ -1,0 +1,90 @@
+/** The geometry of a hand-drawn curve: its points, edits by stroke or handle, and its SVG path. */
+
+import { CURVE_VIEW_BOX } from "../../../../data/scenarios/curveViewBox.ts";
+import { curveAt } from "../../../../data/scenarios/lessonAnswers.ts";
+import type { SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+
+/** The unit of the curve that `question` asks for. */
+export function curveUnit({ measure }: SceneQuestion): string {
+  return measure.of === "queue" ? "entries" : "s";
+}
+
+export const CURVE_HANDLE_COUNT = 9;
+
+/** Number of points from one handle to the next. */
+const POINTS_PER_HANDLE = 4;
+
+const POINT_COUNT = (CURVE_HANDLE_COUNT - 1) * POINTS_PER_HANDLE + 1;
+
+/** A position as fractions of the field's width and height, measured from the top left. */
+export interface FieldPoint {
+  readonly across: number;
+  readonly down: number;
+}
+
+/** Resamples the curve to `POINT_COUNT` values. They are all zero if nothing has been drawn. */
+export function resampleCurve(drawn: readonly number[] | undefined): readonly number[] {
+  return Array.from({ length: POINT_COUNT }, (_, at) =>
+    drawn === undefined ? 0 : curveAt(drawn, at / (POINT_COUNT - 1)),
+  );
+}
+
+/** The SVG path of `values` at equal distances. `highest` is the value at the upper edge. */
+export function curvePath(values: readonly number[], highest: number): string {
+  const step = CURVE_VIEW_BOX.width / Math.max(1, values.length - 1);
+  return values
+    .map((value, at) => `${at === 0 ? "M" : "L"}${(at * step).toFixed(1)} ${valueToY(value, highest).toFixed(1)}`)
+    .join("");
+}
+
+/** Distance of a value from the upper edge, in the units of the SVG path. */
+function valueToY(value: number, highest: number): number {
+  return CURVE_VIEW_BOX.height * (1 - clampToUnit(value / highest));
+}
+
+function clampToUnit(value: number): number {
+  return Math.min(1, Math.max(0, value));
+}
+
+/** The value of a curve at one of its handles. */
+export function getHandleValue(points: readonly number[], handle: number): number {
+  return points[handle * POINTS_PER_HANDLE] ?? 0;
+}
+
+/** The curve after one handle was moved to `value`, with straight lines to the neighbouring handles. */
+export function moveCurveHandle(points: readonly number[], handle: number, value: number): readonly number[] {
+  const middle = handle * POINTS_PER_HANDLE;
+  return points.map((known, at) => {
+    const distance = Math.abs(at - middle) / POINTS_PER_HANDLE;
+    if (distance >= 1) return known;
+    const neighbour = getHandleValue(points, at < middle ? handle - 1 : handle + 1);
+    return value + (neighbour - value) * distance;
+  });
+}
+
+/** The curve after a press at `place`, which moves the nearest handle there. */
+export function moveNearestHandle(points: readonly number[], highest: number, place: FieldPoint): readonly number[] {
+  return moveCurveHandle(
+    points,
+    Math.round(clampToUnit(place.across) * (CURVE_HANDLE_COUNT - 1)),
+    highest * (1 - clampToUnit(place.down)),
+  );
+}
+
+/** The curve after a stroke of the pointer from one place to another. */
+export function applyCurveStroke(
+  points: readonly number[],
+  highest: number,
+  from: FieldPoint,
+  to: FieldPoint,
+): readonly number[] {
+  const [left, right] = from.across <= to.across ? [from, to] : [to, from];
+  const placeOf = ({ across }: FieldPoint) => Math.round(clampToUnit(across) * (points.length - 1));
+  const [first, last] = [placeOf(left), placeOf(right)];
+  return points.map((known, at) => {
+    if (at < first || at > last) return known;
+    // The last point of the stroke has exactly the height of the pointer.
+    const share = first === last ? Number(right === to) : (at - first) / (last - first);
+    return highest * (1 - clampToUnit(left.down + (right.down - left.down) * share));
+  });
+}

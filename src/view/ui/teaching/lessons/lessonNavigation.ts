@@ -1,0 +1,48 @@
+/** Opens the first lesson, the next lesson, or a practice run that repeats the current question. */
+import { lessonNames } from "../../../../data/lessons/catalog.ts";
+import { getLessonNameAfter } from "../../../../data/lessons/suggestedLectures.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { nextScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import type { UiState } from "../../../store/uiState.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { loadBuiltInLesson } from "./builtInLessons.ts";
+import { followLecture } from "./followedLecture.ts";
+import { playLesson } from "./lessonPlayback.ts";
+
+/** Returns undefined after the last lesson. A sandbox counts as the lesson it was opened from. */
+export function getNextLessonName({
+  lesson,
+  followedLecture,
+}: Pick<UiState, "lesson" | "followedLecture">): string | undefined {
+  return lesson && getLessonNameAfter(lesson.name, followedLecture);
+}
+
+/** Opens the lesson list if `name` is undefined. */
+export function openLessonByName(services: AppServices, name: string | undefined): void {
+  const { openDialog, notify } = services.store.getState();
+  const chapter = name === undefined ? undefined : loadBuiltInLesson(name);
+  if (chapter === undefined) openDialog({ kind: "lessons" });
+  else if ("problem" in chapter) notify(chapter.problem);
+  else void notifyOnError(services, () => playLesson(services, chapter));
+}
+
+export function startFirstLesson(services: AppServices): void {
+  followLecture(services, undefined);
+  openLessonByName(services, lessonNames[0]);
+}
+
+/** After the last lesson, opens the lesson list. */
+export function openNextLesson(services: AppServices): void {
+  openLessonByName(services, getNextLessonName(services.store.getState()));
+}
+
+/** Repeats the current question on a different run, and then resumes the lesson at its next scene. */
+export async function askAboutAnotherRun(services: AppServices): Promise<void> {
+  const state = services.store.getState();
+  const [{ lesson }, progress] = [state, selectLessonProgress(state)];
+  const name = progress?.chapter.facts.another;
+  if (lesson === undefined || progress === undefined || name === undefined) return;
+  const other = loadBuiltInLesson(name);
+  if ("problem" in other) return state.notify(other.problem);
+  await playLesson(services, { ...other, within: { lesson, left: nextScene(progress) } });
+}

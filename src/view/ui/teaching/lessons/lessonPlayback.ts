@@ -1,0 +1,296 @@
+/** Plays a lesson. The run advances to each scene's stop time and waits there until the user continues. */
+
+import { errorMessage } from "../../../../base/formatText.ts";
+import type { Micros } from "../../../../base/units.ts";
+import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
+import type { NarratedRun } from "../../../../data/scenarios/guessTrial.ts";
+import { formatGuess } from "../../../../data/scenarios/lessonAnswers.ts";
+import type { Guess } from "../../../../model/protocol/lessonScenes.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { startLesson } from "../../../controllers/runLifecycle.ts";
+import { saveCompletedLesson } from "../../../storage/completedLessons.ts";
+import { isLessonLoading } from "../../../store/lectureState.ts";
+import {
+  applyNewPlan,
+  arriveAtStop,
+  canAdvanceScene,
+  createLessonProgress,
+  getStopTime,
+  isPlayingToStop,
+  type LessonProgress,
+  nextScene,
+  planPlaybackToStop,
+  previousScene,
+  resumeLessonProgress,
+  selectLessonProgress,
+  submitGuess,
+} from "../../../store/lessonProgress.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import type { LoadedLesson } from "./builtInLessons.ts";
+
+function hasScenes(lesson: LoadedScenario | undefined): lesson is LoadedLesson {
+  return lesson?.chapter !== undefined;
+}
+
+function formatGuesses({ chapter, guesses }: LessonProgress): readonly string[] {
+  return chapter.scenes.flatMap(({ ask }, at) => {
+    const guess = guesses[at];
+    const said = ask === undefined || guess === undefined ? "" : formatGuess(ask, guess);
+    return said === "" ? [] : [said];
+  });
+}
+
+/** Shows a step and moves the run to its stop time. */
+function showStep(services: AppServices, progress: LessonProgress): Promise<void> {
+  const { store } = services;
+  // If the event for which a scene waits never happens in this run, only the text of the scene is shown.
+  store.setState({ course: getStopTime(progress) === undefined ? arriveAtStop(progress) : progress });
+  if (progress.step === "over") saveCompletedLesson(store.getState().lesson?.name ?? "", formatGuesses(progress));
+  return moveRun(services, progress);
+}
+
+/** Plays or seeks to the step's stop time, and holds the run there. */
+async function moveRun({ session, store, frames }: AppServices, progress: LessonProgress): Promise<void> {
+  const goal = getStopTime(progress);
+  await session.hold(goal);
+  if (goal === undefined) return;
+  const now = frames.own?.virtualNow ?? store.getState().virtualNow;
+  if (!isPlayingToStop(progress)) {
+    // If the run is already at its stop, it is not moved, so that the effect of the last change stays visible.
+    if (now !== goal || frames.latest?.playing === true) await session.seek(goal);
+    return;
+  }
+  const { from, rate } = planPlaybackToStop(progress, now, goal);
+  // A run that has just opened is already playing, and may have passed the stop since the last frame.
+  if (from !== now || frames.latest?.playing === true) await session.seek(from);
+  await session.setPlaybackRate(rate);
+  await session.play();
+}
+
+/** Removes the focus from a button, which Enter would press instead of continuing the lesson. */
+function blurActiveElement(): void {
+  if (typeof document !== "undefined" && document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+/** Where the user left a lesson. `plan` caches the computed answers, and is reused only if the run was unchanged. */
+export type ResumePoint = Parameters<typeof resumeLessonProgress>[1] &
+  Partial<Pick<LessonProgress, "plan" | "isChanged">>;
+
+/** Marks `lesson` as loading until `open` finishes or the user opens another lesson. */
+async function withLoadingState(
+  { store }: AppServices,
+  lesson: LoadedScenario,
+  open: () => Promise<void>,
+): Promise<void> {
+  store.setState({ opensLesson: lesson });
+  try {
+    await open();
+  } finally {
+    store.setState(({ opensLesson }) => (opensLesson === lesson ? { opensLesson: undefined } : {}));
+  }
+}
+
+/** Saves the current run and opens a lesson in its place. `left` is the progress to resume from. */
+export function playLesson(services: AppServices, lesson: LoadedScenario, left?: ResumePoint): Promise<void> {
+  return withLoadingState(services, lesson, () => loadAndPlay(services, lesson, left));
+}
+
+/** A distinct name keeps a side run separate from its lesson in links and vote counts. */
+const SIDE_RUN_SUFFIX = "/changed";
+
+export const REPLAY_LOADING_TEXT = "Preparing the replay…";
+
+export function isReplayLoading({ opensLesson }: ViewState): boolean {
+  return opensLesson?.name.endsWith(SIDE_RUN_SUFFIX) === true;
+}
+
+/** Shows progress while `open` prepares a variant of the lesson's run. Further calls are ignored meanwhile. */
+export async function prepareReplay(services: AppServices, open: () => Promise<void>): Promise<void> {
+  const { lesson } = services.store.getState();
+  if (!hasScenes(lesson) || isLessonLoading(services.store.getState())) return;
+  // A lesson counts as loading only while its chapter is another object than the open chapter.
+  const replay = { ...lesson, name: lesson.name + SIDE_RUN_SUFFIX, chapter: { ...lesson.chapter } };
+  await withLoadingState(services, replay, open);
+}
+
+/** Plays a variant of the lesson's run from time `at`. Its last scene returns to the current step. */
+export async function playSideRun(
+  services: AppServices,
+  { inputs, scenes, until }: NarratedRun,
+  at: Micros,
+): Promise<void> {
+  const { lesson } = services.store.getState();
+  const left = selectLessonProgress(services.store.getState());
+  if (lesson === undefined || left === undefined) return;
+  const chapter = { facts: { ...left.chapter.facts, another: undefined }, scenes, until };
+  await playLesson(services, {
+    ...lesson,
+    name: lesson.name + SIDE_RUN_SUFFIX,
+    inputs,
+    at,
+    chapter,
+    within: { lesson, left },
+  });
+}
+
+async function loadAndPlay(
+  services: AppServices,
+  lesson: LoadedScenario,
+  left: ResumePoint | undefined,
+): Promise<void> {
+  const { chapter, inputs } = lesson;
+  if (chapter === undefined) return await startLesson(services, lesson);
+  // Reuse the cached answers if they belong to the unchanged run, so that returning is instant.
+  const known = left?.isChanged === false && left.plan?.length === chapter.scenes.length ? left.plan : undefined;
+  const plan =
+    known ?? (await notifyOnError(services, () => services.planScenes(inputs, chapter.scenes, chapter.until)));
+  if (plan === undefined) return;
+  await startLesson(services, lesson);
+  if (services.store.getState().lesson?.chapter !== chapter) return;
+  blurActiveElement();
+  services.store.getState().leaveNotice();
+  await continueFrom(services, createLessonProgress(chapter, plan), left);
+}
+
+/** Moves to the scene where the user left off, or to the first scene. */
+async function continueFrom(
+  services: AppServices,
+  begun: LessonProgress,
+  left: ResumePoint | undefined,
+): Promise<void> {
+  const progress = left === undefined ? begun : resumeLessonProgress(begun, left);
+  await notifyOnError(services, async () => {
+    // Move the run first, or the step would show metrics from time zero. A finished lesson stays at its last stop.
+    if (left !== undefined) await moveRun(services, progress.step === "over" ? previousScene(progress) : progress);
+    if (services.store.getState().lesson?.chapter === progress.chapter) await showStep(services, progress);
+  });
+}
+
+/** Computes the answers for the current run, including the user's changes. */
+async function planCurrentRun(
+  { session, planScenes }: AppServices,
+  { chapter, inputs: own }: LoadedLesson,
+  abortSignal?: AbortSignal,
+) {
+  const { inputs, at } = await session.inputs();
+  const plan = await planScenes(inputs, chapter.scenes, chapter.until, abortSignal);
+  return { plan, isChanged: inputsDigest(inputs) !== inputsDigest(own), at };
+}
+
+/** Resumes a lesson whose run is already open. Without `left`, it starts from the first scene. */
+export function resumeOpenLesson(services: AppServices, lesson: LoadedLesson, left?: ResumePoint): Promise<void> {
+  const { store } = services;
+  store.setState({ lesson, hidesLesson: false });
+  return withLoadingState(services, lesson, async () => {
+    const { plan, isChanged } = await planCurrentRun(services, lesson);
+    if (store.getState().lesson === lesson)
+      await continueFrom(services, { ...createLessonProgress(lesson.chapter, plan), isChanged }, left);
+  });
+}
+
+/** Computes the answers of a changed run. It is paused meanwhile, so that it cannot pass the next stop. */
+async function recomputeAnswers(services: AppServices, abortSignal: AbortSignal): Promise<void> {
+  const { session, store } = services;
+  const { lesson, undoRuns } = store.getState();
+  if (!hasScenes(lesson)) return;
+  await session.pause();
+  // A further change starts another computation, which makes this one obsolete.
+  const isNewest = () => store.getState().undoRuns === undoRuns && store.getState().lesson === lesson;
+  try {
+    const { at, ...found } = await planCurrentRun(services, lesson, abortSignal);
+    const progress = selectLessonProgress(store.getState());
+    if (progress !== undefined && isNewest()) await showStep(services, applyNewPlan(progress, found, at));
+  } catch (error) {
+    if (!isNewest()) return;
+    await session.hold(undefined);
+    store.setState({ course: undefined });
+    store.getState().notify(`This lesson’s questions do not apply to this run: ${errorMessage(error)}`, "undo");
+  }
+}
+
+/** Discards the user's changes and returns to the lesson's original run, at the same scene. */
+export async function restoreLessonRun(services: AppServices): Promise<void> {
+  const { lesson, course } = services.store.getState();
+  if (!hasScenes(lesson) || course === undefined) return;
+  // A new object identity signals that the lesson has restarted.
+  await playLesson(services, { ...lesson, chapter: { ...lesson.chapter } }, course);
+}
+
+/** Applies a state transition to the current lesson. */
+function step(services: AppServices, move: (progress: LessonProgress) => LessonProgress): void {
+  const progress = selectLessonProgress(services.store.getState());
+  const next = progress && move(progress);
+  if (next === undefined || next === progress) return;
+  services.store.getState().leaveNotice();
+  void notifyOnError(services, () => showStep(services, next));
+}
+
+/** Returns the parent lesson once a side run has reached its last step. */
+export function getLessonToReturnTo(state: ViewState): LoadedScenario["within"] {
+  const progress = selectLessonProgress(state);
+  const isAtEnd = progress !== undefined && canAdvanceScene(progress) && nextScene(progress).step === "over";
+  return isAtEnd ? state.lesson?.within : undefined;
+}
+
+/** The seek in progress for each session, so that a second key press does not restart it. */
+const pendingSeeks = new WeakMap<AppServices["session"], number>();
+
+async function jumpTo({ session }: AppServices, goal: Micros): Promise<void> {
+  if (pendingSeeks.get(session) === goal) return;
+  pendingSeeks.set(session, goal);
+  try {
+    await session.seek(goal);
+  } finally {
+    if (pendingSeeks.get(session) === goal) pendingSeeks.delete(session);
+  }
+}
+
+/** Advances the lesson, but never past an unanswered question. If the run is playing towards a stop, seeks there. */
+export function goToNextLessonStep(services: AppServices): void {
+  // The current step's view has not rendered yet.
+  if (services.store.getState().awaitsPicture) return;
+  const progress = selectLessonProgress(services.store.getState());
+  const within = getLessonToReturnTo(services.store.getState());
+  if (within !== undefined) {
+    void playLesson(services, { ...within.lesson, chapter: within.left.chapter }, within.left);
+    return;
+  }
+  const goal = progress && isPlayingToStop(progress) ? getStopTime(progress) : undefined;
+  if (goal === undefined) step(services, nextScene);
+  else void notifyOnError(services, () => jumpTo(services, goal));
+}
+
+export function goToPreviousLessonStep(services: AppServices): void {
+  step(services, previousScene);
+}
+
+/** Answers the question with `guess`; undefined skips the question. */
+export function answerLessonQuestion(services: AppServices, guess: Guess | undefined): void {
+  step(services, (progress) => submitGuess(progress, guess));
+}
+
+/**
+ * Advances the lesson when the run reaches a stop, and recomputes the answers when the run changes. Returns an
+ * unsubscribe function.
+ */
+export function syncLessonWithRun(services: AppServices): () => void {
+  const { store } = services;
+  let planning: AbortController | undefined;
+  return store.subscribe((state, before) => {
+    const progress = selectLessonProgress(state);
+    if (progress === undefined) return;
+    // Every change to a run is undoable, so watching the undo stack detects them all.
+    if (state.undoRuns !== before.undoRuns && selectLessonProgress(before)?.chapter === progress.chapter) {
+      planning?.abort();
+      planning = new AbortController();
+      const { signal } = planning;
+      void notifyOnError(services, () => recomputeAnswers(services, signal));
+    }
+    if (!isPlayingToStop(progress) || state.preview !== undefined) return;
+    const goal = getStopTime(progress);
+    if (goal !== undefined && state.virtualNow >= goal && !state.playing)
+      store.setState({ course: arriveAtStop(progress) });
+  });
+}

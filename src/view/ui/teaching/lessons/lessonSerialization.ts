@@ -1,0 +1,24 @@
+/** Converts a lesson to and from the format used by share links and saved lectures. */
+import { createPausedRunContent, type RunContent } from "../../../../data/link/runContent.ts";
+import { clearScriptMarks, markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import type { GuidedLesson } from "../../../store/lessonProgress.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+
+/** The run of a lesson or puzzle at its beginning, as the content of a link. */
+export function toInitialRunContent({ inputs, at, speed }: LoadedScenario): RunContent {
+  return createPausedRunContent(clearScriptMarks(inputs), at, speed);
+}
+
+export function serializeLesson(lesson: LoadedScenario, chapter: GuidedLesson): RunContent {
+  return { ...toInitialRunContent(lesson), chapter: { ...chapter, title: lesson.title } };
+}
+
+/** Returns undefined if the content is a plain run without questions. */
+export function deserializeLesson(
+  { inputs, place, speed, chapter }: RunContent,
+  name: string,
+): LoadedScenario | undefined {
+  if (chapter === undefined) return undefined;
+  const { title, facts } = chapter;
+  return { name, title, about: facts.question, inputs: markAllScripted(inputs), at: place.at, speed, chapter };
+}

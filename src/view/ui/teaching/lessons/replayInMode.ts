@@ -1,0 +1,61 @@
+/** Replays a scene's question in another replication mode and shows the answer for that mode. */
+
+import { capitalize } from "../../../../base/formatText.ts";
+import { earlier } from "../../../../base/units.ts";
+import { formatSceneAnswer } from "../../../../data/scenarios/lessonAnswers.ts";
+import type { ReplicationMode } from "../../../../model/protocol/config.ts";
+import type { Measure, Scene } from "../../../../model/protocol/lessonScenes.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { playSideRun, prepareReplay } from "./lessonPlayback.ts";
+
+/** Completes the link text "Replay …" for each replication mode. */
+export const MODE_CONDITION_PHRASES: Readonly<Record<ReplicationMode, string>> = {
+  asynchronous: "without waiting for followers",
+  quorum: "with a majority quorum",
+  synchronous: "with synchronous replication",
+  leaderless: "without a leader",
+};
+
+/** These measures concern one write, so the message diagram illustrates them. */
+const SINGLE_WRITE_MEASURES: ReadonlySet<Measure["of"]> = new Set(["copies", "writeTime"]);
+
+/** Plays the lesson's run in `mode` until the current question is answered, and then offers a return to the lesson. */
+export function replayQuestionInMode(services: AppServices, mode: ReplicationMode): Promise<void> {
+  return prepareReplay(services, () => planAndReplay(services, mode));
+}
+
+async function planAndReplay(services: AppServices, mode: ReplicationMode): Promise<void> {
+  const { lesson } = services.store.getState();
+  const progress = selectLessonProgress(services.store.getState());
+  const { ask, speed = 1 } = (progress && getCurrentScene(progress)) ?? {};
+  if (lesson === undefined || progress === undefined || ask === undefined) return;
+  const { config, commands } = lesson.inputs;
+  const inputs = { ...lesson.inputs, config: { ...config, cluster: { ...config.cluster, mode } } };
+  const { scenes, until } = progress.chapter;
+  const plan = await notifyOnError(services, () =>
+    services.planScenes(inputs, scenes.slice(0, progress.at + 1), until),
+  );
+  if (plan === undefined || selectLessonProgress(services.store.getState()) !== progress) return;
+  const { at: stop, answer } = plan[progress.at] ?? {};
+  if (stop === undefined || answer === undefined)
+    return services.store
+      .getState()
+      .notify(`${capitalize(MODE_CONDITION_PHRASES[mode])}, the question would have no answer.`);
+  // The write in question may already be in flight, so start from when it was sent.
+  const isUnderWay = ask.measure.of === "copies";
+  const begun = isUnderWay ? commands.findLast(({ at, command }) => command.kind === "write" && at < stop) : undefined;
+  const at = earlier(stop, begun?.at ?? stop);
+  const told: readonly Scene[] = [
+    { at, speed, notes: "", say: `Now the same run ${MODE_CONDITION_PHRASES[mode]}. ${ask.words}` },
+    {
+      at: answer.reveal,
+      speed,
+      notes: "",
+      say: `${capitalize(MODE_CONDITION_PHRASES[mode])}, the answer is: ${formatSceneAnswer(ask, answer)}.`,
+      picture: SINGLE_WRITE_MEASURES.has(ask.measure.of) ? "messages" : undefined,
+    },
+  ];
+  await playSideRun(services, { inputs, scenes: told, until }, at);
+}

@@ -1,0 +1,292 @@
+/**
+ * A lesson's sandbox ("What if" on screen), where the user experiments with the lesson's run without affecting the
+ * lesson. During a lesson, the fault shortcuts work only in the sandbox.
+ */
+
+import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
+import { type Micros, seconds, toSeconds } from "../../../../base/units.ts";
+import { buildGuessTrialRun } from "../../../../data/scenarios/guessTrial.ts";
+import { compileButtonActions, compileButtonPress } from "../../../../data/scenarios/lessonButtons.ts";
+import { createKillCommand, type TimedCommand, type UserCommand } from "../../../../model/protocol/commands.ts";
+import type { ReplicationMode } from "../../../../model/protocol/config.ts";
+import { electionTimeoutOf, replicasToAcknowledge, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import type { FileActions, GuessTrial } from "../../../../model/protocol/lessonScenes.ts";
+import { machineName } from "../../../../model/protocol/shards.ts";
+import { afterPreview, resetWhatIfValues } from "../../../controllers/closePreview.ts";
+import { queueConfigChange } from "../../../controllers/configQueue.ts";
+import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { REAL_RATE } from "../../../layout/playbackSpeeds.ts";
+import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
+import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
+import { isNarratedDiagram } from "../../../store/diagramStory.ts";
+import { isLessonLoading } from "../../../store/lectureState.ts";
+import {
+  getCurrentScene,
+  isExploringLesson,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessonProgress.ts";
+import { pickMachineToKill, withAttachedClients } from "../../../store/shardedSelectors.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { playLesson, playSideRun, prepareReplay } from "./lessonPlayback.ts";
+
+export function getOpenSandbox(state: Pick<ViewState, "lesson">): LoadedScenario | undefined {
+  return isExploringLesson(state) ? state.lesson : undefined;
+}
+
+/** Names of the panels that the text of a lesson can mention. */
+const PANELS: readonly PanelName[] = ["search", "shop", "write", "events", "settings"];
+
+/** The panel that `words` mention, as in "in the Write panel" or "under Write". */
+export function findMentionedPanel(words: string): PanelName | undefined {
+  return PANELS.find((panel) => new RegExp(`\\b(under ${panel}|${panel} panel)\\b`, "i").test(words));
+}
+
+/** How long the sandbox should take, in wall-clock time, to play out a question or an election. */
+const TARGET_PLAYBACK_SECONDS = 6;
+const MIN_SPEED = 0.05;
+const MAX_SPEED = 100;
+
+/** Returns the speed at which `span` simulated seconds take `TARGET_PLAYBACK_SECONDS`. */
+function speedFor(span: number): number {
+  return Math.min(MAX_SPEED, Math.max(MIN_SPEED, span / TARGET_PLAYBACK_SECONDS));
+}
+
+interface SandboxOptions {
+  /** The simulated time to start at. Defaults to the current time. */
+  readonly at?: Micros | undefined;
+  readonly speed: number;
+  /** A suggestion of what to try. */
+  readonly about: string;
+  readonly actions?: FileActions | undefined;
+}
+
+/** Opens the sandbox on the lesson's run and performs the initial actions. */
+async function startSandbox(services: AppServices, { at, speed, about, actions = [] }: SandboxOptions): Promise<void> {
+  const { session, store } = services;
+  const { lesson } = store.getState();
+  const progress = selectLessonProgress(store.getState());
+  if (lesson === undefined || progress === undefined) return;
+  await notifyOnError(services, async () => {
+    // Lesson actions name machines. Inside a single shard the same names would mean replicas, so return to the overview
+    // first.
+    if (actions.length > 0 && store.getState().shard !== undefined) store.getState().showShard(undefined);
+    await session.hold(undefined);
+    await session.pause();
+    if (at !== undefined) await session.seek(at);
+    await session.setPlaybackRate(speed);
+    const free = {
+      ...lesson,
+      at: at ?? lesson.at,
+      speed,
+      about,
+      chapter: undefined,
+      within: { lesson, left: progress },
+    };
+    store.setState({ lesson: free, course: undefined, hidesLesson: false, historyItem: undefined });
+    store.getState().leaveNotice();
+    // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
+    const { inputs, at: now } = await session.inputs();
+    const [first, ...more] = compileButtonPress(actions, inputs, now);
+    // A closing suggestion can be about another product than the last scene.
+    const request = [first, ...more].find((command) => command?.kind === "write" || command?.kind === "read");
+    if (request !== undefined) store.setState({ historyItem: request.kind === "read" ? request.id : request.draft.id });
+    if (first !== undefined && (await dispatchCommand(services, first, { more }))) await session.play();
+  });
+}
+
+/** Returns the time of the question in scene `at`, and a suitable speed for watching its answer. */
+function getQuestionTiming({ plan, chapter }: LessonProgress, at: number) {
+  const { at: stop = seconds(0), answer } = plan[at] ?? {};
+  if (isNarratedDiagram(chapter.scenes[at]?.picture)) return { at: stop, speed: REAL_RATE };
+  return { at: stop, speed: speedFor(toSeconds(answer?.reveal ?? stop) - toSeconds(stop)) };
+}
+
+/** Opens the sandbox at the current time. */
+export async function openSandbox(services: AppServices): Promise<void> {
+  const progress = selectLessonProgress(services.store.getState());
+  if (progress === undefined) return;
+  const { speed } = getQuestionTiming(progress, progress.at);
+  await startSandbox(services, { speed, about: "" });
+}
+
+/**
+ * Tries out a wrong guess, starting at the time of the question. A trial that describes its outcome plays as a short
+ * side lesson. Any other trial opens the sandbox.
+ */
+export async function tryGuess(services: AppServices, trial: GuessTrial): Promise<void> {
+  const { lesson } = services.store.getState();
+  const progress = selectLessonProgress(services.store.getState());
+  const scene = progress && getCurrentScene(progress);
+  if (lesson === undefined || progress === undefined || scene === undefined) return;
+  const { at, speed } = getQuestionTiming(progress, progress.at);
+  const run = buildGuessTrialRun({ inputs: lesson.inputs, until: progress.chapter.until }, scene, at, trial);
+  await prepareReplay(services, () =>
+    run === undefined
+      ? startSandbox(services, { at, speed, about: trial.say, actions: trial.actions })
+      : playSideRun(services, run, at),
+  );
+}
+
+/**
+ * Opens the sandbox on the lesson's closing suggestion, performs its first action, and opens any panel or view it
+ * mentions.
+ */
+export async function tryLessonSuggestion(services: AppServices): Promise<void> {
+  const { store } = services;
+  const progress = selectLessonProgress(store.getState());
+  if (progress === undefined) return;
+  const last = progress.plan.findLastIndex(({ answer }) => answer !== undefined);
+  const { tryThis: about, firstStep, tryFrom } = progress.chapter.facts;
+  const { at, speed } = getQuestionTiming(progress, Math.max(0, last));
+  const end = progress.plan.at(-1);
+  const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
+  await startSandbox(services, { at: from, speed, about, actions: firstStep });
+  const panel = findMentionedPanel(about);
+  if (panel !== undefined) store.getState().setPanel(panel);
+  else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().showPicture("rules");
+}
+
+/** Resumes playback after the user's first change. Returns a function that cancels this. */
+export function playOnFirstCommand({ session, store }: AppServices): () => void {
+  const stop = store.subscribe((state, before) => {
+    if (state.undoRuns.length <= before.undoRuns.length) return;
+    stop();
+    void session.play();
+  });
+  return stop;
+}
+
+/** Returns to the lesson's original run, at the step where the user left it. */
+export async function leaveSandbox(services: AppServices): Promise<void> {
+  const within = getOpenSandbox(services.store.getState())?.within;
+  if (within === undefined) return;
+  const { lesson, left } = within;
+  await playLesson(services, { ...lesson, chapter: { ...left.chapter } }, left);
+}
+
+/** Raises the playback speed if a failover would take too long to watch. */
+async function speedUpForFailover({ session, store }: AppServices): Promise<void> {
+  const { config, playbackRate } = store.getState();
+  const timeout = config && (config.cluster.controller?.failoverAfter ?? electionTimeoutOf(config.cluster)?.max);
+  if (timeout === undefined) return;
+  const speed = speedFor(toSeconds(timeout));
+  if (speed > playbackRate) await session.setPlaybackRate(speed);
+}
+
+/** The replica that the shortcuts would crash or isolate. In the shard overview, this is a machine. */
+export function getFaultTarget(state: ViewState): { readonly id: ReplicaId; readonly name: string } | undefined {
+  if (isShardOverview(state)) {
+    const machine = pickMachineToKill(state);
+    return machine && { id: machine, name: machineName(machine) };
+  }
+  const id = pickReplicaToKill(state)?.replicaId;
+  return id && { id, name: nameOf(id) };
+}
+
+async function kill(services: AppServices): Promise<void> {
+  const target = getFaultTarget(getLatestState(services));
+  if (target === undefined) return;
+  await speedUpForFailover(services);
+  await dispatchCommand(services, createKillCommand(target.id));
+}
+
+/** Isolates a replica or machine together with its local clients. */
+function buildIsolateCommand(id: ReplicaId, state: ViewState): UserCommand | undefined {
+  const { sharded, config, clients } = state;
+  // The view's config describes one shard, so it does not list every machine.
+  if (sharded !== undefined && isShardOverview(state)) {
+    const shops = clients.map(({ clientId }) => clientId);
+    return { kind: "partition", groups: [withAttachedClients([id], shops, sharded)] };
+  }
+  return config && compileButtonActions([{ do: "partition", groups: [[nameOf(id)]] }], config)[0];
+}
+
+async function toggleIsolation(services: AppServices): Promise<void> {
+  const state = getLatestState(services);
+  if (state.cuts.length > 0) return void (await dispatchCommand(services, { kind: "heal" }));
+  const target = getFaultTarget(state);
+  const cut = target && buildIsolateCommand(target.id, state);
+  if (cut === undefined) return;
+  await speedUpForFailover(services);
+  await dispatchCommand(services, cut);
+}
+
+/** Changes the write quorum by `by`, and reports the new value or why it cannot change. */
+async function stepWriteQuorum(services: AppServices, by: number): Promise<void> {
+  let said = "";
+  resetWhatIfValues(services);
+  const problem = await queueConfigChange(services, ({ cluster }) => {
+    const { writeQuorum, readQuorum, replicaCount } = cluster;
+    const stays = `Writes still wait for ${replicasToAcknowledge(cluster)} of ${replicaCount} replicas`;
+    if (!waitsForW(cluster)) return `${stays}. The number is fixed in this replication mode.`;
+    const next = writeQuorum + by;
+    if (next < 1 || next > replicaCount) return `${stays}. That is the ${by < 0 ? "minimum" : "maximum"}.`;
+    said = `Writes now wait for ${next} of ${replicaCount} replicas instead of ${writeQuorum}.`;
+    return { kind: "setQuorum", writeQuorum: next, readQuorum };
+  });
+  services.store.getState().notify(problem ?? said);
+}
+
+/** True if no more writes will occur: the write rate is zero and the script has none left. */
+export function areClientsIdle({ config, lesson, virtualNow }: ViewState): boolean {
+  const sends = ({ at, command: { kind } }: TimedCommand) =>
+    kind === "reembed" || (at > virtualNow && (kind === "write" || kind === "setRates"));
+  return config?.workload.writesPerSecond === 0 && lesson?.inputs.commands.some(sends) === false;
+}
+
+/** Makes the clients send ten writes a second. */
+export async function startClientWrites(services: AppServices): Promise<void> {
+  await queueConfigChange(services, ({ workload: { readsPerSecond, searchesPerSecond } }) => ({
+    kind: "setRates",
+    rates: { writesPerSecond: 10, readsPerSecond, searchesPerSecond },
+  }));
+}
+
+export function getNextMode(mode: ReplicationMode): ReplicationMode {
+  return MODE_DISPLAY_ORDER[(MODE_DISPLAY_ORDER.indexOf(mode) + 1) % MODE_DISPLAY_ORDER.length] ?? mode;
+}
+
+async function cycleMode(services: AppServices): Promise<void> {
+  const mode = services.store.getState().config?.cluster.mode;
+  if (mode !== undefined) await setReplicationMode(services, getNextMode(mode));
+}
+
+/** The sandbox actions, by keyboard shortcut. */
+export const SANDBOX_ACTIONS = {
+  k: (services) => afterPreview(services, () => kill(services)),
+  d: (services) => afterPreview(services, () => toggleIsolation(services)),
+  "+": (services) => stepWriteQuorum(services, 1),
+  "-": (services) => stepWriteQuorum(services, -1),
+  c: (services) => afterPreview(services, () => cycleMode(services)),
+} satisfies Readonly<Record<string, (services: AppServices) => Promise<void>>>;
+
+function isActionKey(key: string): key is keyof typeof SANDBOX_ACTIONS {
+  return Object.hasOwn(SANDBOX_ACTIONS, key);
+}
+
+/** The global shortcuts that inject or heal faults. */
+const FAULT_KEYS: ReadonlySet<string> = new Set(["k", "p", "h", "g"]);
+
+/** Handles sandbox shortcuts, and blocks fault shortcuts during a lesson. Returns true if the key was consumed. */
+export function handleSandboxKey(services: AppServices, key: string): boolean {
+  const state = services.store.getState();
+  // A lesson's run opens before its first step appears, and must not be changed in between.
+  if (isLessonLoading(state)) return key === "x" || FAULT_KEYS.has(key) || isActionKey(key);
+  if (isExploringLesson(state)) {
+    if (key === "x") void leaveSandbox(services);
+    else if (isActionKey(key)) void SANDBOX_ACTIONS[key](services);
+    else return false;
+    return true;
+  }
+  if (selectLessonProgress(state) === undefined) return false;
+  if (key === "x") void openSandbox(services);
+  else if (FAULT_KEYS.has(key)) state.notify("This key is disabled during a lesson. Press X to experiment.");
+  else return false;
+  return true;
+}

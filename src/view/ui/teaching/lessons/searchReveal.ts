@@ -1,0 +1,129 @@
+/**
+ * Reveals the answer to a question about a search. The shop window opens with the client's results, and a second later
+ * the wrong results are marked.
+ */
+
+import { useEffect } from "react";
+import type { ClientId } from "../../../../base/ids.ts";
+import type { Micros } from "../../../../base/units.ts";
+import type { Measure } from "../../../../model/protocol/lessonScenes.ts";
+import { isSceneOnMap, type LessonProgress, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { searchCommandToQuery } from "../../../store/lessonSearches.ts";
+import { hasLecturerMarkedResults } from "../../../store/staleMarks.ts";
+import { EMPTY_QUERY, type SearchQuery, type StorefrontState } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { selectPreviewSpan } from "../../../store/whatIfState.ts";
+import { CRAMPED_VIEWPORT, LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+import { useWaitForView } from "../../shared/hooks/useViewReady.ts";
+
+const MARK_DELAY_MS = 1_000;
+
+/** The searches in the lesson's run that `client` sends. */
+function listClientSearches({ lesson }: Pick<ViewState, "lesson">, client: ClientId) {
+  return (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+    command.kind === "search" && command.client === client ? [{ at, command }] : [],
+  );
+}
+
+/** A client's search, as shown in the shop window. */
+export interface RevealedSearch {
+  readonly shop: ClientId;
+  readonly question: SearchQuery;
+  /** The number of results requested. */
+  readonly k: number;
+  readonly sought: StorefrontState["sought"];
+}
+
+/** `price` also names a client, but measures a read of one item. */
+function isSearchMeasure(measure: Measure): measure is Extract<Measure, { client: ClientId }> {
+  return "client" in measure && measure.of !== "price";
+}
+
+/** Returns the measure that the current step is about, and the time range in which its search occurs. */
+function findSearchWindow({ chapter: { scenes }, plan, at, step }: LessonProgress) {
+  const [own, before] = [plan[at], plan[at - 1]];
+  if (step === "answered") return { measure: scenes[at]?.ask?.measure, from: own?.at, to: own?.answer?.reveal };
+  if (step !== "said") return undefined;
+  const provided = scenes[at]?.provided?.find(({ measure }) => isSearchMeasure(measure))?.measure;
+  const asked = scenes.findLast((scene, place) => place < at && scene.ask !== undefined)?.ask?.measure;
+  // In a side run, the search is issued together with the change, one microsecond before the first scene.
+  const since = before?.answer?.reveal ?? (before?.at && before.at - 1);
+  return { measure: provided ?? asked, from: typeof provided?.from === "number" ? provided.from : since, to: own?.at };
+}
+
+/** The note for a product that a client wrote but cannot find, if nobody has changed it since. */
+export const NOT_FOUND_NOTE = "not found";
+
+/** Returns the product as this client last wrote it before `until`, noting any later rename by another client. */
+function findExpectedProduct({ lesson }: Pick<ViewState, "lesson">, shop: ClientId, id: string, until: Micros) {
+  const writes = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+    command.kind === "write" && command.draft.id === id && at <= until ? [command] : [],
+  );
+  const [own, last] = [writes.findLast(({ client }) => client === shop)?.draft, writes.at(-1)?.draft];
+  if (own?.kind !== "put" || last?.kind !== "put") return undefined;
+  const { payload } = own;
+  return { id, payload, note: last.payload.name === payload.name ? NOT_FOUND_NOTE : `now “${last.payload.name}”` };
+}
+
+/** Returns undefined if the step is not about a search, or its question is still unanswered. */
+export function findStepSearch(state: Pick<ViewState, "lesson">, progress: LessonProgress): RevealedSearch | undefined {
+  const { measure, from, to } = findSearchWindow(progress) ?? {};
+  if (measure === undefined || from === undefined || to === undefined || !isSearchMeasure(measure)) return undefined;
+  const shop = measure.client;
+  const found = listClientSearches(state, shop).find(({ at }) => at >= from && at <= to)?.command;
+  const sought = measure.of === "place" ? findExpectedProduct(state, shop, measure.id, to) : undefined;
+  return found && { shop, question: searchCommandToQuery(found), k: found.k, sought };
+}
+
+/** Marks the wrong results shortly after they appear, unless the lecturer controls the marks. */
+function useDelayedMarks(place: string | undefined): void {
+  const { store } = useServices();
+  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  const isMarked = useView(hasLecturerMarkedResults);
+  useEffect(() => {
+    if (place === undefined || isAwaited) return undefined;
+    const timer = setTimeout(
+      () =>
+        store.setState(({ watched }) =>
+          watched === undefined ? {} : { watched: { ...watched, isBare: isMarked === false } },
+        ),
+      isMarked === undefined ? MARK_DELAY_MS : 0,
+    );
+    return () => clearTimeout(timer);
+  }, [store, place, isAwaited, isMarked]);
+}
+
+/** Opens the window of the shop with the answer, until the next step. Returns true while it is open. */
+export function useSearchReveal(): boolean {
+  const { store } = useServices();
+  const [isLarge, isCramped] = [useMediaQuery(LARGE_VIEWPORT), useMediaQuery(CRAMPED_VIEWPORT)];
+  // A presentation has no text column, so the shop fits in a smaller viewport.
+  const hasRoom = useView(({ presents }) => isLarge && (presents || !isCramped)) && !isEmbedded();
+  const place = useView((state) => {
+    const progress = selectLessonProgress(state);
+    // The map already shows the products, and a what-if message diagram needs the space.
+    if (isSceneOnMap(state) || selectPreviewSpan(state) !== undefined) return undefined;
+    // Above the shop window the stage is too short to draw regions, and the replicas would leave their places.
+    if (state.config?.cluster.regions?.length) return undefined;
+    if (!hasRoom || progress === undefined || findStepSearch(state, progress) === undefined) return undefined;
+    return `${state.runId} ${progress.at}`;
+  });
+  useEffect(() => {
+    const { searchK, ask } = store.getState();
+    const progress = selectLessonProgress(store.getState());
+    const found = progress && findStepSearch(store.getState(), progress);
+    if (place === undefined || found === undefined) return undefined;
+    store.setState({ watched: { shop: found.shop, sought: found.sought, isBare: true }, searchK: found.k });
+    ask(found.question);
+    return () => {
+      store.setState({ watched: undefined, searchK });
+      ask(EMPTY_QUERY);
+    };
+  }, [store, place]);
+  useWaitForView(place);
+  useDelayedMarks(place);
+  return place !== undefined;
+}

@@ -1,0 +1,138 @@
+/**
+ * A scatter plot of a class exercise's results, with one mark for each outcome of each action. It replaces the stage.
+ */
+import { scaleLinear } from "d3";
+import { type KeyboardEvent, useState } from "react";
+import { createPortal } from "react-dom";
+import { useEqualView, useServices } from "../../shared/hooks/appContext.ts";
+import { type ClassExercise, getProjectedExercise, getSubmissionKey, playSubmission } from "./classExercise.ts";
+import { describeExerciseMark, type ExerciseMark, groupExerciseResults } from "./exerciseResults.ts";
+import "./exerciseChart.css";
+
+/** SVG paths for each action, by index, in a 20×20 box. */
+const SHAPES = [
+  "M3 0L10 7L17 0L20 3L13 10L20 17L17 20L10 13L3 20L0 17L7 10L0 3z",
+  "M2 2h16v16H2z",
+  "M10 0L20 19H0z",
+  "M1 10a9 9 0 1 0 18 0a9 9 0 1 0-18 0",
+];
+const NO_ACTION_SHAPE = "M0 7h20v6H0z";
+
+const ARROWS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** A mark grows with its number of runs, up to this limit. Smaller marks are drawn on top, so that none is hidden. */
+const MAX_SCALED_RUNS = 12;
+
+function getMarkScale(runs: number): number {
+  return Math.cbrt(Math.min(runs, MAX_SCALED_RUNS));
+}
+
+function Shape({ action }: { readonly action: number | null }) {
+  return (
+    <svg className="exercise-shape" viewBox="0 0 20 20" data-action={action ?? undefined} aria-hidden="true">
+      <path d={action === null ? NO_ACTION_SHAPE : SHAPES[action]} />
+    </svg>
+  );
+}
+
+/** Maps values from 0 up to a round number onto percentages, with integer ticks. */
+function createAxis(marks: readonly ExerciseMark[], measure: number, ticks: number) {
+  const most = Math.max(ticks, ...marks.map(({ values }) => values[measure] ?? 0));
+  const scale = scaleLinear([0, most], [0, 100]).nice(ticks);
+  return { place: (value = 0) => `${scale(value)}%`, ticks: scale.ticks(ticks).filter(Number.isInteger) };
+}
+
+function Legend({ turn: exercise, marks }: { readonly turn: ClassExercise; readonly marks: readonly ExerciseMark[] }) {
+  const all = [
+    ...exercise.placed.actions.map(({ say }, action) => ({ say, action })),
+    { say: "No action", action: null },
+  ];
+  return (
+    <ul className="exercise-legend" aria-label="Runs per action">
+      {all.map(({ say, action }) => (
+        <li key={action ?? "none"}>
+          <Shape action={action} />
+          <span className="grow">{say} </span>
+          <strong className="digits">
+            {marks.reduce((sum, { press, runs }) => sum + (press.action === action ? runs : 0), 0)}
+          </strong>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
+  const services = useServices();
+  const [chosen, setChosen] = useState<string>();
+  const { placed } = exercise;
+  const marks = groupExerciseResults(exercise);
+  const [up, across] = [createAxis(marks, 0, 4), createAxis(marks, 1, 6)];
+  const pointed = marks.find(({ press }) => getSubmissionKey(press) === chosen);
+  const moveOn = (at: number) => (event: KeyboardEvent<HTMLElement>) => {
+    const by = ARROWS[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    event.currentTarget.parentElement?.querySelectorAll("button")[(at + by + marks.length) % marks.length]?.focus();
+  };
+  return (
+    <section className="exercise-chart" aria-label="Exercise results">
+      <p className="exercise-up bold">↑ {placed.measures[0]?.label}</p>
+      <div className="exercise-field">
+        <div className="quiet digits" aria-hidden="true">
+          {up.ticks.map((tick) => (
+            <span key={tick} className="exercise-level" style={{ bottom: up.place(tick) }} data-tick={tick} />
+          ))}
+          {across.ticks.map((tick) => (
+            <span key={tick} className="exercise-tick" style={{ left: across.place(tick) }} data-tick={tick} />
+          ))}
+        </div>
+        {marks.map((mark, at) => {
+          const { press, runs, values } = mark;
+          // Marks at the same point are placed side by side.
+          const here = marks.filter((other) => String(other.values) === String(values));
+          const aside = here.indexOf(mark) - (here.length - 1) / 2;
+          return (
+            <button
+              key={getSubmissionKey(press)}
+              type="button"
+              className="exercise-mark"
+              style={{
+                bottom: up.place(values[0]),
+                left: `calc(${across.place(values[1])} + ${aside} * var(--unit))`,
+                fontSize: `${getMarkScale(runs)}em`,
+                zIndex: MAX_SCALED_RUNS - Math.min(runs, MAX_SCALED_RUNS),
+              }}
+              tabIndex={mark === (pointed ?? marks[0]) ? 0 : -1}
+              aria-label={`${describeExerciseMark(placed, mark)} Play this run.`}
+              onFocus={() => setChosen(getSubmissionKey(press))}
+              onPointerEnter={() => setChosen(getSubmissionKey(press))}
+              onKeyDown={moveOn(at)}
+              onClick={() => void playSubmission(services, exercise, press)}
+            >
+              <Shape action={press.action} />
+            </button>
+          );
+        })}
+      </div>
+      <p className="exercise-across bold">{placed.measures[1]?.label} →</p>
+      <div className="exercise-side">
+        <Legend turn={exercise} marks={marks} />
+        <p className="exercise-caption quiet" aria-hidden="true">
+          {pointed === undefined
+            ? "Select a mark to replay it. Larger marks represent more runs."
+            : describeExerciseMark(placed, pointed)}
+        </p>
+      </div>
+    </section>
+  );
+}
+
+export function ExerciseChart() {
+  const exercise = useEqualView((state) => {
+    const found = getProjectedExercise(state);
+    return found?.isRevealed === true ? found : undefined;
+  });
+  const stage = document.querySelector(".app-stage");
+  return exercise === undefined || stage === null ? null : createPortal(<Chart turn={exercise} />, stage);
+}

@@ -1,0 +1,84 @@
+/** The bottom of the presenter panel: the what-if numbers, the leader strip, the clock and the tools. */
+import { NotebookText, QrCodeIcon, X } from "lucide-react";
+import type { ReactNode } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { DiagramName } from "../../../../model/protocol/diagrams.ts";
+import { getSceneQuestion, selectLessonProgress, selectSceneDiagram } from "../../../store/lessonProgress.ts";
+import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
+import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { LessonWhatIf } from "../lessons/LessonWhatIf.tsx";
+import { LeaderTimeline } from "./LeaderTimeline.tsx";
+import { openLecturerWindow } from "./presentationLifecycle.ts";
+import { handlePresenterInput } from "./presenterActions.ts";
+
+/** Leadership is not the subject of these diagrams. */
+const DIAGRAMS_WITHOUT_LEADER_STRIP: readonly DiagramName[] = ["load", "backups", "ring"];
+
+/** What-if values apply only to a lesson's original run, and orders from phones change that run. */
+function WhatIfUnavailableNote(): ReactNode {
+  const progress = useView(selectLessonProgress);
+  if (progress?.step !== "answered" || !progress.isChanged || getSceneQuestion(progress)?.drag === undefined)
+    return null;
+  return <p className="small quiet">The class has changed this run. Restart the lesson to try its what-if numbers.</p>;
+}
+
+function Tools(): ReactNode {
+  const services = useServices();
+  const lecture = useView(({ presenting }) => presenting?.lecture);
+  const hasClassSession = useView(({ presenting }) => presenting?.classSession !== undefined);
+  return (
+    <>
+      {hasClassSession ? (
+        <IconButton
+          name="Show the join code"
+          title="Show the join code (S)"
+          Icon={QrCodeIcon}
+          onClick={() => handlePresenterInput(services, "code")}
+        />
+      ) : null}
+      <IconButton
+        name="Open the lecturer’s window"
+        title="The lecturer’s window (L)"
+        Icon={NotebookText}
+        onClick={() => lecture !== undefined && void openLecturerWindow(lecture)}
+      />
+      <IconButton
+        name="End the presentation"
+        title="End the presentation (Escape)"
+        Icon={X}
+        onClick={() => stopPresenting(services)}
+      />
+    </>
+  );
+}
+
+function Clock(): ReactNode {
+  const now = useView(({ virtualNow }) => virtualNow);
+  return (
+    <span className="small unbroken" role="timer" aria-label="Virtual time">
+      {formatClock(now)}
+    </span>
+  );
+}
+
+export function PresentationFooter(): ReactNode {
+  const diagram = useView(selectSceneDiagram);
+  const hasStrip = diagram === undefined || !DIAGRAMS_WITHOUT_LEADER_STRIP.includes(diagram);
+  const whatIf = (
+    <>
+      <LessonWhatIf />
+      <WhatIfUnavailableNote />
+    </>
+  );
+  return (
+    <>
+      {hasStrip ? whatIf : null}
+      <div className="present-footer row">
+        {hasStrip ? <LeaderTimeline /> : <div className="grow">{whatIf}</div>}
+        <Clock />
+        <Tools />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+/** Adapts the page to a projector for views that replace the presenter panel with their own text. */
+import { useEffect } from "react";
+import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
+import { enterFullscreen } from "../../shared/actions/fullscreen.ts";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { leaveFullscreen, onFullscreenExit } from "./presentationLifecycle.ts";
+import { useProjector } from "./usePresentation.ts";
+import { keepScreenOn } from "./wakeLock.ts";
+
+export function ProjectorMode(): null {
+  const services = useServices();
+  useProjector();
+  useEffect(keepScreenOn, []);
+  useEffect(() => {
+    enterFullscreen();
+    const stop = onFullscreenExit(() => stopPresenting(services));
+    return () => {
+      stop();
+      // Stay in full screen if the presentation continues with another run.
+      if (!services.store.getState().presents) void leaveFullscreen();
+    };
+  }, [services]);
+  return null;
+}

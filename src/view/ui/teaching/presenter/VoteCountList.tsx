@@ -1,0 +1,206 @@
+/** Lists a question's answers with their vote counts. The lecturer enters raised hands by typing or dragging. */
+import { Check } from "lucide-react";
+import { type KeyboardEvent, useState } from "react";
+import { sumVotes } from "../../../store/lectureState.ts";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { CurvePlot } from "../lessons/CurvePlot.tsx";
+import type { LectureOption, LectureView } from "./windowChannel.ts";
+
+/** The count that fills a bar during a vote without phones, unless more hands are entered. */
+const DEFAULT_CLASS_SIZE = 60;
+
+const MAX_ANSWERS_IN_ONE_COLUMN = 4;
+
+interface VoteCountListProps {
+  readonly lecture: LectureView;
+  /** True on the projector, which hides phone votes until the reveal. */
+  readonly isPublic?: boolean;
+  readonly onCount: (place: number, hands: number | undefined) => void;
+}
+
+/** Enter moves to the next answer. After the last one, keys control the presentation again. */
+function onEnter(event: KeyboardEvent<HTMLInputElement>): void {
+  if (event.key !== "Enter" && event.key !== "Escape") return;
+  event.preventDefault();
+  event.stopPropagation();
+  const fields = [...document.querySelectorAll<HTMLInputElement>("input[data-hands]")];
+  const next = event.key === "Enter" ? fields[fields.indexOf(event.currentTarget) + 1] : undefined;
+  event.currentTarget.blur();
+  next?.focus();
+  next?.select();
+}
+
+interface FieldProps {
+  readonly option: LectureOption;
+  readonly placeholder: string | undefined;
+  readonly onHands: (hands: number | undefined) => void;
+}
+
+/** The input for raised hands. While the user types, delayed updates from the other window are ignored. */
+function HandsField({ option, placeholder, onHands }: FieldProps) {
+  const [typed, setTyped] = useState<string>();
+  return (
+    <input
+      className="votes-count field-input fixed strong to-right"
+      data-hands={option.digit}
+      inputMode="numeric"
+      autoComplete="off"
+      aria-label={`Hands for ${option.say}`}
+      placeholder={placeholder}
+      value={typed ?? option.typed ?? ""}
+      onChange={({ target }) => {
+        const digits = target.value.replace(/\D/g, "").slice(0, 3);
+        setTyped(digits);
+        onHands(digits === "" ? undefined : Number(digits));
+      }}
+      onKeyDown={onEnter}
+      onBlur={() => setTyped(undefined)}
+    />
+  );
+}
+
+/** The count that fills a bar in each round of voting. */
+interface BarScales {
+  readonly first: number;
+  readonly second: number;
+}
+
+/**
+ * After a vote, each bar shows its share of that round. During a vote the scale is fixed at the number of phones
+ * (`here`) or a default class size, so that it does not shift while a bar is dragged.
+ */
+function computeBarScales(options: readonly LectureOption[], isVoting: boolean, here: number): BarScales {
+  const [first, second] = [options.map((option) => option.first ?? 0), options.map((option) => option.second ?? 0)];
+  const most = Math.max(here || DEFAULT_CLASS_SIZE, ...first, ...second);
+  return isVoting ? { first: most, second: most } : { first: sumVotes(first) || 1, second: sumVotes(second) || 1 };
+}
+
+interface RowProps {
+  readonly option: LectureOption;
+  readonly lecture: LectureView;
+  readonly full: BarScales;
+  readonly hasCounts: boolean;
+  /** True if phones also vote, so that the total can exceed the hands entered. */
+  readonly hasPhones: boolean;
+  readonly onHands: (hands: number | undefined) => void;
+}
+
+/** A bar for the raised hands, or two after a second vote. While the class votes, pointers can drag it. */
+function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, full, hasPhones, onHands }: RowProps) {
+  const votes = [{ vote: "first", hands: first ?? 0, all: full.first }];
+  if (hasSecond) votes.push({ vote: "second", hands: second ?? 0, all: full.second });
+  return (
+    <span className="votes-bar rows gap-0 relative">
+      {votes.map(({ vote, hands, all }) => (
+        <span key={vote} className="votes-fill" style={{ width: `${(100 * hands) / all}%` }} />
+      ))}
+      {isVoting && !hasPhones ? (
+        // The slider is only for pointers. With the keyboard and with screen readers, users use the field beside it.
+        <input
+          type="range"
+          className="votes-drag wide"
+          tabIndex={-1}
+          aria-hidden="true"
+          min={0}
+          max={full.first}
+          value={votes.at(-1)?.hands ?? 0}
+          onChange={({ target }) => onHands(target.valueAsNumber)}
+        />
+      ) : null}
+    </span>
+  );
+}
+
+function CountOf({ vote, hands }: { readonly vote: string; readonly hands: number | null }) {
+  return (
+    <span className="votes-count to-right" title={vote}>
+      <span className="only-read">{vote} </span>
+      {hands ?? "–"}
+    </span>
+  );
+}
+
+function Row(row: RowProps) {
+  const { option, lecture, hasCounts, hasPhones, onHands } = row;
+  const isInField = lecture.isVoting && !hasPhones;
+  const { isVoting, hasSecond, truth, curveTop } = lecture;
+  const { digit, say, curve, first, second, isRight } = option;
+  return (
+    <li
+      className={`row medium${isVoting ? " target" : ""}${isRight ? " bold" : ""}`}
+      data-right={isRight ? "" : undefined}
+    >
+      <span className="votes-digit quiet digits fixed to-middle">{digit}</span>
+      <span className="votes-label row gap-1 narrow">
+        {curve === "" ? null : (
+          <span className="votes-curve relative wide" aria-hidden="true">
+            <span className="votes-top small quiet">{curveTop}</span>
+            <CurvePlot drawn={curve} truth={truth} />
+          </span>
+        )}
+        <span className={curve === "" ? undefined : "only-read"}>{say}</span>
+        {isRight ? <Check size="1em" aria-label="correct" /> : null}
+      </span>
+      {hasCounts && curve === "" ? <Bar {...row} /> : null}
+      {hasCounts && (hasSecond || !isInField) ? <CountOf vote="first vote" hands={first} /> : null}
+      {hasCounts && hasSecond && !isInField ? <CountOf vote="after discussion" hands={second} /> : null}
+      {isVoting ? <HandsField option={option} placeholder={hasPhones ? "+" : undefined} onHands={onHands} /> : null}
+    </li>
+  );
+}
+
+/** Explains why the most popular wrong answer is wrong, with a link that tries it out. */
+export function CommonMistakeNote({ lecture, onTry }: { readonly lecture: LectureView; readonly onTry: () => void }) {
+  const { refutation, trial } = lecture;
+  if (refutation === "" && trial === "") return null;
+  return (
+    <p>
+      <span className="votes-mistake medium">{refutation}</span>{" "}
+      {trial === "" ? null : (
+        <span className="small">
+          <LinkButton onPress={onTry}>R: {trial}</LinkButton>
+        </span>
+      )}
+    </p>
+  );
+}
+
+/** Renders nothing if the current step has no answers to vote on. */
+export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountListProps) {
+  const { options, isVoting, question, room: classSession } = lecture;
+  if (options.length === 0) return null;
+  const full = computeBarScales(options, isVoting, classSession?.here ?? 0);
+  const hasPhones =
+    (classSession?.here ?? 0) > 0 ||
+    options.some(({ first, second, typed }) => (lecture.hasSecond ? second : first) !== typed);
+  const isSecret = isPublic && isVoting && (hasPhones || classSession !== null);
+  const hasCounts = isVoting ? !isSecret : options.some(({ first, second }) => first !== null || second !== null);
+  return (
+    <ol
+      className={needsTwoColumns(options) ? "votes-halves rows halves gap-1" : "rows gap-1"}
+      aria-label="Answers"
+      data-secret={isSecret ? "" : undefined}
+    >
+      {options.map((option, place) => (
+        <Row
+          key={`${question} ${option.digit}`}
+          option={option}
+          lecture={lecture}
+          full={full}
+          hasCounts={hasCounts}
+          hasPhones={hasPhones}
+          onHands={(hands) => onCount(place, hands)}
+        />
+      ))}
+    </ol>
+  );
+}
+
+function needsTwoColumns(options: LectureView["options"]): boolean {
+  return options.length > MAX_ANSWERS_IN_ONE_COLUMN || options.some(({ curve }) => curve !== "");
+}
+
+/** True if the answers form the tallest possible single column. */
+export function fillsOneColumn(options: LectureView["options"]): boolean {
+  return options.length === MAX_ANSWERS_IN_ONE_COLUMN && !needsTwoColumns(options);
+}

@@ -1,0 +1,134 @@
+/** The lecturer's state for a class exercise, in which each student submits one action and the time to take it. */
+import { createHash, feedText, hashText } from "../../../../base/hash.ts";
+import type { ExercisePress } from "../../../../data/classroom/classMessages.ts";
+import {
+  buildPressReplay,
+  type ScheduledExercise,
+  samplePresses,
+  scheduleExercise,
+} from "../../../../data/scenarios/exerciseRuns.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { type ExerciseResponses, isLessonLoading, type PresenterAction } from "../../../store/lectureState.ts";
+import {
+  arriveAtStop,
+  getCurrentScene,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessonProgress.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { playSideRun } from "../lessons/lessonPlayback.ts";
+
+/** To compare the actions, the app tries each one at this many different times. */
+export const SAMPLES_PER_ACTION = 5;
+
+const NO_RESULTS: ExerciseResponses = { presses: {}, outcomes: {}, isRevealed: false };
+
+export interface ClassExercise extends ExerciseResponses {
+  /** Unique per lecture, so that a new lecture on the same server starts with no submissions. */
+  readonly id: string;
+  readonly task: string;
+  readonly progress: LessonProgress;
+  readonly placed: ScheduledExercise;
+}
+
+function findExercise(
+  { presenting }: ViewState,
+  lesson: LoadedScenario,
+  progress: LessonProgress | undefined,
+): ClassExercise | undefined {
+  if (presenting === undefined || progress?.step !== "said") return undefined;
+  const [turn, from] = [getCurrentScene(progress)?.turn, progress.plan[progress.at]?.at];
+  if (turn === undefined || from === undefined) return undefined;
+  const hash = createHash();
+  feedText(hash, JSON.stringify([presenting.lecture, lesson.name, progress.at, from, turn]));
+  const id = hashText(hash);
+  const taken = presenting.turns?.[id] ?? NO_RESULTS;
+  return { ...taken, id, task: turn.task, progress, placed: scheduleExercise(lesson.inputs, turn, from) };
+}
+
+/** Returns the current scene's exercise, if it has one. */
+export function getProjectedExercise(state: ViewState): ClassExercise | undefined {
+  return state.lesson === undefined || isLessonLoading(state)
+    ? undefined
+    : findExercise(state, state.lesson, selectLessonProgress(state));
+}
+
+/** Returns the exercise on the phones. They keep it while the lecturer is in a sandbox or side run. */
+export function getPhoneExercise(state: ViewState): ClassExercise | undefined {
+  let turn = state.lesson && findExercise(state, state.lesson, selectLessonProgress(state));
+  for (let within = state.lesson?.within; within !== undefined; within = within.lesson.within) {
+    turn ??= findExercise(state, within.lesson, within.left);
+  }
+  return turn;
+}
+
+export function updateExercise(
+  store: ViewStore,
+  id: string,
+  change: (taken: ExerciseResponses) => Partial<ExerciseResponses>,
+): void {
+  const { presenting } = store.getState();
+  if (presenting === undefined) return;
+  const taken = presenting.turns?.[id] ?? NO_RESULTS;
+  const turns = { ...presenting.turns, [id]: { ...taken, ...change(taken) } };
+  store.setState({ presenting: { ...presenting, turns } });
+}
+
+/** The cache key for a submission's outcome. All submissions without an action share one key. */
+export function getSubmissionKey({ action, step }: ExercisePress): string {
+  return action === null ? "none" : `${action} ${step}`;
+}
+
+export function getSampleSubmissions({ placed }: ClassExercise): readonly ExercisePress[] {
+  return samplePresses(placed, SAMPLES_PER_ACTION);
+}
+
+/** Returns the phones' submissions, or sample submissions if there are none. */
+export function getShownSubmissions(exercise: ClassExercise): readonly ExercisePress[] {
+  const ofPhones = Object.values(exercise.presses);
+  return ofPhones.length > 0 ? ofPhones : getSampleSubmissions(exercise);
+}
+
+/** Returns the submissions and samples that have not been simulated yet, each with its key. */
+export function listPendingSubmissions(exercise: ClassExercise): readonly (readonly [string, ExercisePress])[] {
+  const all = [...Object.values(exercise.presses), ...getSampleSubmissions(exercise)];
+  const distinct = new Map(all.map((press) => [getSubmissionKey(press), press]));
+  return [...distinct].filter(([key]) => !(key in exercise.outcomes));
+}
+
+/**
+ * Next reveals the results before leaving the scene, and Back reopens the exercise. Returns true if it handled the
+ * input.
+ */
+export function handleExerciseInput(store: ViewStore, effect: PresenterAction): boolean {
+  // "Reveal" is not offered until the scene's view has rendered.
+  const turn = store.getState().awaitsPicture ? undefined : getProjectedExercise(store.getState());
+  if (turn === undefined || effect !== (turn.isRevealed ? "sceneBefore" : "nextScene")) return false;
+  updateExercise(store, turn.id, ({ isRevealed }) => ({ isRevealed: !isRevealed }));
+  return true;
+}
+
+/**
+ * Hides the results of the exercise that the run is approaching, so that a replayed lesson does not reveal them early.
+ */
+export function reopenUpcomingExercise(store: ViewStore): void {
+  const state = store.getState();
+  const progress = selectLessonProgress(state);
+  const turn =
+    progress?.step === "coming" && state.lesson ? findExercise(state, state.lesson, arriveAtStop(progress)) : undefined;
+  if (turn?.isRevealed === true) updateExercise(store, turn.id, () => ({ isRevealed: false }));
+}
+
+/** Plays one submission on the stage, as a side run that returns to the chart. */
+export async function playSubmission(
+  services: AppServices,
+  { placed, progress }: ClassExercise,
+  press: ExercisePress,
+): Promise<void> {
+  await notifyOnError(services, () => {
+    const run = buildPressReplay(placed, press, progress.chapter.until);
+    return playSideRun(services, run, run.at);
+  });
+}

@@ -1,0 +1,42 @@
+/** Finds the class's most popular wrong answer, and the lesson's explanation of why it is wrong. */
+import { explainWrongGuess } from "../../../../data/scenarios/lessonAnswers.ts";
+import type { GuessReason } from "../../../../model/protocol/lessonScenes.ts";
+import { selectVotes, sumVotes, tallyVotes } from "../../../store/lectureState.ts";
+import { getSceneAnswer, getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { buildVoteOptions } from "./voteOptions.ts";
+
+interface Mistake {
+  /** The answer as text. A curve is named by its number. */
+  readonly say: string;
+  /** Its votes in the last round, or undefined if no votes were counted. */
+  readonly hands: number | undefined;
+  readonly reason: GuessReason;
+}
+
+/**
+ * If no votes were counted, uses the question's tempting answer. Returns undefined if nobody was wrong, or if the
+ * lesson has no explanation for that answer.
+ */
+export function findCommonMistake(state: ViewState): Mistake | undefined {
+  const progress = selectLessonProgress(state);
+  const [question, truth] = progress?.step === "answered" ? [getSceneQuestion(progress), getSceneAnswer(progress)] : [];
+  if (question === undefined || truth === undefined) return undefined;
+  const { first, second } = tallyVotes(selectVotes(state));
+  const count = [second, first].find((vote) => sumVotes(vote) !== undefined);
+  const wrong = buildVoteOptions(question, state.replicas, truth)
+    .map((answer, at) => ({ ...answer, hands: count && (count[at] ?? 0) }))
+    .filter(
+      ({ isRight, hands, guess }) => !isRight(truth) && (hands === undefined ? guess === question.tempting : hands > 0),
+    );
+  const [most] = wrong.toSorted((one, other) => (other.hands ?? 0) - (one.hands ?? 0));
+  const reason = most && explainWrongGuess(question, truth, most.guess);
+  if (most === undefined || reason === undefined) return undefined;
+  return { say: most.curve === "" ? `“${most.say}”` : `curve ${most.digit}`, hands: most.hands, reason };
+}
+
+/** Whether the step that explains the mistake to the class is next or on screen. Without votes there is no such step. */
+export function getMistakeStep(state: ViewState): "next" | "shown" | undefined {
+  if (findCommonMistake(state)?.hands === undefined) return undefined;
+  return selectVotes(state).isExplained === true ? "shown" : "next";
+}

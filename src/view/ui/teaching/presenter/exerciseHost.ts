@@ -1,0 +1,69 @@
+/** Sends an exercise to the phones, collects their submissions, and simulates each one in a worker. */
+import type { OfferedExercise, Roster } from "../../../../data/classroom/classMessages.ts";
+import { createPhoneRunLink } from "../../../../data/classroom/followedRun.ts";
+import { MAX_EXERCISE_LINK_LENGTH } from "../../../../data/classroom/limits.ts";
+import { inputsWithPress, toMeasurementPlan } from "../../../../data/scenarios/exerciseRuns.ts";
+import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { getSceneSentence } from "../lessons/LessonNarration.tsx";
+import { type ClassExercise, getPhoneExercise, listPendingSubmissions, updateExercise } from "./classExercise.ts";
+
+/** Small batches let results appear while a large class is still being computed. */
+const RUNS_PER_BATCH = 24;
+
+const links = new WeakMap<RunInputs, string>();
+
+/** Returns null if there is no exercise, or if the phones cannot simulate its run. */
+export function buildPhoneExercise(state: ViewState): OfferedExercise | null {
+  const turn = getPhoneExercise(state);
+  const classSession = state.presenting?.classSession;
+  if (turn === undefined || classSession === undefined || classSession.whyVotesOnly !== undefined) return null;
+  const { id, task, progress, isRevealed } = turn;
+  const { inputs, from, pressSteps, steps } = turn.placed;
+  const link = links.get(inputs) ?? createPhoneRunLink(inputs);
+  links.set(inputs, link);
+  if (link.length > MAX_EXERCISE_LINK_LENGTH) return null;
+  const actions = turn.placed.actions.map((action) => ({ ...action, actions: [...action.actions] }));
+  const words = { task, more: getSceneSentence(progress, progress.at), actions, measures: [...turn.placed.measures] };
+  return { id, isOpen: !isRevealed, link, from, pressSteps, steps, ...words };
+}
+
+/** Only a phone's first submission counts, even if a restarted server reports a different one. */
+export function recordSubmissions(store: ViewStore, { turn: id, phones }: Roster): void {
+  if (id === undefined) return;
+  const known = store.getState().presenting?.turns?.[id]?.presses ?? {};
+  const fresh = phones.flatMap(({ tag, press }) =>
+    press === undefined || tag in known ? [] : [[tag, press] as const],
+  );
+  if (fresh.length > 0) updateExercise(store, id, () => ({ presses: { ...known, ...Object.fromEntries(fresh) } }));
+}
+
+/** Simulates submissions as they arrive. Returns a function that stops doing so. */
+export function computeExerciseOutcomes(services: Pick<AppServices, "store" | "measureExercises">): () => void {
+  const { store } = services;
+  let isBusy = false;
+  /** A failure is reported once, and retried on the next submission or reveal. */
+  let failedAt = "";
+  const stateOf = ({ id, isRevealed, presses }: ClassExercise) => `${id} ${isRevealed} ${Object.keys(presses).length}`;
+  const look = async (): Promise<void> => {
+    const turn = isBusy ? undefined : getPhoneExercise(store.getState());
+    if (turn === undefined || stateOf(turn) === failedAt) return;
+    const { id, placed } = turn;
+    const due = listPendingSubmissions(turn).slice(0, RUNS_PER_BATCH);
+    if (due.length === 0) return;
+    isBusy = true;
+    const found = await notifyOnError(services, () => {
+      const runs = due.map(([, press]) => inputsWithPress(placed, press));
+      return services.measureExercises(runs, toMeasurementPlan(placed));
+    });
+    isBusy = false;
+    failedAt = found === undefined ? stateOf(turn) : "";
+    if (found === undefined) return;
+    const ends = Object.fromEntries(due.map(([key], at) => [key, found[at]?.readings.at(-1) ?? []]));
+    updateExercise(store, id, (taken) => ({ outcomes: { ...taken.outcomes, ...ends } }));
+  };
+  void look();
+  return store.subscribe(() => void look());
+}

@@ -1,0 +1,115 @@
+/** Groups an exercise's results into chart marks, and summarizes them as text. */
+
+import { capitalize, plural } from "../../../../base/formatText.ts";
+import type { ExercisePress } from "../../../../data/classroom/classMessages.ts";
+import {
+  describeExerciseOutcome,
+  describePress,
+  type ScheduledExercise,
+} from "../../../../data/scenarios/exerciseRuns.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { getSceneSentence } from "../lessons/LessonNarration.tsx";
+import {
+  type ClassExercise,
+  getProjectedExercise,
+  getShownSubmissions,
+  getSubmissionKey,
+  listPendingSubmissions,
+  SAMPLES_PER_ACTION,
+} from "./classExercise.ts";
+import { describeTradeOff, listActionOutcomes } from "./compareActions.ts";
+import { buildPhoneExercise } from "./exerciseHost.ts";
+import type { LectureView } from "./windowChannel.ts";
+
+/** All the runs that share an action and an outcome. */
+export interface ExerciseMark {
+  /** The earliest submission in the group. */
+  readonly press: ExercisePress;
+  readonly runs: number;
+  readonly values: readonly number[];
+}
+
+/** Sorted by action and then time. Runs without an action come last. */
+function computedRuns(exercise: ClassExercise): readonly ExerciseMark[] {
+  const runs = getShownSubmissions(exercise).flatMap((press) => {
+    const values = exercise.outcomes[getSubmissionKey(press)];
+    return values === undefined ? [] : [{ press, runs: 1, values }];
+  });
+  const place = ({ press }: ExerciseMark) => press.action ?? exercise.placed.actions.length;
+  return runs.toSorted((one, other) => place(one) - place(other) || one.press.step - other.press.step);
+}
+
+export function groupExerciseResults(exercise: ClassExercise): readonly ExerciseMark[] {
+  const marks = new Map<string, ExerciseMark>();
+  for (const run of computedRuns(exercise)) {
+    const key = `${run.press.action} ${run.values}`;
+    const known = marks.get(key);
+    marks.set(key, known === undefined ? run : { ...known, runs: known.runs + 1 });
+  }
+  return [...marks.values()];
+}
+
+export function describeExerciseMark(placed: ScheduledExercise, { press, runs, values }: ExerciseMark): string {
+  const others = runs === 1 ? "" : `, and ${runs - 1} more with this outcome`;
+  return `${describePress(placed, press)}${others}. ${describeExerciseOutcome(placed, values)}`;
+}
+
+function valuesAt(runs: readonly ExerciseMark[], measure: number): readonly number[] {
+  return runs.map(({ values }) => values[measure] ?? 0);
+}
+
+function formatRange(values: readonly number[]): string {
+  const [least, most] = [Math.min(...values), Math.max(...values)];
+  return least === most ? String(least) : `${least} to ${most}`;
+}
+
+/** The summary covers every run, so it reports progress until they are all computed. */
+export function summarizeExercise(exercise: ClassExercise): Pick<LectureView, "title" | "more" | "actions"> {
+  const { placed, presses } = exercise;
+  const pending = listPendingSubmissions(exercise).length;
+  if (pending > 0) return { title: "Simulating the actions…", more: `${plural(pending, "run")} to go.`, actions: [] };
+  const [runs, phones] = [computedRuns(exercise), Object.keys(presses).length];
+  const ranges = placed.measures.map((_, at) => formatRange(valuesAt(runs, at)));
+  const charted = phones === 0 ? "sample runs" : `results from ${plural(phones, "phone")}`;
+  return {
+    title: describeTradeOff(exercise) ?? describeExerciseOutcome(placed, ranges),
+    more: `The chart shows ${charted}. The list averages each action over the same ${SAMPLES_PER_ACTION} start times.`,
+    actions: listActionOutcomes(exercise),
+  };
+}
+
+/** The totals cover the whole exercise, so even a safe setting shows the losses from before it was chosen. */
+function describeEarlierWrites({ measures }: ScheduledExercise): string {
+  const lost = measures.find(({ of }) => of === "lost");
+  return lost === undefined ? "" : `“${capitalize(lost.label)}” includes those acknowledged before you acted.`;
+}
+
+/** Overrides the lecture's text while the current scene is an exercise. */
+export function withExerciseText(state: ViewState, lecture: LectureView): LectureView {
+  const exercise = getProjectedExercise(state);
+  if (exercise === undefined || state.awaitsPicture) return lecture;
+  const { room: classSession, notes } = lecture;
+  if (exercise.isRevealed) {
+    const { title, more, actions } = summarizeExercise(exercise);
+    const how = "To replay a run, click its mark, or use Tab and the arrow keys. Back reopens the exercise.";
+    const premise = describeEarlierWrites(exercise.placed);
+    return { ...lecture, premise, title, actions, more: state.notice?.text ?? more, notes: `${notes} ${how}`.trim() };
+  }
+  const actions = exercise.placed.actions.map(({ say }) => say);
+  const more = state.notice?.text ?? "Choose one action, and when to take it.";
+  const waits = {
+    ...lecture,
+    premise: getSceneSentence(exercise.progress, exercise.progress.at),
+    title: exercise.task,
+    more,
+    actions,
+    next: "Reveal",
+  };
+  if (classSession === null || buildPhoneExercise(state) === null) {
+    const why = classSession === null ? "" : "Phones cannot simulate this run.";
+    return { ...waits, notes: `${why} ${notes}`.trim() };
+  }
+  const answered = Object.keys(exercise.presses).length;
+  const counted = { ...classSession, answered, here: Math.max(classSession.here, answered), isPlaying: true };
+  return { ...waits, room: counted };
+}

@@ -1,0 +1,94 @@
+/**
+ * Hosts a class session during a presentation. Sends the question and run to the phones, and puts their answers in the
+ * view store.
+ */
+import { deepEqual } from "../../../../base/equality.ts";
+import type { LecturerEvent, Roster, RunCheck } from "../../../../data/classroom/classMessages.ts";
+import { sortByPreference } from "../../../storage/classSession.ts";
+import { type ClassSessionState, isLessonLoading, questionKey, withPhoneVotes } from "../../../store/lectureState.ts";
+import { updateClassSession } from "../../../store/updateClassSession.ts";
+import { getPageUrl, isReachableByOthers } from "../../shared/browser/pageUrl.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { reopenUpcomingExercise } from "./classExercise.ts";
+import { ClassServerConnection } from "./classServerConnection.ts";
+import { buildPhoneExercise, computeExerciseOutcomes, recordSubmissions } from "./exerciseHost.ts";
+import { buildPhoneQuestion } from "./phoneQuestion.ts";
+import { RunBroadcaster } from "./runBroadcaster.ts";
+
+const EXPIRED_URL_NOTICE =
+  "Your lecturer’s URL has expired. To let phones vote, open the URL that “replicascope --share” prints when it starts.";
+
+/** Includes the page's own URL, because a server behind a proxy does not know its public address. */
+function listJoinUrls(ofServer: readonly string[]): readonly string[] {
+  const own = isReachableByOthers(getPageUrl()) ? [new URL("v", getPageUrl()).href] : [];
+  return sortByPreference([...new Set([...own, ...ofServer])]);
+}
+
+/** Returns a function that stops hosting. */
+export function hostClassSession(services: AppServices): () => void {
+  const { store } = services;
+  const run = new RunBroadcaster(services, (request) => connection.send(request));
+  /** Maps the question ids sent to the server back to local question keys. */
+  const keys = new Map<string, string>();
+  let addresses: readonly string[] = [];
+
+  const applyRoster = ({ question, isDoorOpen, phones }: Roster) => {
+    const { presenting } = store.getState();
+    if (presenting === undefined) return;
+    const key = keys.get(question ?? "");
+    const heard = Object.fromEntries(phones.map(({ tag, first, second }) => [tag, [first, second] as const]));
+    const counted = key === undefined ? presenting : withPhoneVotes(presenting, key, heard);
+    // After a reload, the first roster says whether new phones may join. From then on, this page decides.
+    const known = presenting.classSession ?? { isDoorOpen, showsCode: false, addresses };
+    const here = phones.filter(({ isHere }) => isHere);
+    const withCheck = (wanted: RunCheck) => here.filter(({ check }) => check === wanted).length;
+    const checks = { same: withCheck("same"), other: withCheck("other"), cannot: withCheck("cannot") };
+    const classSession: ClassSessionState = { ...known, connection: "open", here: here.length, checks };
+    if (counted !== presenting || !deepEqual(classSession, presenting.classSession))
+      store.setState({ presenting: { ...counted, classSession } });
+    run.takePhones(phones);
+  };
+  const onEvent = (event: LecturerEvent) => {
+    if (event.kind === "roster") {
+      applyRoster(event.roster);
+      return recordSubmissions(store, event.roster);
+    }
+    if (event.kind === "orders") return run.takeOrders(event.orders);
+    addresses = listJoinUrls(event.addresses);
+    // Keep the existing order if the set is unchanged, because the lecturer may have chosen a network.
+    return updateClassSession(store, (classSession) =>
+      deepEqual(classSession.addresses.toSorted(), addresses.toSorted()) ? {} : { addresses },
+    );
+  };
+  const onEnd = (why: ClassSessionState["connection"]): void => {
+    const { presenting, notify } = store.getState();
+    if (presenting?.classSession === undefined && why === "refused") notify(EXPIRED_URL_NOTICE);
+    updateClassSession(store, () => ({ connection: why }));
+  };
+  const connection: ClassServerConnection = new ClassServerConnection({ onEvent, onEnd });
+
+  const publish = () => {
+    reopenUpcomingExercise(store);
+    const state = store.getState();
+    const classSession = state.presenting?.classSession;
+    if (classSession === undefined) return;
+    const [question, key] = [buildPhoneQuestion(state), questionKey(state)];
+    if (question !== null && key !== undefined) keys.set(question.id, key);
+    connection.send({ kind: "asks", question });
+    // Returning from a sandbox reloads the lesson. Do not withdraw the exercise meanwhile, or the phones would restart
+    // it.
+    if (!isLessonLoading(state)) connection.send({ kind: "turn", turn: buildPhoneExercise(state) });
+    connection.send({ kind: "door", isOpen: classSession.isDoorOpen });
+  };
+  const stop = store.subscribe(publish);
+  const stopTurns = computeExerciseOutcomes(services);
+  publish();
+  return () => {
+    stop();
+    stopTurns();
+    run.close();
+    connection.send({ kind: "asks", question: null });
+    connection.send({ kind: "turn", turn: null });
+    connection.close();
+  };
+}

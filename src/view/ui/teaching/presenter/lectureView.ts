@@ -1,0 +1,214 @@
+/** Builds the view model that both lecture windows display. */
+import { explainTemptingAnswer, formatSceneAnswer } from "../../../../data/scenarios/lessonAnswers.ts";
+import { formatWhatIfQuestion } from "../../../../data/scenarios/whatIfRuns.ts";
+import { describeWhatIfResult } from "../../../controllers/whatIfHeadline.ts";
+import {
+  getOtherVotingRound,
+  isLessonLoading,
+  isVoting,
+  type PresenterAction,
+  questionKey,
+  resolvePresenterAction,
+  selectVotes,
+  sumVotes,
+  tallyVotes,
+} from "../../../store/lectureState.ts";
+import {
+  getCurrentScene,
+  getNarratedProgress,
+  getSceneAnswer,
+  getSceneQuestion,
+  isExploringLesson,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessonProgress.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { selectActiveWhatIf, type WhatIfState } from "../../../store/whatIfState.ts";
+import { getBuiltInLessonFacts } from "../lessons/builtInLessons.ts";
+import { curveUnit } from "../lessons/drawnCurve.ts";
+import { describeLessonStep, getSceneSentence } from "../lessons/LessonNarration.tsx";
+import { getNextLessonName } from "../lessons/lessonNavigation.ts";
+import { getLessonToReturnTo, isReplayLoading, REPLAY_LOADING_TEXT } from "../lessons/lessonPlayback.ts";
+import { describeSandbox } from "../lessons/SandboxPanel.tsx";
+import { findCommonMistake, getMistakeStep } from "./commonMistake.ts";
+import { withExerciseText } from "./exerciseResults.ts";
+import { getRevealedCurve } from "./phoneQuestion.ts";
+import { getLectureTiming } from "./timetable.ts";
+import { buildVoteOptions } from "./voteOptions.ts";
+import { adviseLecturer, buildClassSessionView, describeHandCount, summarizeVotes } from "./voteSummary.ts";
+import type { LectureOption, LectureView } from "./windowChannel.ts";
+import { getPresentedStory } from "./withoutLesson.ts";
+
+function buildOptions(state: ViewState, progress: LessonProgress): LectureOption[] {
+  const question = getSceneQuestion(progress);
+  if (question === undefined || (progress.step !== "asking" && progress.step !== "answered")) return [];
+  const truth = progress.step === "answered" ? getSceneAnswer(progress) : undefined;
+  const votes = selectVotes(state);
+  const { first, second } = tallyVotes(votes);
+  return buildVoteOptions(question, state.replicas, getSceneAnswer(progress)).map(
+    ({ digit, say, curve, isRight }, at) => ({
+      digit,
+      say,
+      curve,
+      first: first[at] ?? null,
+      second: second?.[at] ?? null,
+      typed: (votes.second ?? votes.first)[at] ?? null,
+      isRight: truth !== undefined && isRight(truth),
+    }),
+  );
+}
+
+/** A note that only the lecturer sees. The class reads the question instead. */
+const HOW_TO_COUNT = "Count hands: type a number, then press Enter for the next answer.";
+
+/** The Next button's label for each effect. Other effects have no label. */
+const NEXT_LABELS: Readonly<Partial<Record<PresenterAction, string>>> = {
+  reveal: "Reveal",
+  nextScene: "Next",
+  nextChapter: "Next lesson",
+  nextTurn: "Next event",
+  backToLesson: "Back to the lesson",
+  arrive: "Skip ahead",
+};
+
+const VOTE_LABELS = { first: "First vote", second: "Vote again", none: "" } as const;
+
+function describeUpcoming(progress: LessonProgress, nextLesson: string | undefined): string {
+  const { chapter, at, step } = progress;
+  const next = step === "over" ? undefined : chapter.scenes[at + 1];
+  if (next !== undefined) return `${getSceneSentence(progress, at + 1)} ${next.ask?.words ?? ""}`.trim();
+  if (step !== "over") return `Takeaway: ${chapter.facts.takeHome}`;
+  return nextLesson === undefined ? "This was the last lesson." : getBuiltInLessonFacts(nextLesson).question;
+}
+
+const EMPTY_LESSON_FIELDS = {
+  premise: "",
+  place: "",
+  options: [],
+  truth: "",
+  curveTop: "",
+  refutation: "",
+  trial: "",
+  advice: "",
+  answer: "",
+  coming: "",
+};
+
+/** The view for a sandbox or a run without a lesson: its story and latest notice. */
+function buildRunView(state: ViewState) {
+  const isTried = isExploringLesson(state);
+  const { sentence, reason } = getPresentedStory(state);
+  const words = isTried ? describeSandbox(state) : { title: sentence, more: reason };
+  // A notice about branches and undo is of no use to a class, and would hide the story's reason.
+  const notice = state.notice?.offers === "undo" ? undefined : state.notice;
+  return {
+    ...EMPTY_LESSON_FIELDS,
+    title: words.title,
+    more: notice?.text ?? words.more,
+    notes: isTried
+      ? "Experiment with K, D, C, plus and minus. Press X or Next to return to the unchanged lesson."
+      : "Next jumps to the next event. In the projector window, Enter takes the suggested action, and K, D, C, plus and minus change the run.",
+  };
+}
+
+function buildLoadingView(state: ViewState) {
+  const { opensLesson } = state;
+  return {
+    ...EMPTY_LESSON_FIELDS,
+    title: isReplayLoading(state) ? REPLAY_LOADING_TEXT : `Opening “${opensLesson?.title}”…`,
+    more: "",
+    notes: "Next will work once the lesson has loaded.",
+    coming: opensLesson?.chapter?.facts.question ?? "",
+  };
+}
+
+/** True if the shop window and two rounds of votes leave no space on the projector for a summary of the votes. */
+function isCrowded(state: ViewState): boolean {
+  return state.watched !== undefined && selectVotes(state).second !== undefined;
+}
+
+/** Explains the most popular wrong answer in a step of its own. Without votes, only the lecturer sees the text. */
+function buildMistakeView(state: ViewState, { step }: LessonProgress) {
+  const mistake = step === "answered" ? findCommonMistake(state) : undefined;
+  const none = { refutation: "", trial: "", note: "", upcoming: "" };
+  if (mistake === undefined) return none;
+  const { say, hands, reason } = mistake;
+  const why = `${reason.fact} ${reason.cost}`.trim();
+  const trial = reason.trial === undefined ? "" : reason.trial.say || "try that answer";
+  if (hands === undefined) return { ...none, trial, note: `If students say ${say}: ${why}` };
+  const text = `${hands} said ${say}. ${why}`;
+  return getMistakeStep(state) === "shown" ? { ...none, trial, refutation: text } : { ...none, trial, upcoming: text };
+}
+
+function buildLessonView(state: ViewState, progress: LessonProgress) {
+  const { chapter, at, step } = progress;
+  const [question, truth, votes] = [getSceneQuestion(progress), getSceneAnswer(progress), selectVotes(state)];
+  const options = buildOptions(state, progress);
+  const words = describeLessonStep(progress);
+  const hasPhones = (state.presenting?.classSession?.here ?? 0) > 0;
+  const hands =
+    step === "asking" ? describeHandCount(votes, hasPhones) : step === "answered" ? summarizeVotes(votes, options) : "";
+  const invitation = question?.kind === "draw" ? "Which curve is closest?" : "";
+  const sentence = step === "asking" || step === "watching" ? getSceneSentence(progress, at) : "";
+  const { note, upcoming, ...mistake } = buildMistakeView(state, progress);
+  const status = mistake.refutation !== "" || (isCrowded(state) && step === "answered") ? "" : hands;
+  const notes = [getCurrentScene(progress)?.notes, status === "" ? hands : "", note];
+  if (step === "asking" && question)
+    notes.push(explainTemptingAnswer(question), hands === "" && !hasPhones ? HOW_TO_COUNT : "");
+  return {
+    ...mistake,
+    premise: sentence === words.title ? "" : sentence,
+    title: words.title,
+    more: state.notice?.text ?? (status || (step === "asking" ? invitation : words.more)),
+    place: step === "over" ? "The end" : `Scene ${at + 1} of ${chapter.scenes.length}`,
+    options,
+    advice: step === "asking" ? adviseLecturer(state, progress) : "",
+    truth: getRevealedCurve(progress),
+    curveTop: question?.kind === "draw" ? `${question.highest} ${curveUnit(question)}` : "",
+    answer: step === "over" || question === undefined || truth === undefined ? "" : formatSceneAnswer(question, truth),
+    notes: step === "over" ? "" : notes.filter(Boolean).join(" "),
+    coming:
+      upcoming ||
+      (getLessonToReturnTo(state) === undefined
+        ? describeUpcoming(progress, getNextLessonName(state))
+        : "The lesson resumes where you left it."),
+  };
+}
+
+/** Gives the lecturer the current what-if question and its shortcuts. */
+function describeWhatIfKeys({ drag, chosen, marked }: WhatIfState): string {
+  const other = drag.numbers.length > 1 ? " Press N to select the other number." : "";
+  return `${formatWhatIfQuestion(drag, chosen)} Press < or > to change “${drag.numbers[marked]?.label}”.${other}`;
+}
+
+/** Returns undefined if no lecture has been started. */
+export function buildLectureView(state: ViewState): LectureView | undefined {
+  const { presenting } = state;
+  if (presenting === undefined) return undefined;
+  const course = state.course && getNarratedProgress(state.course, state.awaitsPicture);
+  const told = { ...state, course, presenting: { ...presenting, isBlack: false, classSession: undefined } };
+  const progress = isLessonLoading(state) ? undefined : selectLessonProgress(told);
+  const votes = selectVotes(state);
+  const free = isLessonLoading(state) ? buildLoadingView : buildRunView;
+  const effect = resolvePresenterAction(told, "next");
+  const returns = progress !== undefined && getLessonToReturnTo(told) !== undefined && getMistakeStep(told) !== "next";
+  const next = NEXT_LABELS[returns ? "backToLesson" : effect] ?? "";
+  const view = progress === undefined ? free(state) : buildLessonView(state, progress);
+  const moved = selectActiveWhatIf(state);
+  return withExerciseText(state, {
+    ...view,
+    actions: [],
+    ...(moved && { ...describeWhatIfResult(moved), options: [], refutation: "", trial: "" }),
+    numbers: state.dragging === undefined ? "" : describeWhatIfKeys(state.dragging),
+    room: buildClassSessionView(state, votes, isVoting(state) ? 0 : view.options.length),
+    lesson: progress === undefined ? "" : (state.lesson?.name ?? ""),
+    question: questionKey(state) ?? "",
+    isVoting: isVoting(state),
+    hasSecond: votes.second !== undefined,
+    otherVote: VOTE_LABELS[getOtherVotingRound(state) ?? "none"],
+    talkingSince: isVoting(state) && sumVotes(votes.second) === undefined ? (votes.talkingSince ?? null) : null,
+    ...getLectureTiming(state, presenting),
+    next: progress?.step === "over" && getNextLessonName(state) === undefined ? "" : next,
+    isBlack: presenting.isBlack,
+  });
+}

@@ -1,0 +1,50 @@
+/** Decides which shop screen, if any, the phones should show. */
+import type { PhoneShopState } from "../../../../data/classroom/classMessages.ts";
+import { hasProductClients } from "../../../../data/classroom/phoneOrders.ts";
+import { phoneSearchFor } from "../../../../data/classroom/phoneSearches.ts";
+import { isLessonLoading } from "../../../store/lectureState.ts";
+import {
+  hasAnswerableQuestion,
+  isExploringLesson,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessonProgress.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+
+export interface PhoneShop extends Omit<PhoneShopState, "isTold"> {
+  /** Identifies this opening of the shop. When it changes, stale results are unmarked again. */
+  readonly key: string;
+}
+
+/** The key of a shop that the lecturer opened manually, outside a lesson. */
+export const MANUAL_SHOP_KEY = "sent";
+
+/** A scene's shop is open from its stop to the next one, except while its question is on the phones. */
+function getSceneShop(lesson: string | undefined, progress: LessonProgress): PhoneShop | undefined {
+  const { chapter, step } = progress;
+  if (hasAnswerableQuestion(progress) && step !== "coming" && step !== "over") return undefined;
+  const at = step === "coming" ? progress.at - 1 : progress.at;
+  const customers = chapter.scenes[at]?.customers;
+  if (customers === undefined) return undefined;
+  return { key: `${lesson} ${at}`, search: phoneSearchFor(customers.search), takesOrders: customers.orders === true };
+}
+
+/** Returns undefined if the phones should not show the shop. */
+export function getPhoneShop(state: ViewState): PhoneShop | undefined {
+  const { presenting, config, lesson, virtualNow, travelled } = state;
+  const classSession = presenting?.classSession;
+  if (classSession === undefined || classSession.whyVotesOnly !== undefined || isLessonLoading(state)) return undefined;
+  if (config === undefined || !hasProductClients(config.workload)) return undefined;
+  const progress = selectLessonProgress(state);
+  if (progress !== undefined) return getSceneShop(lesson?.name, progress);
+  if (classSession.sentSearch !== undefined) {
+    // Refuse orders while the run is rewound, because they would start a new branch.
+    return {
+      key: MANUAL_SHOP_KEY,
+      search: phoneSearchFor(classSession.sentSearch),
+      takesOrders: virtualNow >= travelled.end,
+    };
+  }
+  const left = isExploringLesson(state) ? lesson?.within?.left : undefined;
+  return left && getSceneShop(lesson?.name, left);
+}

@@ -1,0 +1,104 @@
+/** Starts or resumes a presentation, and manages full screen and the lecturer's window. */
+import { claimTabId, createRandomId } from "../../../storage/tabId.ts";
+import { isLectureId, type Lecture, type LectureId } from "../../../store/lectureState.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { enterFullscreen } from "../../shared/actions/fullscreen.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { followLecture } from "../lessons/followedLecture.ts";
+import { playLesson } from "../lessons/lessonPlayback.ts";
+import {
+  getRequestedLectureId,
+  getSavedLectureName,
+  loadInterruptedLecture,
+  restoreExercises,
+  restoreLectureLesson,
+  restoreVotes,
+  type SavedLecture,
+} from "./savedLecture.ts";
+
+const STORAGE_KEY = "replicascope-lecture";
+
+/** True while full screen is exiting to show the lecturer's window, which must not end the presentation. */
+let leavesForWindow = false;
+
+/** The id of this tab's lecture. It survives a reload, so that the lecturer's window stays connected. */
+async function claimLecture(): Promise<LectureId> {
+  const asked = getRequestedLectureId();
+  const storage = {
+    getItem: () => asked ?? sessionStorage.getItem(STORAGE_KEY),
+    setItem: (_: string, id: string) => sessionStorage.setItem(STORAGE_KEY, id),
+  };
+  const id = await claimTabId({ storage, locks: globalThis.navigator?.locks, freshId: createRandomId }, true);
+  if (!isLectureId(id)) throw new Error(`“${id}” is not a valid lecture id.`);
+  return id;
+}
+
+/** Reopens an interrupted lecture's lesson at its saved scene, and returns the lesson with its start time. */
+async function reopenLesson(services: AppServices, { place }: SavedLecture): Promise<Lecture["chapter"]> {
+  if (place === null) return undefined;
+  const lesson = restoreLectureLesson(place);
+  if ("problem" in lesson) {
+    services.store.getState().notify(lesson.problem);
+    return undefined;
+  }
+  await playLesson(services, lesson, { ...place, guesses: place.guesses.map((guess) => guess ?? undefined) });
+  const chapter = selectLessonProgress(services.store.getState())?.chapter;
+  return chapter && { chapter, began: place.began };
+}
+
+async function begin(services: AppServices): Promise<void> {
+  const left = loadInterruptedLecture();
+  const lecture = await claimLecture();
+  if (left !== undefined) followLecture(services, getSavedLectureName(left));
+  const chapter = left && (await reopenLesson(services, left));
+  const clocks = { began: left?.began ?? Date.now(), chapter, course: left?.course ?? undefined };
+  const counts = { votes: left ? restoreVotes(left) : {}, turns: left && restoreExercises(left) };
+  services.store.setState({ presenting: { lecture, isBlack: false, ...counts, ...clocks } });
+  // A notice about the run does not fit the lecture, but one about a missing lesson must stay.
+  if (left === undefined && services.store.getState().lesson !== undefined) services.store.getState().leaveNotice();
+}
+
+/** Lectures that have started, by the store of their page. */
+const begun = new WeakMap<AppServices["store"], Promise<void>>();
+
+/** Starts a lecture, or continues an interrupted one. */
+export async function startPresenting(services: AppServices): Promise<void> {
+  enterFullscreen();
+  const { store } = services;
+  const beginning = begun.get(store) ?? begin(services);
+  begun.set(store, beginning);
+  // After a failure, the next call tries again.
+  beginning.catch(() => begun.delete(store));
+  await beginning;
+}
+
+/** Opens the presentation and continues the lecture that was interrupted in this tab. */
+export async function resumePresenting(services: AppServices): Promise<void> {
+  services.store.setState({ presents: true });
+  await startPresenting(services);
+}
+
+export async function leaveFullscreen(): Promise<void> {
+  if (document.fullscreenElement) await document.exitFullscreen();
+}
+
+/** Call this before any `await`, or the popup may be blocked. It leaves full screen, which F restores. */
+export async function openLecturerWindow(lecture: LectureId): Promise<void> {
+  leavesForWindow = document.fullscreenElement !== null;
+  const address = new URL(location.pathname, location.href);
+  address.searchParams.set("lecturer", lecture);
+  // The window is named, so a second call brings the existing window to the front.
+  window.open(address, `lecturer-${lecture}`, "popup,width=1200,height=800")?.focus();
+  await leaveFullscreen();
+}
+
+/** Calls `onLeft` when the user leaves full screen. Returns an unsubscribe function. */
+export function onFullscreenExit(onLeft: () => void): () => void {
+  const changed = () => {
+    if (document.fullscreenElement !== null) return;
+    if (!leavesForWindow) onLeft();
+    leavesForWindow = false;
+  };
+  document.addEventListener("fullscreenchange", changed);
+  return () => document.removeEventListener("fullscreenchange", changed);
+}

@@ -1,0 +1,171 @@
+/** Handles presenter input from either lecture window. This code runs only in the projector window. */
+import { SerialQueue } from "../../../../base/serialQueue.ts";
+import { updateWhatIf } from "../../../controllers/closePreview.ts";
+import {
+  type PresenterAction,
+  type PresenterButton,
+  questionKey,
+  resolvePresenterAction,
+  selectVotes,
+  toggleVotingRound,
+  withCountedHands,
+} from "../../../store/lectureState.ts";
+import { getUpcomingShopKey } from "../../../store/staleMarks.ts";
+import { updateClassSession } from "../../../store/updateClassSession.ts";
+import { applyWhatIfKey, resetWhatIf, type WhatIfKeyAction } from "../../../store/whatIfState.ts";
+import { actionById } from "../../shared/actions/actions.ts";
+import { performAction } from "../../shared/actions/performAction.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { getNextLessonName, openLessonByName } from "../lessons/lessonNavigation.ts";
+import { answerLessonQuestion, goToNextLessonStep, goToPreviousLessonStep } from "../lessons/lessonPlayback.ts";
+import { leaveSandbox, tryGuess } from "../lessons/sandbox.ts";
+import { handleExerciseInput } from "./classExercise.ts";
+import { findCommonMistake, getMistakeStep } from "./commonMistake.ts";
+import { getPhoneShop } from "./phoneShop.ts";
+import type { LecturerWindowMessage } from "./windowChannel.ts";
+
+/** Queues seeks to key events for each session, so that each starts where the previous one ended. */
+const seekQueues = new WeakMap<AppServices["session"], SerialQueue>();
+
+/** Resolves when the page has drawn a frame that was requested after this call, which is the second new one. */
+function waitForFreshFrame({ frames }: AppServices): Promise<void> {
+  return new Promise((resolve) => {
+    const pictures = new Set([frames.latest]);
+    const stop = frames.subscribe(() => {
+      // Only new frames of the run count, not the interpolated ones between them.
+      if (pictures.add(frames.latest).size < 3) return;
+      stop();
+      resolve();
+    });
+  });
+}
+
+function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): void {
+  const { session, store, frames } = services;
+  const queue = seekQueues.get(session) ?? new SerialQueue();
+  seekQueues.set(session, queue);
+  const placeNow = () => `${frames.latest?.virtualNow} ${frames.latest?.travelled.fact}`;
+  void queue.take(async () => {
+    if (seekQueues.get(session) !== queue || !store.getState().presents) return;
+    const before = placeNow();
+    await performAction(actionById(id), services);
+    await waitForFreshFrame(services);
+    // A search that finds no event is slow, so drop the queued presses, which would each repeat it.
+    if (id === "turnAfter" && placeNow() === before) seekQueues.delete(session);
+  });
+}
+
+function setBlack({ store }: AppServices, isBlack: boolean): void {
+  store.setState(({ presenting }) => ({ presenting: presenting && { ...presenting, isBlack } }));
+}
+
+function toggleSessionFlag(flag: "showsCode" | "isDoorOpen"): (services: AppServices) => void {
+  return ({ store }) => {
+    if (store.getState().presenting?.classSession !== undefined)
+      updateClassSession(store, (classSession) => ({ [flag]: !classSession[flag] }));
+    else
+      store.getState().notify("No class session is running. Start one with “npx --no-install replicascope --share”.");
+  };
+}
+
+/** Shows or hides the marks on stale results, on both the phones and the projector. */
+function toggleStaleMarks({ store }: AppServices): void {
+  const key = getPhoneShop(store.getState())?.key ?? getUpcomingShopKey(store.getState());
+  if (key !== undefined) updateClassSession(store, ({ toldIn }) => ({ toldIn: toldIn === key ? undefined : key }));
+}
+
+/** Does nothing after the last lesson, so that an extra press keeps the takeaway on the projector. */
+function openFollowingLesson(services: AppServices): void {
+  const name = getNextLessonName(services.store.getState());
+  if (name !== undefined) openLessonByName(services, name);
+}
+
+function tryMistake(services: AppServices): void {
+  const trial = findCommonMistake(services.store.getState())?.reason.trial;
+  if (trial !== undefined) void tryGuess(services, trial);
+}
+
+function setExplained({ store }: AppServices, isExplained: boolean): void {
+  const state = store.getState();
+  const [{ presenting }, key, votes] = [state, questionKey(state), selectVotes(state)];
+  if (presenting === undefined || key === undefined || (votes.isExplained ?? false) === isExplained) return;
+  store.setState({ presenting: { ...presenting, votes: { ...presenting.votes, [key]: { ...votes, isExplained } } } });
+}
+
+function reveal(services: AppServices): void {
+  setExplained(services, false);
+  answerLessonQuestion(services, undefined);
+}
+
+/** Both steps of a reveal describe the lesson's own run, so a what-if preview ends. */
+function showRevealStep(services: AppServices, isExplained: boolean): void {
+  updateWhatIf(services, resetWhatIf);
+  services.store.getState().leaveNotice();
+  setExplained(services, isExplained);
+}
+
+function stepForward(services: AppServices): void {
+  const state = services.store.getState();
+  if (getMistakeStep(state) === "next" && !state.awaitsPicture) showRevealStep(services, true);
+  else goToNextLessonStep(services);
+}
+
+function stepBack(services: AppServices): void {
+  if (getMistakeStep(services.store.getState()) === "shown") showRevealStep(services, false);
+  else goToPreviousLessonStep(services);
+}
+
+function createWhatIfHandler(press: WhatIfKeyAction): (services: AppServices) => void {
+  return (services) => updateWhatIf(services, (dragging) => applyWhatIfKey(dragging, press));
+}
+
+const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) => void>> = {
+  lift: (services) => setBlack(services, false),
+  darken: (services) => setBlack(services, true),
+  reveal,
+  nextScene: stepForward,
+  sceneBefore: stepBack,
+  nextChapter: openFollowingLesson,
+  backToLesson: (services) => void leaveSandbox(services),
+  nextTurn: (services) => seekToKeyEvent(services, "turnAfter"),
+  turnBefore: (services) => seekToKeyEvent(services, "turnBefore"),
+  arrive: goToNextLessonStep,
+  tryMistake,
+  pause: (services) => void performAction(actionById("playPause"), services),
+  slow: (services) => void performAction(actionById("slowReal"), services),
+  code: toggleSessionFlag("showsCode"),
+  door: toggleSessionFlag("isDoorOpen"),
+  tell: toggleStaleMarks,
+  less: createWhatIfHandler("less"),
+  more: createWhatIfHandler("more"),
+  otherNumber: createWhatIfHandler("otherNumber"),
+  wait: () => undefined,
+};
+
+/** Handles one press of a presentation remote, key or button. */
+export function handlePresenterInput(services: AppServices, pressed: PresenterButton): void {
+  const effect = resolvePresenterAction(services.store.getState(), pressed);
+  if (!handleExerciseInput(services.store, effect)) EFFECT_HANDLERS[effect](services);
+}
+
+/** Saves the number of raised hands for the answer at the index `place`. */
+export function setHandCount({ store }: AppServices, place: number, hands: number | undefined): void {
+  store.setState((state) => ({ presenting: withCountedHands(state, place, hands) }));
+}
+
+/** Starts the second vote after the class has discussed the question, or returns to the first one. */
+export function toggleSecondVote({ store }: AppServices): void {
+  store.setState((state) => ({ presenting: toggleVotingRound(state, Date.now()) }));
+}
+
+/** Ignores vote updates for a question that is no longer current. */
+export function handleLecturerRequest(
+  services: AppServices,
+  request: Exclude<LecturerWindowMessage, { kind: "hello" }>,
+  question: string,
+): void {
+  if (request.kind === "press") handlePresenterInput(services, request.press);
+  else if (request.question !== question) return;
+  else if (request.kind === "count") setHandCount(services, request.place, request.hands ?? undefined);
+  else toggleSecondVote(services);
+}

@@ -1,0 +1,133 @@
+/** Keyboard and presentation-remote input for both lecture windows. It takes precedence over all other shortcuts. */
+
+import type { PresenterButton } from "../../../store/lectureState.ts";
+import { WHAT_IF_SHORTCUTS } from "../../../store/whatIfState.ts";
+
+const KEY_BINDINGS: Readonly<Record<string, PresenterButton>> = {
+  PageDown: "next",
+  ArrowRight: "next",
+  ArrowDown: "next",
+  " ": "next",
+  Enter: "next",
+  PageUp: "back",
+  ArrowLeft: "back",
+  ArrowUp: "back",
+  b: "black",
+  ".": "black",
+  p: "pause",
+  w: "slow",
+  r: "try",
+  s: "code",
+  o: "tell",
+  ...WHAT_IF_SHORTCUTS,
+};
+
+/** Selector of open menus and dialogs, which have keys of their own. */
+const POPUP_SELECTOR = "[role=menu], [role=listbox], [role=dialog], [role=alertdialog]";
+const FIELD_SELECTOR = "input, textarea, select, [role=slider]";
+const PRESSABLE_SELECTOR = "button, a[href], summary, [role=button]";
+
+export interface PresenterKeyOptions {
+  readonly isBlack: () => boolean;
+  readonly onPress: (press: PresenterButton) => void;
+  /** Whether single-character shortcuts are enabled. Keys such as Page Down and Space always work. */
+  readonly hasSingleKeys?: () => boolean;
+  /** Gets the first chance to handle Enter. Return true to stop it from advancing the lecture. */
+  readonly onEnter?: () => boolean;
+  /** Called with every other key. Returns true if the key has an effect. */
+  readonly onKey: (key: string) => boolean;
+}
+
+/**
+ * Moves the focus to the first empty field for raised hands, so that a typed digit gets there. Returns false if there
+ * are no such fields.
+ */
+function focusHands(): boolean {
+  const fields = [...document.querySelectorAll<HTMLInputElement>("input[data-hands]")];
+  const field = fields.find(({ value }) => value === "") ?? fields[0];
+  field?.focus();
+  field?.select();
+  return field !== undefined;
+}
+
+/** True when the focused element needs `key`. A clicked button does not, so that presentation remotes work. */
+function isKeyNeededByTarget(focused: Element | undefined, key: string, reachedByPointer: boolean): boolean {
+  if (focused === undefined) return false;
+  if (focused.closest(FIELD_SELECTOR) !== null) {
+    const isTyped = focused.matches("input[data-hands]");
+    // A text field needs every letter and sign, however the focus got there. Escape closes the panel with the field.
+    if (focused.matches("input[type=text]:not([data-hands])")) return !key.startsWith("Page") && key !== "Escape";
+    if (focused.closest(".what-if-number, .diagram [role=slider]") !== null)
+      return !reachedByPointer && /^(Arrow|Home|End)/.test(key);
+    if (!isTyped && reachedByPointer && key !== "Enter") return false;
+    // A field for a number needs neither Space nor Page Down, so these keys still control the lecture.
+    return !(key.startsWith("Page") || (isTyped && (KEY_BINDINGS[key] === "black" || key === " ")));
+  }
+  if (reachedByPointer) return false;
+  const isFigure = focused.closest("svg, .stage-figure, .exercise-field") !== null;
+  return (
+    focused.closest(PRESSABLE_SELECTOR) !== null &&
+    (key === "Enter" || key === " " || (isFigure && key.startsWith("Arrow")))
+  );
+}
+
+function isOnStage(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest(".stage-figure") !== null;
+}
+
+/** Returns a function that removes the listeners. */
+export function installPresenterKeys(options: PresenterKeyOptions): () => void {
+  const { isBlack, onPress, hasSingleKeys = () => true, onEnter, onKey } = options;
+  let reachedByPointer = false;
+  const onPointer = () => {
+    reachedByPointer = true;
+  };
+  // The page also moves the focus to the stage by itself, for example when a dialog closes. That must not take keys
+  // away from the lecture, so the stage keeps them only if the user entered it with Tab.
+  let isTabbing = false;
+  let hasTabbedToStage = false;
+  const onFocus = ({ target }: FocusEvent) => {
+    if (isTabbing) hasTabbedToStage = isOnStage(target);
+  };
+  const act = (event: KeyboardEvent): boolean => {
+    const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
+    const focused = event.target instanceof Element ? event.target : undefined;
+    if (/^\S$/.test(key) && !hasSingleKeys()) return false;
+    const step = KEY_BINDINGS[key];
+    // Presentation remotes send F5 to start. The browser would load the page again.
+    if (key === "F5") return true;
+    if (isBlack()) {
+      if (step !== undefined && !event.repeat) onPress(step);
+      return step !== undefined || key !== "Escape" || onKey(key);
+    }
+    if (focused?.closest(POPUP_SELECTOR) != null) return false;
+    const isStrayFocus = isOnStage(event.target) && !hasTabbedToStage;
+    if (!isStrayFocus && isKeyNeededByTarget(focused, key, reachedByPointer)) return false;
+    if (event.repeat) return step !== undefined;
+    if (key === "Enter" && onEnter?.() === true) return true;
+    if (step !== undefined) {
+      // Some browsers press the focused button when Space is released.
+      if (key === " " && focused instanceof HTMLElement) focused.blur();
+      onPress(step);
+      return true;
+    }
+    // The browser types the digit into the field that has just got the focus.
+    if (/^\d$/.test(key) && focusHands()) return false;
+    return onKey(key);
+  };
+  const onDown = (event: KeyboardEvent) => {
+    isTabbing = event.key === "Tab";
+    if (isTabbing) reachedByPointer = false;
+    if (isTabbing || event.ctrlKey || event.metaKey || event.altKey || !act(event)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  window.addEventListener("pointerdown", onPointer, true);
+  window.addEventListener("focusin", onFocus, true);
+  window.addEventListener("keydown", onDown, true);
+  return () => {
+    window.removeEventListener("pointerdown", onPointer, true);
+    window.removeEventListener("focusin", onFocus, true);
+    window.removeEventListener("keydown", onDown, true);
+  };
+}

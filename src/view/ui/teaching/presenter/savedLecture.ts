@@ -1,0 +1,215 @@
+/** Saves a lecture's lesson, scene, timers, votes and exercises in the browser, so that it resumes after a reload. */
+import * as z from "zod/mini";
+import { deepEqual } from "../../../../base/equality.ts";
+import {
+  CHOICE_ORDER,
+  REVERSED_QUESTIONS,
+  upgradeChoice,
+  upgradeGuesses,
+} from "../../../../data/lessons/choiceOrder.ts";
+import { parseRunDocument, serializeRunDocument } from "../../../../data/link/runDocument.ts";
+import { getHistoryLectureId, loadLectureText, storeLecture } from "../../../storage/lectureStorage.ts";
+import {
+  isLectureId,
+  isLessonLoading,
+  type Lecture,
+  type LectureId,
+  type VoteCounts,
+  type Votes,
+} from "../../../store/lectureState.ts";
+import { LESSON_PHASES, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { loadBuiltInLesson } from "../lessons/builtInLessons.ts";
+import { deserializeLesson, serializeLesson } from "../lessons/lessonSerialization.ts";
+
+const MAX_RESUME_AGE_MS = 6 * 3_600_000;
+
+const count = z.array(z.nullable(z.number()));
+const natural = z.int().check(z.minimum(0));
+const answerPlace = z.nullable(natural);
+const guess = z.union([z.number(), z.array(z.number())]);
+
+const place = z.object({
+  name: z.string(),
+  seed: z.number(),
+  /** The serialized lesson, or null if it has the scenes of the built-in lesson. */
+  text: z.nullable(z.string()),
+  at: natural,
+  step: z.enum(LESSON_PHASES),
+  guesses: z.array(z.nullable(guess)),
+  began: z.number(),
+});
+
+/** An exercise is saved without its outcomes, which are recomputed. */
+const turn = z.object({
+  presses: z.record(z.string(), z.object({ action: z.nullable(natural), step: natural })),
+  isRevealed: z.boolean(),
+});
+
+const savedVotes = z.object({
+  first: count,
+  second: z.nullish(count),
+  talkingSince: z.nullish(z.number()),
+  phones: z.optional(z.record(z.string(), z.tuple([answerPlace, answerPlace]))),
+  isExplained: z.optional(z.boolean()),
+});
+
+type SavedVotes = z.infer<typeof savedVotes>;
+
+const savedLectureSchema = z.object({
+  leftAt: z.number(),
+  began: z.number(),
+  course: z.nullable(z.object({ began: z.number(), minute: z.number() })),
+  /** Missing in lectures that were saved before model version 8. */
+  followedLecture: z.nullish(z.string()),
+  choiceOrder: z.optional(z.literal(CHOICE_ORDER)),
+  votes: z.record(z.string(), savedVotes),
+  turns: z.optional(z.record(z.string(), turn)),
+  place: z.nullable(place),
+});
+
+export type SavedLecture = z.infer<typeof savedLectureSchema>;
+
+/** Numbers of hands from JSON, which has `null` instead of undefined. */
+function read(hands: readonly (number | null)[]): VoteCounts {
+  return hands.map((some) => some ?? undefined);
+}
+
+function capturePosition(state: ViewState, realNow: number) {
+  const { presenting } = state;
+  const within = selectLessonProgress(state) && state.lesson?.within;
+  // A reload during a side run resumes the parent lesson.
+  const [lesson, progress] =
+    within === undefined ? [state.lesson, selectLessonProgress(state)] : [within.lesson, within.left];
+  if (lesson === undefined || progress === undefined) return null;
+  // A link can hold another version of a built-in lesson, and the guesses belong to that version.
+  const builtIn = loadBuiltInLesson(lesson.name);
+  const isBuiltIn = !("problem" in builtIn) && deepEqual(builtIn.chapter.scenes, progress.chapter.scenes);
+  return {
+    name: lesson.name,
+    seed: lesson.inputs.config.seed,
+    text: isBuiltIn ? null : serializeRunDocument(serializeLesson(lesson, progress.chapter)),
+    at: progress.at,
+    step: progress.step,
+    guesses: progress.guesses,
+    began: presenting?.chapter?.began ?? realNow,
+  };
+}
+
+/** `realNow` is the wall-clock time in epoch milliseconds. */
+export function serializeLecture(state: ViewState, presenting: Lecture, realNow: number): string {
+  const { began, course = null, votes } = presenting;
+  const turns = Object.fromEntries(
+    Object.entries(presenting.turns ?? {}).map(([id, { presses, isRevealed }]) => [id, { presses, isRevealed }]),
+  );
+  const { followedLecture = null } = state;
+  return JSON.stringify({
+    leftAt: realNow,
+    began,
+    course,
+    followedLecture,
+    choiceOrder: CHOICE_ORDER,
+    votes,
+    turns,
+    place: capturePosition(state, realNow),
+  });
+}
+
+function upgradeVotes(question: string, votes: SavedVotes): SavedVotes {
+  const length = REVERSED_QUESTIONS.get(question);
+  if (length === undefined) return votes;
+  const moveHands = (hands: SavedVotes["first"]) =>
+    Array.from({ length }, (_, at) => hands[upgradeChoice(question, at)] ?? null);
+  const moveVote = (vote: number | null) => (vote === null ? null : upgradeChoice(question, vote));
+  const phones: SavedVotes["phones"] = {};
+  for (const [tag, [first, second]] of Object.entries(votes.phones ?? {}))
+    phones[tag] = [moveVote(first), moveVote(second)];
+  return { ...votes, first: moveHands(votes.first), second: votes.second && moveHands(votes.second), phones };
+}
+
+function upgradeChoiceOrder(saved: SavedLecture): SavedLecture {
+  if (saved.choiceOrder === CHOICE_ORDER) return saved;
+  const { votes, place } = saved;
+  return {
+    ...saved,
+    choiceOrder: CHOICE_ORDER,
+    votes: Object.fromEntries(
+      Object.entries(votes).map(([question, cast]) => [question, upgradeVotes(question, cast)]),
+    ),
+    place: place && { ...place, guesses: upgradeGuesses(place.name, place.guesses) },
+  };
+}
+
+/** Returns undefined if the text is invalid, or was saved too long before `realNow` (epoch milliseconds). */
+export function parseSavedLecture(text: string | undefined, realNow: number): SavedLecture | undefined {
+  if (text === undefined) return undefined;
+  try {
+    const { success, data } = savedLectureSchema.safeParse(JSON.parse(text));
+    return success && realNow - data.leftAt < MAX_RESUME_AGE_MS ? upgradeChoiceOrder(data) : undefined;
+  } catch {
+    // The text is damaged, so the lecture starts from the beginning.
+    return undefined;
+  }
+}
+
+/** Returns the hand counts and phone votes by question. */
+export function restoreVotes({ votes }: SavedLecture): Readonly<Record<string, Votes>> {
+  const all = Object.entries(votes).map(([question, { first, second, talkingSince, phones, isExplained }]) => [
+    question,
+    {
+      first: read(first),
+      second: second == null ? undefined : read(second),
+      talkingSince: talkingSince ?? undefined,
+      phones,
+      isExplained,
+    },
+  ]);
+  return Object.fromEntries(all);
+}
+
+/** Before model version 8, only the introduction had a timetable. */
+export function getSavedLectureName({ followedLecture, course }: SavedLecture): string | undefined {
+  return followedLecture === undefined && course !== null ? "introduction" : (followedLecture ?? undefined);
+}
+
+/** Returns the exercises by id. */
+export function restoreExercises({ turns = {} }: SavedLecture): Lecture["turns"] {
+  return Object.fromEntries(Object.entries(turns).map(([id, taken]) => [id, { ...taken, outcomes: {} }]));
+}
+
+/** The lesson of a saved lecture, or the reason why it cannot be opened. */
+export function restoreLectureLesson({
+  name,
+  seed,
+  text,
+}: NonNullable<SavedLecture["place"]>): LoadedScenario | { readonly problem: string } {
+  if (text === null) return loadBuiltInLesson(name, seed);
+  const document = parseRunDocument(text);
+  if (!document.ok) return document;
+  return deserializeLesson(document.content, name) ?? { problem: `“${name}” is no longer a lesson.` };
+}
+
+/** Returns the id of the lecture that was open before a reload, or else the id in the URL. */
+export function getRequestedLectureId(): LectureId | undefined {
+  const asked = getHistoryLectureId() ?? new URLSearchParams(location.search).get("present") ?? "";
+  return isLectureId(asked) ? asked : undefined;
+}
+
+/** The saved state of the lecture for which this page was opened; undefined when there is none. */
+export function loadInterruptedLecture(): SavedLecture | undefined {
+  const id = getRequestedLectureId();
+  return id === undefined ? undefined : parseSavedLecture(loadLectureText(id), Date.now());
+}
+
+/** Does nothing if no lecture has been started, or while a lesson loads and so has no place to resume at. */
+export function autosaveLecture(state: ViewState): void {
+  const { presenting } = state;
+  if (presenting === undefined || isLessonLoading(state)) return;
+  const now = Date.now();
+  storeLecture(
+    presenting.lecture,
+    serializeLecture(state, presenting, now),
+    (text) => parseSavedLecture(text, now) === undefined,
+  );
+}

@@ -1,0 +1,199 @@
+/** Hooks for a presentation: sizes of text, keys, and the connection to the lecturer's window. */
+import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { canShowStorefront, openSearch } from "../../../controllers/storefront.ts";
+import { performStoryAction } from "../../../controllers/storyActions.ts";
+import type { StoryButton } from "../../../narration/selectStory.ts";
+import { setHistoryLectureId } from "../../../storage/lectureStorage.ts";
+import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { ACTIONS } from "../../shared/actions/actions.ts";
+import { closeTopmostLayer, stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
+import { togglePresentation } from "../../shared/actions/fullscreen.ts";
+import { performAction } from "../../shared/actions/performAction.ts";
+import { type AppServices, useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { syncLessonWithRun } from "../lessons/lessonPlayback.ts";
+import { handleSandboxKey, playOnFirstCommand } from "../lessons/sandbox.ts";
+import { useLessonLayout } from "../lessons/sceneView.ts";
+import { hostClassSession } from "./hostClassSession.ts";
+import { buildLectureView } from "./lectureView.ts";
+import { leaveFullscreen, onFullscreenExit, openLecturerWindow, startPresenting } from "./presentationLifecycle.ts";
+import { handleLecturerRequest, handlePresenterInput, toggleSecondVote } from "./presenterActions.ts";
+import { installPresenterKeys } from "./presenterKeys.ts";
+import { autosaveLecture } from "./savedLecture.ts";
+import { startLectureClocks } from "./timetable.ts";
+import { keepScreenOn } from "./wakeLock.ts";
+import {
+  connectToLecturerWindow,
+  type LecturerWindowMessage,
+  type LectureView,
+  type ProjectorMessage,
+  type WindowChannel,
+} from "./windowChannel.ts";
+import { handleKeyWithoutLesson } from "./withoutLesson.ts";
+
+/** The lower limit of `--unit`, which scales with the viewport and is 24px at 1920×1080. */
+const MIN_FONT_SIZE_PX = 15;
+
+/** The stage's font size at normal scale. */
+const STAGE_FONT_SIZE_PX = 13;
+
+/** Actions of the page whose keys also work during a presentation. */
+const ALLOWED_ACTIONS = ACTIONS.filter((action) => action.whenPresenting === "keepsKey");
+
+/** Adapts the sizes of text to the size of the window. */
+function setSizes(): void {
+  const { style } = document.documentElement;
+  const unit = Math.max(MIN_FONT_SIZE_PX, Math.min(innerWidth / 80, innerHeight / 45));
+  style.setProperty("--unit", `${unit}px`);
+  style.setProperty("--grow", String(unit / STAGE_FONT_SIZE_PX));
+}
+
+/** Adapts the page to a projector. Afterwards, theme, sizes and focus are restored. */
+export function useProjector(): void {
+  const { store } = useServices();
+  useLayoutEffect(() => {
+    const { documentElement: root, activeElement } = document;
+    const { theme } = store.getState();
+    // A replica or button that had the focus would take the keys of the lecture.
+    if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.blur();
+    setSizes();
+    root.dataset.presenter = "";
+    // Dark pages are hard to read on a projector, so use the dark theme only if the user chose it explicitly.
+    if (theme === "system") store.setState({ theme: "light" });
+    window.addEventListener("resize", setSizes);
+    return () => {
+      window.removeEventListener("resize", setSizes);
+      delete root.dataset.presenter;
+      root.style.removeProperty("--unit");
+      root.style.removeProperty("--grow");
+      store.setState({ theme });
+      if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.focus();
+    };
+  }, [store]);
+}
+
+/** True when a search opens the window of a shop. The search panel, which opens otherwise, is hidden here. */
+function canSearch(state: ViewState): boolean {
+  return canShowStorefront(state) && selectLessonProgress(state) === undefined;
+}
+
+function onOtherKey(services: AppServices, key: string): boolean {
+  const { lecture, isBlack = false, classSession } = services.store.getState().presenting ?? {};
+  const kept = ALLOWED_ACTIONS.find((action) => action.key === key);
+  // Panels are invisible behind a black screen, so there Escape ends the presentation instead of closing one.
+  if (key === "Escape" && !isBlack && classSession?.showsCode === true) handlePresenterInput(services, "code");
+  else if (key === "Escape") (isBlack ? stopPresenting : closeTopmostLayer)(services);
+  else if (key === "f") togglePresentation(services);
+  else if (key === "l" && lecture !== undefined) void openLecturerWindow(lecture);
+  // Ignore other keys while the QR code hides their effect.
+  else if (classSession?.showsCode === true) return key.length === 1;
+  else if (key === "v") toggleSecondVote(services);
+  else if (handleSandboxKey(services, key) || handleKeyWithoutLesson(services, key)) return true;
+  // During a lesson, shop windows open automatically together with the answers.
+  else if (key === "/" && canSearch(services.store.getState())) void openSearch(services);
+  else if (kept !== undefined) void performAction(kept, services);
+  // All other keys are ignored, because the panels that they would open are hidden.
+  return key.length === 1 || key === "Escape";
+}
+
+function useKeys(step: StoryButton | undefined): void {
+  const services = useServices();
+  const onEnter = useEffectEvent(() => {
+    if (step === undefined || services.store.getState().presenting?.classSession?.showsCode === true) return false;
+    void performStoryAction(services, step.action);
+    return true;
+  });
+  useEffect(() => {
+    const stopKeys = installPresenterKeys({
+      isBlack: () => services.store.getState().presenting?.isBlack === true,
+      onPress: (pressed) => handlePresenterInput(services, pressed),
+      hasSingleKeys: () => services.store.getState().singleKeys,
+      onEnter,
+      onKey: (key) => onOtherKey(services, key),
+    });
+    const stopScreen = onFullscreenExit(() => stopPresenting(services));
+    return () => {
+      stopKeys();
+      stopScreen();
+      // A puzzle or a diagram's story may take over the presentation, which leaving full screen would end.
+      if (!services.store.getState().presents) void leaveFullscreen();
+    };
+  }, [services]);
+}
+
+/** Sends every change to the lecturer's window, and executes the messages from there. */
+function useLecturerChannel(lecture: LectureView | undefined): void {
+  const services = useServices();
+  const id = useView(({ presenting }) => presenting?.lecture);
+  const line = useRef<WindowChannel<ProjectorMessage>>(undefined);
+  const show = useEffectEvent(() => lecture && line.current?.say({ kind: "shows", lecture }));
+  const hear = useEffectEvent((request: LecturerWindowMessage) =>
+    request.kind === "hello" ? show() : handleLecturerRequest(services, request, lecture?.question ?? ""),
+  );
+  useEffect(() => {
+    if (lecture !== undefined) show();
+  }, [lecture]);
+  useEffect(() => {
+    if (id === undefined) return undefined;
+    const opened = connectToLecturerWindow(id, hear);
+    const leave = () => opened.say({ kind: "closed" });
+    line.current = opened;
+    show();
+    window.addEventListener("pagehide", leave);
+    return () => {
+      window.removeEventListener("pagehide", leave);
+      leave();
+      opened.close();
+      line.current = undefined;
+    };
+  }, [id]);
+}
+
+/** Saves the lecture as it changes, so that it resumes after a reload. */
+function useLectureAutosave(): void {
+  const { store } = useServices();
+  const id = useView(({ presenting }) => presenting?.lecture);
+  useEffect(() => {
+    if (id === undefined) return undefined;
+    setHistoryLectureId(id);
+    autosaveLecture(store.getState());
+    const stop = store.subscribe((now, before) => {
+      if (now.presenting !== before.presenting || now.course !== before.course) autosaveLecture(now);
+    });
+    return () => {
+      stop();
+      setHistoryLectureId(undefined);
+    };
+  }, [store, id]);
+}
+
+/**
+ * Runs a presentation while mounted, and returns its view model. Enter performs `step`, the story's suggested action.
+ */
+export function usePresentation(step: StoryButton | undefined): LectureView | undefined {
+  const services = useServices();
+  const chapter = useView((state) => selectLessonProgress(state)?.chapter);
+  useProjector();
+  useLessonLayout();
+  useKeys(step);
+  useEffect(keepScreenOn, []);
+  useEffect(() => void notifyOnError(services, () => startPresenting(services)), [services]);
+  useEffect(() => (chapter === undefined ? undefined : syncLessonWithRun(services)), [services, chapter]);
+  const isFree = useView(isExploringLesson);
+  useEffect(() => (isFree ? playOnFirstCommand(services) : undefined), [services, isFree]);
+  const { store } = services;
+  const isBegun = useView(({ presenting }) => presenting !== undefined);
+  const isLoading = useView(isLessonLoading);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: its clock restarts with each chapter
+  useEffect(
+    () => store.setState((state) => ({ presenting: startLectureClocks(state, Date.now()) })),
+    [store, chapter, isBegun, isLoading],
+  );
+  useLectureAutosave();
+  useEffect(() => (isBegun ? hostClassSession(services) : undefined), [services, isBegun]);
+  const lecture = useEqualView(buildLectureView);
+  useLecturerChannel(lecture);
+  return lecture;
+}

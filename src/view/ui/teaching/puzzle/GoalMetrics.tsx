@@ -1,0 +1,55 @@
+/** Shows a puzzle's goal metrics at the playhead. The final outcome is known in advance, but is never shown early. */
+import { Check, X } from "lucide-react";
+import { useState } from "react";
+import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/puzzle.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { formatGoalMetric, type GoalMetric, getGoalReadingAt } from "./puzzleText.ts";
+
+function GoalRow({ figure, isOver }: { readonly figure: GoalMetric; readonly isOver: boolean }) {
+  const { value, label, wanted, isMet, isLoss, share } = figure;
+  const isMissed = isOver && !isMet;
+  return (
+    <li className="puzzle-figure" data-missed={isMissed ? "" : undefined}>
+      <strong className={`puzzle-value bold digits unbroken ${isLoss ? "lost" : "ink"}`}>{value}</strong>{" "}
+      <span className="puzzle-label">
+        <span className="strong ink block">{label}</span>{" "}
+        <span className="quiet">
+          goal: <span className="unbroken">{wanted}</span>
+        </span>
+      </span>
+      <span className="puzzle-sign rows centre">
+        {isMet ? <Check aria-hidden="true" /> : null}
+        {isMissed ? <X aria-hidden="true" /> : null}
+        <span className="only-read">{`, ${isMet ? "met" : "not met"}${isOver ? "" : " so far"}`}</span>
+      </span>
+      {share === undefined ? null : <span className="puzzle-meter" style={{ scale: `${share} 1` }} />}
+    </li>
+  );
+}
+
+interface GoalProps {
+  readonly puzzle: Puzzle;
+  readonly outcome: PuzzleOutcome | undefined;
+}
+
+/** Keeps the previous values while a new outcome is being computed. */
+export function GoalMetrics({ puzzle, outcome }: GoalProps) {
+  const fresh = useView(({ virtualNow }) => outcome && getGoalReadingAt(outcome, virtualNow));
+  const [last, setLast] = useState(fresh);
+  if (outcome !== undefined && fresh !== last) setLast(fresh);
+  const isPast = useView(({ virtualNow }) => last !== undefined && last.at <= virtualNow);
+  const reading = isPast ? last : undefined;
+  const isOver = reading?.at === puzzle.until;
+  return (
+    <ul
+      className="puzzle-goal rows gap-1"
+      aria-label="Goal"
+      data-count={puzzle.goal.length}
+      data-solved={isOver && outcome?.isSolved ? "" : undefined}
+    >
+      {puzzle.goal.map((requirement, place) => (
+        <GoalRow key={place} figure={formatGoalMetric(puzzle, requirement, reading?.values[place])} isOver={isOver} />
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,58 @@
+/** Lists the moves made and remaining in a puzzle, with a button that takes back the last one. */
+
+import { Undo2 } from "lucide-react";
+import { isOverloadPuzzle } from "../../../../model/protocol/puzzle.ts";
+import type { PuzzleMove } from "../../../../model/protocol/puzzleMoves.ts";
+import type { LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
+import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { takeBackMove } from "./attempts.ts";
+import { describePuzzleMove } from "./puzzleText.ts";
+
+const MOVE_HINT = "Your move: click a replica, drag across links to partition them, or change the mode or a setting.";
+const SHARDED_MOVE_HINT = "Your move: click a machine or zone, partition the network, or change the replication mode.";
+const OVERLOAD_MOVE_HINT = "Your move: turn on one of the remedies below, or change a setting.";
+
+interface MovesProps {
+  readonly lesson: LoadedPuzzle;
+  readonly moves: readonly PuzzleMove[];
+  /** True at the end of the run, where no move can be made. */
+  readonly isOver: boolean;
+}
+
+export function MoveList({ lesson, moves, isOver }: MovesProps) {
+  const services = useServices();
+  const presents = useView((state) => state.presents);
+  const hint = isOverloadPuzzle(lesson.puzzle) ? OVERLOAD_MOVE_HINT : MOVE_HINT;
+  const how = useView(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
+  const { puzzle } = lesson;
+  const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, place) => place + 1);
+  if (numbers.length === 0) return null;
+  return (
+    <ol className="puzzle-moves rows gap-1" aria-label="Moves">
+      {numbers.map((number) => {
+        const move = moves[number - 1];
+        const free = number === moves.length + 1 && !presents ? how : `Move ${number} of ${puzzle.moves}`;
+        return (
+          <li key={number} className="puzzle-move row target" data-made={move && ""}>
+            <span className="puzzle-number rows centre fixed bold" aria-hidden="true">
+              {number}
+            </span>
+            <span className={move === undefined ? "grow quiet" : "grow strong ink"}>
+              {move === undefined ? free : describePuzzleMove(move, puzzle, services.store.getState())}
+            </span>
+            {number === moves.length ? (
+              <IconButton
+                className="fixed"
+                name="Undo this move"
+                title="Undo this move"
+                Icon={Undo2}
+                onClick={() => void takeBackMove(services, lesson, number - 1)}
+              />
+            ) : null}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,276 @@
+/** The puzzle panel beside the stage: the task, goal, moves and outcome. */
+
+import { X } from "lucide-react";
+import { useEffect, useMemo, useState } from "react";
+import { micros, toSeconds } from "../../../../base/units.ts";
+import { puzzleNames } from "../../../../data/puzzles/puzzles.ts";
+import { isOverloadPuzzle } from "../../../../model/protocol/puzzle.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { leaveLessons, startLesson } from "../../../controllers/runLifecycle.ts";
+import { seekTo } from "../../../controllers/seek.ts";
+import { saveSolvedPuzzle } from "../../../storage/solvedPuzzles.ts";
+import { withViews } from "../../../store/openViews.ts";
+import { isLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
+import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
+import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { getPageUrl } from "../../shared/browser/pageUrl.ts";
+import { focusNarration } from "../../shared/browser/useFocusRecovery.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { LinkField } from "../../shared/controls/LinkField.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
+import { CureButtons } from "../cures/CureButtons.tsx";
+import { LessonPanel } from "../lessons/LessonPanel.tsx";
+import { PresentButton } from "../lessons/PresentButton.tsx";
+import { useLessonLayout } from "../lessons/sceneView.ts";
+import { ProjectorMode } from "../presenter/ProjectorMode.ts";
+import { type PuzzleAttempt, watchPuzzleAttempts } from "./attempts.ts";
+import { explainPuzzleFailure } from "./explainFailure.ts";
+import { GoalMetrics } from "./GoalMetrics.tsx";
+import { MoveList } from "./MoveList.tsx";
+import { buildPuzzleLink, isBuiltInPuzzle, loadBuiltInPuzzle } from "./puzzleLoading.ts";
+import {
+  describeMissedGoals,
+  describePuzzleMove,
+  formatMoveCount,
+  getPuzzleStage,
+  type PuzzleStage,
+} from "./puzzleText.ts";
+import { usePuzzleKeys } from "./usePuzzlePage.ts";
+import "./puzzle.css";
+
+interface AttemptProps {
+  readonly lesson: LoadedPuzzle;
+  /** The index among the built-in puzzles, or -1 for a custom puzzle. */
+  readonly place: number;
+  readonly tried: PuzzleAttempt;
+  readonly stage: PuzzleStage;
+}
+
+/** The time until the goal is judged, as a bar that runs out. */
+function TimeLeft({ lesson: { puzzle } }: AttemptProps) {
+  const whole = puzzle.until - puzzle.from;
+  const left = useView(({ virtualNow }) => Math.min(whole, Math.max(0, puzzle.until - virtualNow)));
+  return (
+    <p className="row quiet digits unbroken">
+      <span className="puzzle-time grow" aria-hidden="true">
+        <span className="puzzle-meter" style={{ scale: `${left / whole} 1` }} />
+      </span>
+      {Math.ceil(toSeconds(micros(left)))} s left
+    </p>
+  );
+}
+
+function PuzzleHeader({ lesson, place, stage }: AttemptProps) {
+  const services = useServices();
+  const presents = useView((state) => state.presents);
+  const name = place < 0 ? "Puzzle" : `Puzzle ${place + 1} of ${puzzleNames.length}`;
+  const leave = presents ? "End the presentation" : "Leave the puzzle";
+  return (
+    <>
+      <p className="grow narrow strong quiet one-line">
+        {stage === "solved" || stage === "missed" ? lesson.title : name}
+      </p>
+      <PresentButton />
+      {isEmbedded() ? null : (
+        <IconButton
+          name={leave}
+          title={leave}
+          Icon={X}
+          onClick={() => void (presents ? stopPresenting : leaveLessons)(services)}
+        />
+      )}
+    </>
+  );
+}
+
+/** The task, or at the end the outcome with its reason. Screen readers announce each change. */
+function TaskOrOutcome({ lesson: { puzzle }, tried, stage }: AttemptProps) {
+  const ending = useView((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, tried, state) : ""));
+  const friend = puzzle.friend === undefined ? "" : ` Your friend needed ${formatMoveCount(puzzle.friend)}.`;
+  const [title, more] =
+    stage === "solved"
+      ? [`Solved in ${formatMoveCount(tried.moves.length)}.`, puzzle.why + friend]
+      : stage === "missed"
+        ? ["Not yet.", ending]
+        : [puzzle.task, puzzle.situation + friend];
+  return (
+    <div className="rows" role="status">
+      <h2 className="lesson-title bold balanced">{title}</h2>
+      <p className="puzzle-more quiet">{more}</p>
+      {stage === "missed" && tried.outcome ? (
+        <p className="only-read">{describeMissedGoals(puzzle, tried.outcome)}</p>
+      ) : null}
+    </div>
+  );
+}
+
+/** The last move, the moves that are left, and whether the run continues, for screen readers. */
+function MoveAnnouncement({ lesson: { puzzle }, tried: { moves }, stage }: AttemptProps) {
+  const { store } = useServices();
+  const [last, left] = [moves.at(-1), puzzle.moves - moves.length];
+  const made = last === undefined ? "" : `${describePuzzleMove(last, puzzle, store.getState())}. `;
+  const waiting = `${made}You have ${formatMoveCount(Math.max(0, left))} left. The run is paused.`;
+  return (
+    <p className="only-read" role="status">
+      {stage === "waiting" ? waiting : stage === "running" ? "The run continues." : ""}
+    </p>
+  );
+}
+
+/** Returns the label and handler of the main button. */
+function getPrimaryAction(
+  services: AppServices,
+  { lesson, place, stage }: AttemptProps,
+): readonly [say: string, go: () => unknown] {
+  const { session, store } = services;
+  if (stage === "waiting") return ["Let it run", () => session.play()];
+  if (stage === "running" || stage === "judged")
+    return ["Skip to the end", () => seekTo(services, lesson.puzzle.until)];
+  if (stage === "missed") return ["Try again", () => startLesson(services, lesson)];
+  if (place < 0 || isEmbedded()) return ["Find another way", () => startLesson(services, lesson)];
+  const next = loadBuiltInPuzzle(puzzleNames[place + 1] ?? "");
+  if (next === undefined) return ["All puzzles", () => store.getState().openDialog({ kind: "lessons" })];
+  return ["Next puzzle", () => startLesson(services, next)];
+}
+
+interface PuzzleControlsProps extends AttemptProps {
+  /** How many times the user has asked for a hint. The hints repeat after the last one. */
+  readonly hints: number;
+  readonly onHint: () => void;
+}
+
+function PuzzleControls({ hints, onHint, ...played }: PuzzleControlsProps) {
+  const services = useServices();
+  const { lesson, place, tried, stage } = played;
+  const { openDialog, setPanel, showPicture } = services.store.getState();
+  const isCluster = useView(({ sharded }) => sharded === undefined);
+  const [say, go] = getPrimaryAction(services, played);
+  const isPhone = useMediaQuery(PHONE_VIEWPORT);
+  const goOn = () => {
+    // On a phone, the side panel hides the goal.
+    if (isPhone) services.store.setState({ sheetOpen: false });
+    void notifyOnError(services, go);
+  };
+  usePuzzleKeys(goOn);
+  // The embedded app has no panels.
+  const canMove = stage === "waiting" && !isEmbedded();
+  const isOverload = isOverloadPuzzle(lesson.puzzle);
+  const showsLoad = useView(({ picture }) => picture === "load");
+  const allHints = lesson.puzzle.hints.length;
+  const hasOtherHint = allHints > Math.min(hints, 1);
+  const ways: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [
+    [hints === 0 ? "Hint" : `Hint ${(hints % allHints) + 1}`, hasOtherHint && stage !== "solved", onHint],
+    ["Show queues", isOverload && !showsLoad, () => showPicture("load")],
+    ["Partition…", canMove && !isOverload, () => openDialog({ kind: "partition" })],
+    ["Settings", canMove && isCluster, () => setPanel("settings")],
+    ["Find another way", stage === "solved" && place >= 0 && !isEmbedded(), () => startLesson(services, lesson)],
+  ];
+  // Do not highlight the button until there is a move to try.
+  const isMain = stage === "waiting" ? tried.moves.length > 0 : stage === "solved" || stage === "missed";
+  return (
+    <div className="puzzle-act row wrap">
+      <Button className="large lesson-next" kind={isMain ? "main" : undefined} onClick={goOn}>
+        {say}{" "}
+        <span aria-hidden="true">
+          <kbd>↵</kbd>
+        </span>
+      </Button>
+      {ways.map(([name, isOpen, press], at) =>
+        isOpen ? (
+          <LinkButton key={at} isTarget onPress={press}>
+            {name}
+          </LinkButton>
+        ) : null,
+      )}
+    </div>
+  );
+}
+
+function Hint({ hint }: { readonly hint: string | undefined }) {
+  return (
+    <div aria-live="polite">
+      {hint === undefined ? null : (
+        <p key={hint} className="puzzle-hint ink" ref={bringIntoView}>
+          {hint}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
+}
+
+function FriendLink({ lesson, tried: { moves } }: AttemptProps) {
+  const address = useMemo(() => getPageUrl() + buildPuzzleLink(lesson, moves.length), [lesson, moves.length]);
+  const note = `The link opens the unsolved puzzle and shows that you needed ${formatMoveCount(moves.length)}.`;
+  return <LinkField address={address} label="Link for a friend" note={note} isMain={false} />;
+}
+
+function OpenPuzzle({ lesson }: Pick<AttemptProps, "lesson">) {
+  const services = useServices();
+  const { name, puzzle } = lesson;
+  const [tried, setTried] = useState<PuzzleAttempt>({ moves: [] });
+  const [hints, setHints] = useState(0);
+  const place = useMemo(() => (isBuiltInPuzzle(lesson) ? puzzleNames.indexOf(lesson.name) : -1), [lesson]);
+  const stage = useView((state) => getPuzzleStage(puzzle, tried, state));
+  const presents = useView((state) => state.presents);
+  const { length: moves } = tried.moves;
+  const isOver = stage === "solved" || stage === "missed";
+  useEffect(() => watchPuzzleAttempts(services, lesson, setTried), [services, lesson]);
+  useEffect(() => {
+    if (stage === "solved" && place >= 0) saveSolvedPuzzle(name, moves);
+  }, [stage, place, name, moves]);
+  // Focus a new puzzle, except in an iframe, where that would steal the focus from the host page.
+  useEffect(() => {
+    if (!isEmbedded() && document.activeElement?.closest("[role=dialog]") === null) focusNarration();
+  }, []);
+  const played = { lesson, place, tried, stage };
+  const told = (
+    <>
+      <TaskOrOutcome {...played} />
+      <GoalMetrics puzzle={puzzle} outcome={tried.outcome} />
+      {isOver ? null : <TimeLeft {...played} />}
+      <MoveList lesson={lesson} moves={tried.moves} isOver={isOver} />
+      {stage === "solved" ? null : (
+        <Hint hint={hints === 0 ? undefined : puzzle.hints[(hints - 1) % puzzle.hints.length]} />
+      )}
+      {stage === "solved" && !presents ? <FriendLink {...played} /> : null}
+      <MoveAnnouncement {...played} />
+    </>
+  );
+  return (
+    <LessonPanel name="Puzzle" place={String(isOver)} head={<PuzzleHeader {...played} />} told={told}>
+      {isOverloadPuzzle(puzzle) && !isOver && moves < puzzle.moves ? <CureButtons isCompact /> : null}
+      <PuzzleControls {...played} hints={hints} onHint={() => setHints(hints + 1)} />
+    </LessonPanel>
+  );
+}
+
+export default function PuzzlePanel() {
+  const lesson = useView((state) => state.lesson);
+  const presents = useView((state) => state.presents);
+  useLessonLayout();
+  const { store } = useServices();
+  const puzzle = lesson?.puzzle;
+  useEffect(() => {
+    const { picture, showPicture } = store.getState();
+    if (puzzle === undefined) return;
+    if (isOverloadPuzzle(puzzle)) store.setState(withViews(["load"]));
+    else if (picture === "load") showPicture("stage");
+  }, [store, puzzle]);
+  useRootAttribute("puzzle", "");
+  if (!isLoadedPuzzle(lesson)) return null;
+  return (
+    <>
+      {presents ? <ProjectorMode /> : null}
+      <OpenPuzzle key={`${lesson.name} ${lesson.title}`} lesson={lesson} />
+    </>
+  );
+}

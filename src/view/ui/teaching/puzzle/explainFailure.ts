@@ -1,0 +1,159 @@
+/** Explains why a puzzle attempt failed, in terms of the goal metric that it missed. */
+
+import { plural } from "../../../../base/formatText.ts";
+import { nameOf } from "../../../../base/ids.ts";
+import { toSeconds } from "../../../../base/units.ts";
+import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
+import { replicasToAcknowledge } from "../../../../model/protocol/effectiveConfig.ts";
+import type { Puzzle } from "../../../../model/protocol/puzzle.ts";
+import { keepsWritesOnFailover } from "../../../../model/protocol/quorumRules.ts";
+import { meetsRequirement, type Requirement } from "../../../../model/protocol/requirement.ts";
+import {
+  assessClusterHealth,
+  type ClusterHealth,
+  canAcknowledgeWrites,
+  countAvailableAcks,
+  isReachableByClient,
+} from "../../../narration/clusterHealth.ts";
+import { selectStory } from "../../../narration/selectStory.ts";
+import { selectShardedStory } from "../../../narration/shardedStories.ts";
+import { acknowledgesAtOnce, formatReplicaNames } from "../../../narration/storyPhrases.ts";
+import type { ReplicaSummary } from "../../../store/runState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import type { PuzzleAttempt } from "./attempts.ts";
+
+/** The cluster at the end of an attempt, and the final value of the missed metric. */
+interface FinalState {
+  readonly health: ClusterHealth;
+  /** The leader at the start of the puzzle. */
+  readonly first: ReplicaSummary | undefined;
+  readonly reading: number;
+}
+
+function explainNoSplitBrain({ health: { leaders }, first }: FinalState): string {
+  if (leaders.length > 1)
+    return `${formatReplicaNames(leaders)} are acting as leaders, but have not overlapped for long enough.`;
+  if (leaders.length === 0) return "There is no leader now.";
+  const who = formatReplicaNames(leaders);
+  if (first === undefined || leaders[0]?.replicaId === first.replicaId) return `${who} is still the only leader.`;
+  const before = nameOf(first.replicaId);
+  return first.alive
+    ? `${who} took over, but ${before} stepped down, so there is only one leader.`
+    : `${who} took over, but ${before} is down. A dead replica does not count as a leader.`;
+}
+
+function explainStillAvailable({ health }: FinalState): string {
+  const saver = health.leaders.find(
+    (leader) => canAcknowledgeWrites(health, leader) && isReachableByClient(health, leader),
+  );
+  if (saver === undefined) return "Writes stopped, but not for long enough.";
+  return `${nameOf(saver.replicaId)} is leader and can store writes on ${plural(countAvailableAcks(health, saver), "replica")}, which is enough.`;
+}
+
+/** Explains why no acknowledged write was lost. Empty if there is no clear reason. */
+function explainNoLoss({ health, first }: FinalState): string {
+  const { config } = health;
+  if (keepsWritesOnFailover(config))
+    return `Each write waits for ${plural(replicasToAcknowledge(config), "replica")}, which is a majority.`;
+  if (first === undefined) return "";
+  const who = nameOf(first.replicaId);
+  if (!first.alive) return `${who} is down, so it cannot acknowledge writes.`;
+  return isReachableByClient(health, first)
+    ? ""
+    : `${who} is isolated from the clients, so it has no writes to acknowledge.`;
+}
+
+function explainTooFewLosses(ending: FinalState): string {
+  if (ending.reading > 0) return "Some acknowledged writes were lost, but not enough.";
+  const [leader] = ending.health.leaders;
+  const holds =
+    leader === undefined
+      ? "Nothing was lost."
+      : `${nameOf(leader.replicaId)} is leader and has every acknowledged write.`;
+  return `${holds} ${explainNoLoss(ending)}`.trim();
+}
+
+function explainTooManyLosses({ health: { leaders }, reading }: FinalState): string | undefined {
+  const [leader] = leaders;
+  if (leader === undefined) return undefined;
+  return `${nameOf(leader.replicaId)} is now leader and is missing ${plural(reading, "acknowledged write")}. The leader’s log wins.`;
+}
+
+function explainLowGoodput({ health: { config }, reading }: FinalState): string {
+  if (config.readPolicy === "leader" || config.readPolicy === "linearizable")
+    return "Too few searches were answered in time. The leader gets every search, and the followers get none.";
+  if (reading > 0 && config.queueTimeout)
+    return "Some searches were answered in time during the last ten seconds, but not enough.";
+  const cause = config.queueTimeout
+    ? "The queue timeout must leave enough time to answer."
+    : "Replicas still process every queued search, even if its client has given up.";
+  return `${reading > 0 ? "Too few searches were" : "No search was"} answered in time during the last ten seconds. ${cause}`;
+}
+
+/** Explanations for a leader-based cluster, by metric and by whether it was too low or too high. */
+const CAUSES: ReadonlyMap<string, (ending: FinalState) => string | undefined> = new Map([
+  ["twoLeadersSeconds low", explainNoSplitBrain],
+  ["unavailableSeconds low", explainStillAvailable],
+  ["load.goodput low", explainLowGoodput],
+  ["writes.lost low", explainTooFewLosses],
+  ["writes.lost high", explainTooManyLosses],
+  ["reads.unanswered high", () => "Some searches timed out before any replica answered."],
+]);
+
+function explainSearch(wanted: string, { searches }: ViewState): string | undefined {
+  const search = searches.at(-1);
+  if (search === undefined) return undefined;
+  if (search.answeredBy === undefined) return "The search got no response.";
+  const server = nameOf(search.answeredBy);
+  if (server !== wanted) return `${server} answered the search instead of ${wanted}.`;
+  return search.missing.length > 0 ? undefined : `${server} answered the search before the write was acknowledged.`;
+}
+
+/** Returns undefined if there is no more specific explanation than the run's story. */
+function explainRequirement(
+  missed: Requirement,
+  reading: number,
+  { from }: Puzzle,
+  state: ViewState,
+): string | undefined {
+  const { sharded, verdicts, config, replicas, lanes } = state;
+  if ("verdict" in missed) return verdicts.find(({ name }) => name === missed.verdict)?.message || undefined;
+  const [, wanted] = /(r\d+)\.ownWritesFound$/.exec(missed.figure) ?? [];
+  if (wanted !== undefined) return explainSearch(wanted, state);
+  if (config === undefined || !electsLeader(config.cluster)) return undefined;
+  const { cluster } = config;
+  const miss = `${missed.figure} ${reading < (missed.least ?? reading) ? "low" : "high"}`;
+  if (sharded === undefined) {
+    const led = lanes.leaderships.findLast((leadership) => leadership.from < from);
+    const first = replicas.find(({ replicaId }) => replicaId === led?.replicaId);
+    return CAUSES.get(miss)?.({ health: assessClusterHealth(state, cluster), first, reading });
+  }
+  if (miss === "writes.lost high") {
+    const early = acknowledgesAtOnce(cluster) ? " Its leaders do not wait for followers." : "";
+    return `The cluster lost acknowledged writes.${early}`;
+  }
+  const waitsForAll = miss === "writes.acknowledged low" && cluster.mode === "synchronous";
+  const isShort =
+    !cluster.synchronousDegrades && sharded.shards.some((shard) => shard.copies.some(({ alive }) => !alive));
+  return waitsForAll && isShort ? "Writes now wait for every replica, even those that are down." : undefined;
+}
+
+/** Returns a broken puzzle rule, or else a specific cause, or else the run's story. */
+export function explainPuzzleFailure(
+  puzzle: Puzzle,
+  { moves, outcome, failure }: PuzzleAttempt,
+  state: ViewState,
+): string {
+  if (outcome === undefined) return `Your attempt could not be checked: ${failure}`;
+  if (moves.length === 0 && state.lesson?.inputs.commands.length === 0) return "Nothing changes until you make a move.";
+  if (outcome.foul === undefined && outcome.lateBy !== undefined)
+    return `Right, but too slow. The cluster recovers, but needs about ${toSeconds(outcome.lateBy)} s more to reach the goal.`;
+  const causes = puzzle.goal.map((requirement, place) => {
+    const reading = outcome.readings.at(-1)?.values[place];
+    return meetsRequirement(requirement, reading)
+      ? undefined
+      : explainRequirement(requirement, reading ?? 0, puzzle, state);
+  });
+  const { sentence, reason } = selectShardedStory(state) ?? selectStory(state);
+  return outcome.foul ?? causes.find(Boolean) ?? `${sentence} ${reason}`;
+}

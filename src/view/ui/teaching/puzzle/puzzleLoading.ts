@@ -1,0 +1,68 @@
+/** Loads puzzles by name, from a file or from a link, and builds links to them. */
+
+import { linkFragment } from "../../../../data/link/link.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
+import { findPuzzleFile } from "../../../../data/puzzles/puzzles.ts";
+import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
+import { withoutSolution } from "../../../../data/scenarios/puzzleFile.ts";
+import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
+import { keepOnlyScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import { createLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
+import { toInitialRunContent } from "../lessons/lessonSerialization.ts";
+
+/** The query parameter that holds the number of moves the sender needed. */
+export const SOLVED_PARAM = "solved";
+
+/** Returns undefined for an unknown name. `seed` overrides the puzzle's seed. */
+export function loadBuiltInPuzzle(name: string, seed?: number): LoadedPuzzle | undefined {
+  const file = findPuzzleFile(name);
+  if (file === undefined) return undefined;
+  const checked = checkScenario(file);
+  const made = checked.ok ? compileScenario(checked.value, { seed }) : checked;
+  if (!made.ok) throw new Error(`The puzzle “${name}” cannot be opened: ${made.problem}`);
+  const { config, commands, puzzle, view } = made.value;
+  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  return puzzle && createLoadedPuzzle(name, withoutSolution(inputs, puzzle), puzzle, view.speed);
+}
+
+/** Adds the sender's move count from the URL, unless that count is impossible. */
+export function withFriendScore(lesson: LoadedPuzzle, said: string | null): LoadedPuzzle {
+  const friend = Number(said);
+  const isPossible = Number.isInteger(friend) && friend >= 1 && friend <= lesson.puzzle.moves;
+  return isPossible ? { ...lesson, puzzle: { ...lesson.puzzle, friend } } : lesson;
+}
+
+/** The puzzle of a link or a saved run; undefined if it has none. */
+export function deserializePuzzle({ puzzle, inputs, lesson = "link", speed }: RunContent): LoadedPuzzle | undefined {
+  return puzzle && createLoadedPuzzle(lesson, keepOnlyScripted(inputs), puzzle, speed);
+}
+
+/** True if both the name and the run match a built-in puzzle. */
+export function isBuiltInPuzzle({ name, inputs }: LoadedPuzzle): boolean {
+  const known = loadBuiltInPuzzle(name);
+  return known !== undefined && digestAcrossReleases(known.inputs) === digestAcrossReleases(inputs);
+}
+
+/** Ignores the options that are newer than puzzles, so that a puzzle saved by an earlier release still counts. */
+function digestAcrossReleases({ config, commands }: LoadedPuzzle["inputs"]): string {
+  const cluster = {
+    ...config.cluster,
+    recovery: undefined,
+    rollingRestart: undefined,
+    restartQuorum: undefined,
+    wipedLeader: undefined,
+  };
+  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
+  const shards = config.shards && { ...config.shards, onJoin: undefined };
+  return inputsDigest({ config: { ...config, cluster, workload, shards }, commands });
+}
+
+/** Returns the query or fragment that opens the puzzle unsolved, with the sender's move count if given. */
+export function buildPuzzleLink(lesson: LoadedPuzzle, moves?: number): string {
+  // The link format does not allow a move count of zero.
+  const friend = moves === 0 ? undefined : moves;
+  if (isBuiltInPuzzle(lesson))
+    return `?scenario=${lesson.name}${friend === undefined ? "" : `&${SOLVED_PARAM}=${friend}`}`;
+  return `#${linkFragment({ ...toInitialRunContent(lesson), puzzle: { ...lesson.puzzle, friend } })}`;
+}

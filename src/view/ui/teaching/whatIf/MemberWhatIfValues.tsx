@@ -1,0 +1,9 @@
+import type { Address } from "../../../../base/ids.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { DraggableNumber } from "./DraggableNumber.tsx";
+
+/** Shows the what-if values that belong beside one replica or client in a diagram. */
+export function MemberWhatIfValues({ member }: { readonly member: Address }) {
+  const numbers = useView(({ dragging }) => dragging?.drag.numbers);
+  return numbers?.map(({ name, look }, at) => (look === member ? <DraggableNumber key={name} at={at} isCopy /> : null));
+}

@@ -1,0 +1,31 @@
+/**
+ * After writes are lost, lets the user drag the write quorum to see whether waiting for more replicas would have
+ * helped.
+ */
+import { useEffect } from "react";
+import type { Micros } from "../../../../base/units.ts";
+import { createQuorumWhatIf } from "../../../controllers/quorumReplay.ts";
+import { startWhatIf } from "../../../controllers/whatIfPreviews.ts";
+import { countLostWrites } from "../../../store/lostWrites.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useRealRunView } from "./useRealRunView.ts";
+import { WhatIfPrompt } from "./WhatIfPrompt.tsx";
+
+interface StoryWhatIfProps {
+  /** The time of the partition or crash that caused the loss. */
+  readonly cause: Micros;
+  /** The fallback question, shown if no what-if value can be offered. */
+  readonly question: string | undefined;
+}
+
+export default function StoryWhatIf({ cause, question }: StoryWhatIfProps) {
+  const services = useServices();
+  const lost = useRealRunView((state) => (state.preview === undefined ? countLostWrites(state).total : undefined));
+  const isOffered = useView(({ dragging }) => dragging !== undefined);
+  // Renew the offer after each loss, because the previews end there. Never base an offer on a preview's own state.
+  useEffect(() => {
+    const offer = lost === undefined ? undefined : createQuorumWhatIf(services.store.getState(), cause);
+    return offer && startWhatIf(services, offer);
+  }, [services, cause, lost]);
+  return isOffered ? <WhatIfPrompt /> : <p className="steps-question strong balanced">{question}</p>;
+}

@@ -1,0 +1,35 @@
+import type { ReactNode } from "react";
+import { describeWhatIfResult } from "../../../controllers/whatIfHeadline.ts";
+import { selectActiveWhatIf } from "../../../store/whatIfState.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import "./whatIf.css";
+
+interface WhatIfAnswerProps {
+  /** `className`, `title` and `more` are the CSS classes of the children's wrapper, the answer and its detail line. */
+  readonly className?: string;
+  readonly title: string;
+  readonly more: string;
+  /** The text about the real run. */
+  readonly children: ReactNode;
+}
+
+/**
+ * Shows the what-if answer over its children. They keep their space, so that the dragged value stays under the pointer.
+ */
+export function WhatIfAnswer({ className, title, more, children }: WhatIfAnswerProps) {
+  const moved = useView(selectActiveWhatIf);
+  const words = moved && describeWhatIfResult(moved);
+  return (
+    <div className="what-if-words" data-moved={words === undefined ? undefined : ""}>
+      <div className={className}>{children}</div>
+      <div className="rows" aria-live="polite" aria-atomic="true">
+        {words === undefined ? null : (
+          <>
+            <h2 className={title}>{words.title}</h2>
+            <p className={more}>{words.more}</p>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+/** A what-if question with its draggable values. Once a value changes, the headline shows the answer. */
+import { splitWhatIfQuestion } from "../../../../data/scenarios/whatIfRuns.ts";
+import { updateWhatIf } from "../../../controllers/closePreview.ts";
+import { answerWhatIf, resetWhatIf, selectActiveWhatIf } from "../../../store/whatIfState.ts";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
+import { DraggableNumber } from "./DraggableNumber.tsx";
+
+/** Explains how to start or, after a change, links back to the real run. */
+function Hint({ isSeveral }: { readonly isSeveral: boolean }) {
+  const services = useServices();
+  const isMoved = useView((state) => selectActiveWhatIf(state) !== undefined);
+  const presents = useView((state) => state.presents);
+  const isSuggested = useView(({ dragging }) => dragging?.suggested !== undefined);
+  const toggle = (): void => updateWhatIf(services, isMoved ? resetWhatIf : answerWhatIf);
+  const keys = `Press < or >.${isSeveral ? " N switches numbers." : ""}`;
+  const hint = presents ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
+  return (
+    <p className="what-if-below small quiet">
+      {isMoved || isSuggested ? (
+        <LinkButton onPress={toggle}>{isMoved ? "Back to the original run" : "Show the answer"}</LinkButton>
+      ) : null}
+      {isMoved ? null : isSuggested ? " or drag the number." : hint}
+    </p>
+  );
+}
+
+const LEADING_PUNCTUATION = /^[?,.]/;
+
+/** Browsers may break a line after any control, so each number is kept together with the punctuation that follows it. */
+function QuestionPieces({ pieces }: { readonly pieces: readonly (string | number)[] }) {
+  return pieces.map((piece, at) =>
+    typeof piece === "string" ? (
+      piece.replace(LEADING_PUNCTUATION, "")
+    ) : (
+      <span key={piece} className="unbroken">
+        <DraggableNumber at={piece} />
+        {LEADING_PUNCTUATION.exec(String(pieces[at + 1]))?.[0]}
+      </span>
+    ),
+  );
+}
+
+export function WhatIfPrompt() {
+  const drag = useView(({ dragging }) => dragging?.drag);
+  // Tests and benchmarks wait for this attribute, which changes when a preview is shown.
+  useRootAttribute(
+    "preview",
+    useView(({ preview }) => preview),
+  );
+  useRootAttribute("whatIf", drag === undefined ? undefined : "");
+  if (drag === undefined) return null;
+  return (
+    <div className="what-if">
+      <p className="what-if-question strong">
+        <QuestionPieces pieces={splitWhatIfQuestion(drag)} />
+      </p>
+      <Hint isSeveral={drag.numbers.length > 1} />
+    </div>
+  );
+}

@@ -1,0 +1,13 @@
+import { useRef } from "react";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { useEqualView } from "../../shared/hooks/appContext.ts";
+
+/** Selects from the view state, but keeps the real run's last value while a what-if preview is shown. */
+export function useRealRunView<T>(selector: (state: ViewState) => T): T {
+  const cached = useRef<{ readonly told: T }>(undefined);
+  return useEqualView((state) => {
+    const isPreviewing = state.preview !== undefined || state.dragging?.before !== undefined;
+    if (!isPreviewing || cached.current === undefined) cached.current = { told: selector(state) };
+    return cached.current.told;
+  });
+}

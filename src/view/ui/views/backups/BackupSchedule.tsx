@@ -1,0 +1,52 @@
+/** Says whether backups continue, and lets the user start them in a run that has none to come. */
+import { type ReactElement, useEffect, useState } from "react";
+import { type Micros, seconds, toSeconds, ZERO } from "../../../../base/units.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { canStartBackups, describeBackupSchedule } from "../../../narration/backupStories.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+const INTERVAL = seconds(10);
+const KEPT_BACKUPS = 3;
+
+/** When the script takes its last backup; 0 if it takes none, and undefined until that is known. */
+function useLastScriptedBackup(): Micros | undefined {
+  const services = useServices();
+  const script = useView(({ runId, travelled }) => `${runId} ${travelled.scriptEnd}`);
+  const [found, setFound] = useState<{ readonly script: string; readonly at: Micros }>();
+  useEffect(() => {
+    void notifyOnError(services, async () => {
+      const { inputs } = await services.session.inputs();
+      const last = inputs.commands.findLast((timed) => timed.script && timed.command.kind === "backup");
+      setFound({ script, at: last?.at ?? ZERO });
+    });
+  }, [services, script]);
+  return found?.script === script ? found.at : undefined;
+}
+
+export function BackupSchedule({ overview }: { readonly overview: BackupOverview }): ReactElement | null {
+  const services = useServices();
+  const lastScriptedAt = useLastScriptedBackup();
+  if (lastScriptedAt === undefined) return null;
+  const { at, backups } = overview;
+  const isScripted = lastScriptedAt > at;
+  const text = describeBackupSchedule(overview, isScripted);
+  const start = (): Promise<boolean> =>
+    dispatchCommand(
+      services,
+      { kind: "backup", keep: Math.max(KEPT_BACKUPS, backups.length), interval: INTERVAL },
+      { resume: "always", isReal: true },
+    );
+  return (
+    <>
+      {text === undefined ? null : <p className="diagram-story-note quiet">{text}</p>}
+      {isScripted || !canStartBackups(overview) ? null : (
+        <Button kind={backups.length === 0 ? "main" : undefined} onClick={() => void start()}>
+          Back up now and every {toSeconds(INTERVAL)}&nbsp;s
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,95 @@
+/** The replicas' products, and the writes and backups. It shows why replication is not a backup. */
+
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { narrateBackups } from "../../../narration/backupStories.ts";
+import { DEFAULT_CATEGORY } from "../../../narration/restoreText.ts";
+import { hasDiagramStory } from "../../../store/diagramStory.ts";
+import { getSceneQuestion, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
+import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
+import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
+import { SandboxStory } from "../parts/diagramFrame/SandboxStory.ts";
+import { BackupStory, UnsupportedStory } from "./BackupStory.tsx";
+import { ProductCount, ProductMarks } from "./ProductsDetail.tsx";
+import { RestoreControls } from "./RestoreControls.tsx";
+import { RestoreReplicaButton } from "./RestoreReplicaButton.tsx";
+import { RestoreResult } from "./RestoreResult.tsx";
+import { WriteStrip } from "./WriteStrip.tsx";
+import "./backups.css";
+
+const NAME = "Backups";
+
+const askBackups = (session: ClusterSession) => session.ask("backups", DEFAULT_CATEGORY);
+
+function isQuestionOpen(state: ViewState): boolean {
+  const progress = selectLessonProgress(state);
+  if (progress === undefined || getSceneQuestion(progress) === undefined) return false;
+  return progress.step !== "answered" && progress.step !== "over";
+}
+
+function canChangeRun(state: ViewState): boolean {
+  return (
+    selectLessonProgress(state) === undefined &&
+    state.opensLesson === undefined &&
+    state.preview === undefined &&
+    !isPuzzleOpen(state)
+  );
+}
+
+function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
+  const { answer, problem } = useRunQuery(askBackups);
+  const isExploring = useView(isExploringLesson);
+  const hidesContents = useView(isQuestionOpen);
+  // The story starts with a single button, which deletes the products.
+  const phase = answer && narrateBackups(answer).phase;
+  const hasControls = useView(canChangeRun) && !(hasStory && (phase === "intact" || phase === "unprotected"));
+  return (
+    <>
+      <DiagramFrame
+        name={NAME}
+        title="Writes and backups"
+        detail={(id) => answer && <ProductCount overview={answer} id={id} />}
+        figure={(id) => answer && <ProductMarks overview={answer} id={id} />}
+      >
+        {answer === undefined ? (
+          <p className="rows centre grow quiet" role="status">
+            {problem ?? "Replaying the run…"}
+          </p>
+        ) : (
+          <div className="backup-panel column">
+            {hasControls ? (
+              <RestoreControls overview={answer}>
+                {hasStory ? null : <RestoreReplicaButton overview={answer} />}
+              </RestoreControls>
+            ) : (
+              <>
+                <WriteStrip overview={answer} showsContents={!hidesContents} />
+                <RestoreResult overview={answer} />
+              </>
+            )}
+          </div>
+        )}
+      </DiagramFrame>
+      {isExploring && answer !== undefined ? <SandboxStory story={narrateBackups(answer)} /> : null}
+      {hasStory ? <BackupStory overview={answer} /> : null}
+    </>
+  );
+}
+
+export default function BackupsDiagram() {
+  const unsupported = useUnsupportedReason("backups");
+  const hasStory = useView(hasDiagramStory) && !isEmbedded();
+  if (unsupported === undefined) return <RecordedBackups hasStory={hasStory} />;
+  return (
+    <>
+      <DiagramFrame name={NAME} title={NAME}>
+        <p role="status">{unsupported}</p>
+      </DiagramFrame>
+      {hasStory ? <UnsupportedStory /> : null}
+    </>
+  );
+}

@@ -1,0 +1,108 @@
+/** Lets the user choose a restore point and see its cost. Choosing pauses the run, so that the cost holds still. */
+import { type ReactNode, useState } from "react";
+import { type Micros, NEVER } from "../../../../base/units.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { restoreCluster } from "../../../controllers/restoreCluster.ts";
+import { describeCost } from "../../../narration/restoreText.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { RestoreResult } from "./RestoreResult.tsx";
+import { RestoreSlider } from "./RestoreSlider.tsx";
+import { listOfferedPoints } from "./restorePoints.ts";
+import { WriteStrip } from "./WriteStrip.tsx";
+
+interface RestoreControlsProps {
+  readonly overview: BackupOverview;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+/** True if the latest restore brought products back, and they have not been deleted again. */
+function isRecovered({ clusterRestores, deletion }: BackupOverview): boolean {
+  const latest = clusterRestores.at(-1);
+  return latest !== undefined && latest.items > 0 && latest.at >= (deletion?.at ?? 0);
+}
+
+export function RestoreControls({ overview, children }: RestoreControlsProps) {
+  const services = useServices();
+  const playing = useView((state) => state.playing);
+  const [replayLog, setReplayLog] = useState(false);
+  const [choice, setChoice] = useState({ to: NEVER, restores: 0 });
+  const { category, problem, writes } = overview;
+  const restores = overview.clusterRestores.length;
+  const points = listOfferedPoints(overview, replayLog);
+  const point = points.findLast(({ to }) => to <= choice.to) ?? points[0];
+  if (point === undefined || problem !== undefined)
+    return (
+      <>
+        <WriteStrip overview={overview} showsContents />
+        <p>{problem}</p>
+      </>
+    );
+  const showsResult = isRecovered(overview) && choice.restores !== restores;
+  const choose = (to: Micros) => {
+    setChoice({ to, restores });
+    if (playing) void notifyOnError(services, () => services.session.pause());
+  };
+  const press = () => {
+    if (showsResult || playing) choose(point.to);
+    else void notifyOnError(services, () => restoreCluster(services, point, category));
+  };
+  const verb = playing ? "Pause to restore" : "Restore";
+  const lacksLog = replayLog && !writes.some(({ backupAt }) => backupAt === point.backupAt);
+  return (
+    <>
+      {showsResult ? (
+        <>
+          <WriteStrip overview={overview} showsContents />
+          <RestoreResult overview={overview} />
+        </>
+      ) : (
+        <>
+          <h2 className="bold">Drag the restore point to a {replayLog ? "write" : "backup"}</h2>
+          <WriteStrip overview={overview} showsContents planned={point}>
+            <RestoreSlider overview={overview} points={points} value={point} onChange={({ to }) => choose(to)} />
+          </WriteStrip>
+          <p className="strong" id="restore-cost">
+            {describeCost(point, category)}
+            {restores > 0 ? " in total" : ""}.
+            {lacksLog ? (
+              <span className="quiet">
+                {" "}
+                {point.backupAt < (overview.omittedUntil ?? 0)
+                  ? "The writes after this backup are too old to choose from."
+                  : "This backup has no log to replay."}
+              </span>
+            ) : null}
+          </p>
+        </>
+      )}
+      <div className="backup-actions row wrap">
+        {showsResult ? null : (
+          <>
+            <label className="row target grow unbroken">
+              <input
+                type="checkbox"
+                checked={replayLog}
+                onChange={({ target }) => {
+                  setReplayLog(target.checked);
+                  choose(choice.to === NEVER ? point.to : choice.to);
+                }}
+              />
+              Replay the log
+            </label>
+            {children}
+          </>
+        )}
+        <Button
+          kind={showsResult ? undefined : "main"}
+          aria-describedby={showsResult ? undefined : "restore-cost"}
+          onClick={press}
+        >
+          {showsResult ? "Choose another restore point" : verb}
+        </Button>
+      </div>
+    </>
+  );
+}

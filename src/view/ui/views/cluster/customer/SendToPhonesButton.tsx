@@ -1,0 +1,36 @@
+/** Lets a presenter send the current search to the students' phones when no lesson is open. */
+import { hasProductClients } from "../../../../../data/classroom/phoneOrders.ts";
+import { closeStorefront } from "../../../../controllers/storefront.ts";
+import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { updateClassSession } from "../../../../store/updateClassSession.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+export function canSendToPhones(state: ViewState): boolean {
+  const { presents, presenting, config } = state;
+  const isFollowed =
+    presents && presenting?.classSession !== undefined && presenting.classSession.whyVotesOnly === undefined;
+  return (
+    isFollowed &&
+    selectLessonProgress(state) === undefined &&
+    config !== undefined &&
+    hasProductClients(config.workload)
+  );
+}
+
+export function SendToPhonesButton() {
+  const services = useServices();
+  const { store } = services;
+  if (!useView(canSendToPhones)) return null;
+  const send = () => {
+    updateClassSession(store, () => ({ sentSearch: store.getState().question.label, toldIn: undefined }));
+    // Make space for the tally of the phones' results.
+    closeStorefront(services);
+  };
+  return (
+    <Button className="fixed unbroken" onClick={send}>
+      Send to phones
+    </Button>
+  );
+}

@@ -1,0 +1,60 @@
+/**
+ * The "What if one dies?" preview: how a machine failure would affect each shard, and what a second failure would stop.
+ */
+import type { MachineId } from "../../../../../model/protocol/shards.ts";
+import type { OutageForecast, ShardImpact } from "../../../../narration/shardAvailability.ts";
+import { shardNames } from "../../../../store/shardedSelectors.ts";
+
+const IMPACT_LABELS: Readonly<Record<ShardImpact, string>> = {
+  same: "unaffected",
+  elects: "elects a leader",
+  appoints: "fails over",
+  adapts: "drops a follower",
+  stuck: "writes stop",
+  silent: "no replica left",
+};
+
+interface ShardImpactProps {
+  readonly fate: ShardImpact | undefined;
+  /** Describes the shard's replacement replicas, if the cluster rebuilds them. */
+  readonly outlook: string | undefined;
+}
+
+export function ShardImpactLabel({ fate, outlook }: ShardImpactProps) {
+  return fate === undefined ? null : (
+    <>
+      <span className={fate === "stuck" || fate === "silent" ? "warning bold" : "quiet"}>{IMPACT_LABELS[fate]}</span>{" "}
+      {outlook === undefined ? null : <span className="shards-more quiet one-line block">{outlook}</span>}
+    </>
+  );
+}
+
+interface SecondFailureRowProps {
+  readonly death: OutageForecast;
+  readonly machines: readonly MachineId[];
+}
+
+/** For each other machine, lists the shards that could not accept writes if it failed too. */
+export function SecondFailureRow({ death: { seconds, pairs }, machines }: SecondFailureRowProps) {
+  return (
+    <tr className="shards-second">
+      <th scope="row">
+        2nd failure <span className="shards-more">stops writes to</span>
+      </th>
+      {machines.map((id) => {
+        const second = seconds.find(({ machine }) => machine === id);
+        const names = shardNames(second?.stopped ?? []);
+        return (
+          <td key={id} className="to-middle">
+            {names.length > 0 ? <b className="warning">{names.join(", ")}</b> : second === undefined ? "" : "none"}
+          </td>
+        );
+      })}
+      <td className="shards-aside">
+        <span className="quiet">
+          {pairs.bad} of {pairs.all} pairs <span className="shards-more">stop some writes</span>
+        </span>
+      </td>
+    </tr>
+  );
+}

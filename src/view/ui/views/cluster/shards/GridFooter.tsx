@@ -1,0 +1,121 @@
+/** The footer of the shard grid: "What if" buttons and a legend of the symbols on screen. */
+
+import type { Ref } from "react";
+import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
+import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import { canAddMachine } from "../../../../narration/rebalancePlan.ts";
+import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
+import { MEMBER_ROLE_LABELS, roleOfMember } from "../../../../store/controllerStatusText.ts";
+import { hasOpenQuestion, isLessonOpen, selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { getRunningMachinesInZone } from "../../../../store/shardedSelectors.ts";
+import type { HypotheticalChange } from "../../../../store/uiState.ts";
+import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
+import { actionById } from "../../../shared/actions/actions.ts";
+import { formatShortcut, performAction } from "../../../shared/actions/performAction.ts";
+import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { MemberMark } from "../stage/MemberMark.tsx";
+import { messagesPerSquare } from "./LoadIndicators.tsx";
+import { createWhatIfAction } from "./machineMenus.ts";
+import { useMessageLegend } from "./useMessageLegend.ts";
+
+interface GridFooterProps {
+  readonly ref: Ref<HTMLDivElement>;
+  readonly sharded: ShardedClusterFrame;
+  readonly supposed: HypotheticalChange["what"] | undefined;
+  /** The searches shown beside the grid. */
+  readonly answers: readonly MergedAnswer[];
+  /** True if two searches are shown side by side, which hides their result dots. */
+  readonly isCompared: boolean;
+  /** True if the grid shows placeholders for new replicas. */
+  readonly hasNewCopies: boolean;
+  /** True if the grid marks cells that replicas have left. These use the same ring as the placeholders. */
+  readonly hasMoved: boolean;
+}
+
+function WhatIfButtons({ sharded, supposed }: Pick<GridFooterProps, "sharded" | "supposed">) {
+  const services = useServices();
+  const suppose = actionById("suppose");
+  // During lessons and presentations the key means something else, and on an embedded page it does nothing.
+  const hasKey = useView((state) => !(isEmbedded() || state.presents || isLessonOpen(state)));
+  const join = createWhatIfAction(supposed === "joins" ? undefined : { what: "joins" });
+  const zone = sharded.config.zones?.find(({ name }) => getRunningMachinesInZone(sharded, name).length > 0)?.name;
+  const darken = createWhatIfAction(supposed === "dark" || zone === undefined ? undefined : { what: "dark", zone });
+  return (
+    <>
+      <Button aria-pressed={supposed === "dies"} onClick={() => void performAction(suppose, services)}>
+        What if one fails? {hasKey ? <kbd>{formatShortcut(suppose.key ?? "")}</kbd> : null}
+      </Button>
+      {canAddMachine(sharded) ? (
+        <Button aria-pressed={supposed === "joins"} onClick={() => join(services)}>
+          What if one joins?
+        </Button>
+      ) : null}
+      {zone === undefined ? null : (
+        <Button aria-pressed={supposed === "dark"} onClick={() => darken(services)}>
+          What if a zone fails?
+        </Button>
+      )}
+    </>
+  );
+}
+
+function hasWaited({ parts }: MergedAnswer): boolean {
+  return parts.some(({ outcome, asked }) => outcome !== "answered" || asked.length > 1);
+}
+
+function hasMissed({ missing = [] }: MergedAnswer): boolean {
+  return missing.some(({ why }) => why === "notAsked");
+}
+
+export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNewCopies, hasMoved }: GridFooterProps) {
+  const { copySign } = useView(selectClusterKindText);
+  const isOpen = useView(hasOpenQuestion);
+  // A presented lesson asks its own what-if questions and needs the space.
+  const hasButtons = useView((state) => !(state.presents && selectLessonProgress(state) !== undefined));
+  const size = messagesPerSquare(sharded);
+  const { hasVotes, hasPieces, mostCounted } = useMessageLegend();
+  const hasCandidate = sharded.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
+  const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
+  const group = sharded.shards[0]?.controller?.group;
+  const roles = new Set(group?.members.map((member) => roleOfMember(group, member)));
+  const signs = [
+    [copySign.sign, copySign.words, true],
+    ["inSync", "in sync", sharded.shards[0]?.controller !== undefined],
+    ["asked", "queried", answers.length > 0],
+    ["found", "product found", answers.length > 0 && !isCompared],
+    ["missed", "near, but missed", !isOpen && answers.some(hasMissed)],
+    ["waited", "no response", answers.some(hasWaited)],
+    ["new", rings.join(", or "), rings.length > 0],
+    [
+      "pile",
+      size === 1 ? "1 queued message" : `${size} queued messages`,
+      sharded.machines.some(({ busy }) => busy > 0),
+    ],
+    ["votes", "election", hasCandidate || hasVotes],
+    ["piece", "snapshot chunk", hasPieces],
+    ["counted", `×${mostCounted}: writes in one message`, mostCounted > 0],
+  ] as const;
+  return (
+    <div ref={ref} className="shards-foot row wrap quiet pad-y-1">
+      {hasButtons ? <WhatIfButtons sharded={sharded} supposed={supposed} /> : null}
+      <ul className="line gap-4 wrap" aria-hidden="true">
+        {signs.map(([sign, words, isUsed]) =>
+          isUsed ? (
+            <li key={sign} data-sign={sign}>
+              {words}
+            </li>
+          ) : null,
+        )}
+        {[...roles].sort().map((role) => (
+          <li key={role}>
+            <MemberMark member={role} /> {MEMBER_ROLE_LABELS[role]}
+          </li>
+        ))}
+        {supposed === "dies" || supposed === "leaves" ? <li>select another machine</li> : null}
+        {supposed === "dark" ? <li>select another zone</li> : null}
+      </ul>
+    </div>
+  );
+}

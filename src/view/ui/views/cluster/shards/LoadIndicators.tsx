@@ -1,0 +1,70 @@
+/** Shows the load on a sharded cluster: each machine's message queue, and the overall write throughput. */
+import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
+import { formatCount, formatPercent } from "../../../../store/format.ts";
+import type { MachineSummary } from "../../../../store/shardedSelectors.ts";
+
+const MAX_SQUARES = 40;
+
+/** The smallest power of ten at which the longest queue fits in `MAX_SQUARES`. */
+export function messagesPerSquare({ machines }: Pick<ShardedClusterFrame, "machines">): number {
+  const most = Math.max(1, ...machines.map(({ waiting }) => waiting));
+  return 10 ** Math.max(0, Math.ceil(Math.log10(most / MAX_SQUARES)));
+}
+
+/** From this length on, show the queue length instead of the utilisation. */
+const LONG_QUEUE_MESSAGES = 10;
+
+/** A labelled number. Narrow columns drop the label. */
+function Amount({ className, amount, word }: Readonly<Record<"className" | "amount" | "word", string>>) {
+  return (
+    <span className={`shards-amount if-space ${className}`}>
+      <span>{amount}</span>
+      <span> {word}</span>
+    </span>
+  );
+}
+
+/** Draws one square per `size` queued messages, above the queue length or utilisation. */
+export function MachineQueue({ machine, size }: { readonly machine: MachineSummary; readonly size: number }) {
+  const { waiting, busy, isUp } = machine;
+  const squares = Array.from({ length: Math.ceil(waiting / size) }, (_, place) => place);
+  return (
+    <>
+      <span className="shards-pile" aria-hidden="true">
+        {squares.map((place) => (
+          <span key={place} />
+        ))}
+      </span>{" "}
+      {waiting >= LONG_QUEUE_MESSAGES ? (
+        <Amount className="warning strong" amount={formatCount(waiting)} word="queued" />
+      ) : (
+        <Amount
+          className="quiet"
+          amount={isUp ? formatPercent(Math.round(busy * 100) / 100) : ""}
+          word={isUp ? "busy" : ""}
+        />
+      )}
+    </>
+  );
+}
+
+/** Compares the requested write rate with the writes acknowledged in the last second. */
+export function WriteThroughputBars({ asked, saved }: { readonly asked: number; readonly saved: number }) {
+  const bars = [
+    ["requested", asked],
+    ["acknowledged in the last second", saved],
+  ] as const;
+  return (
+    <dl className="shards-bars shards-writes gap-4 rows">
+      {bars.map(([words, value]) => (
+        <div key={words}>
+          <dt>{words}</dt>
+          <dd className="row wrap bold large">
+            <span style={{ width: `${(65 * value) / Math.max(asked, saved)}%` }} aria-hidden="true" />
+            {formatCount(Math.round(value))}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

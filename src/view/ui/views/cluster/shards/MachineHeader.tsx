@@ -1,0 +1,124 @@
+/** A column header in the shard grid: a machine's name, state and action menu. */
+
+import { Hourglass, Pause, Snail, TriangleAlert, Unplug, X } from "lucide-react";
+import { machineName, shardName } from "../../../../../model/protocol/shards.ts";
+import { canRemoveMachine } from "../../../../narration/rebalancePlan.ts";
+import { secondsUntilRepair } from "../../../../narration/shardRepairText.ts";
+import { findMemberRole, MEMBER_ROLE_LABELS } from "../../../../store/controllerStatusText.ts";
+import type { MachineSummary } from "../../../../store/shardedSelectors.ts";
+import type { HypotheticalChange } from "../../../../store/uiState.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { MemberMark } from "../stage/MemberMark.tsx";
+import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
+import { MachineQueue } from "./LoadIndicators.tsx";
+import { buildMachineMenu, rollingRestartWarning } from "./machineMenus.ts";
+
+/** The icons that replace fault labels in narrow columns. */
+const FAULT_ICONS = {
+  down: X,
+  dies: TriangleAlert,
+  paused: Pause,
+  isolated: Unplug,
+  slow: Snail,
+  silent: Hourglass,
+} as const;
+
+type MachineFault = keyof typeof FAULT_ICONS;
+
+function findFault({ isUp, isPaused, slowFactor }: MachineSummary, isCutOff: boolean): MachineFault | undefined {
+  if (!isUp) return "down";
+  if (isPaused) return "paused";
+  if (isCutOff) return "isolated";
+  return slowFactor > 1 ? "slow" : undefined;
+}
+
+function describeState({ isLeaving, leads, shards }: MachineSummary): string {
+  if (isLeaving) return "leaving";
+  if (shards.length === 0) return "empty";
+  if (leads.length === 0) return "";
+  return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
+}
+
+/**
+ * Shows the fault, or the seconds `left` until the machine's replicas are replaced. Narrow columns show only the icon
+ * or number.
+ */
+function FaultTag({ trouble, left }: { readonly trouble: MachineFault; readonly left: number | undefined }) {
+  const Sign = FAULT_ICONS[trouble];
+  return (
+    <span className="shards-line shards-trouble if-space" title={trouble}>
+      <span className="shards-sign strong" aria-hidden="true" data-left={left}>
+        {left === undefined ? <Sign /> : null}
+      </span>
+      {left === undefined ? (
+        <span className="flagged">{trouble}</span>
+      ) : (
+        <span className="flagged">
+          <span className="only-read">{trouble}, declared dead in </span>
+          {left} s
+        </span>
+      )}
+    </span>
+  );
+}
+
+interface MachineHeaderProps {
+  readonly machine: MachineSummary;
+  readonly isCutOff: boolean;
+  /** True if the lesson's question is about this machine's imminent crash. */
+  readonly isDying: boolean;
+  /** True while an open lesson question hides the shards' state. */
+  readonly isHidden: boolean;
+  /** Queued messages per square, or undefined to hide the queue. */
+  readonly square: number | undefined;
+  readonly supposed: HypotheticalChange | undefined;
+}
+
+/**
+ * A click opens the machine's menu. During a what-if preview for another machine, it moves the preview to this one
+ * instead.
+ */
+export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, supposed }: MachineHeaderProps) {
+  const { store } = useServices();
+  const isHealable = useView(({ cuts }) => cuts.length > 0);
+  const isSpare = useView(({ sharded, config }) => canRemoveMachine(sharded, config?.cluster, machine.id));
+  const left = useView(({ sharded, virtualNow }) =>
+    secondsUntilRepair(sharded?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
+  );
+  // Beside the controller's countdown, a bare number would be mistaken for the time until failover.
+  const showsLeft = useView(({ sharded }) => !isHidden && sharded?.shards[0]?.controller === undefined);
+  const member = useView(({ sharded }) => findMemberRole(sharded?.shards[0]?.controller?.group, machine.id));
+  const name = machineName(machine.id);
+  const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;
+  const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
+  const isSupposed = fate?.machine === machine.id;
+  const trouble = isDying ? "dies" : (findFault(machine, isCutOff) ?? (left === undefined ? undefined : "silent"));
+  const state = isSupposed ? `if it ${fate.what}` : describeState(machine);
+  // Narrow tables may drop this label, since the column outline or the leader's ring shows the same thing.
+  const isSeen = isSupposed || state.startsWith("leads");
+  return (
+    <HeaderMenuButton
+      className="shards-machine wide to-middle unbroken"
+      data-machine={machine.id}
+      name={name}
+      entriesIn={(now) =>
+        buildMachineMenu(machine, { isHealable, canLeave: isSpare, warning: rollingRestartWarning(now) })
+      }
+      onChoose={isChoice ? () => store.setState({ supposed: { ...fate, machine: machine.id } }) : undefined}
+    >
+      <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>
+        {name}
+        {member && <MemberMark member={member} />}
+      </strong>{" "}
+      {trouble === undefined || isSupposed ? (
+        <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-space" : "block"}`}>
+          {state}
+        </span>
+      ) : (
+        <FaultTag trouble={trouble} left={showsLeft ? left : undefined} />
+      )}
+      {member && <span className="only-read">, {MEMBER_ROLE_LABELS[member]}</span>}
+      {square === undefined ? null : <MachineQueue machine={machine} size={square} />}
+    </HeaderMenuButton>
+  );
+}

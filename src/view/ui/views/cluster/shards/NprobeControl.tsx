@@ -1,0 +1,101 @@
+/** Lets the user choose how many shards a search queries (nprobe), and plots the trade-off with recall. */
+import { useMemo } from "react";
+import { probeResults } from "../../../../../model/protocol/shards.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { toggleShardingStrategy } from "../../../../controllers/shardSettings.ts";
+import { describeProbeTradeoff } from "../../../../narration/shardedSearchText.ts";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
+import { trackPointer } from "../../../shared/controls/trackPointer.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+const CURVE = { width: 280, height: 130, left: 34, right: 10, top: 10, bottom: 22 } as const;
+
+interface CurveProps {
+  readonly probes: ReturnType<typeof probeResults>;
+  readonly asked: number;
+  readonly onAsk: (count: number) => void;
+}
+
+/** Plots recall (y) against the fraction of the data scanned (x). */
+function RecallCurve({ probes, asked, onAsk }: CurveProps) {
+  const { width, height, left, right, top, bottom } = CURVE;
+  const points = probes.map(({ read, recall }, at) => ({
+    count: at + 1,
+    x: left + read * (width - left - right),
+    y: top + (1 - recall) * (height - top - bottom),
+  }));
+  const following = trackPointer(CURVE, ({ x }) => {
+    const [near] = points.toSorted((one, other) => Math.abs(one.x - x) - Math.abs(other.x - x));
+    if (near !== undefined && near.count !== asked) onAsk(near.count);
+  });
+  return (
+    <svg className="plot" style={{ fontSize: 11 }} viewBox={`0 0 ${width} ${height}`} aria-hidden="true" {...following}>
+      {[0, 0.5, 1].map((share) => {
+        const y = top + (1 - share) * (height - top - bottom);
+        return (
+          <g key={share}>
+            <line x1={left} x2={width - right} y1={y} y2={y} />
+            <text x={left - 4} y={y + 4} textAnchor="end">
+              {share * 100}
+            </text>
+          </g>
+        );
+      })}
+      <text x={left} y={height - 4}>
+        % found vs. % scanned
+      </text>
+      <polyline points={points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ")} />
+      {points.map(({ count, x, y }) => (
+        <circle key={count} cx={x} cy={y} r={count === asked ? 7 : 4} data-other={count === asked ? undefined : ""} />
+      ))}
+    </svg>
+  );
+}
+
+/** nprobe applies only when items are sharded by similarity. Otherwise this offers to switch to that scheme. */
+export function NprobeControl() {
+  const services = useServices();
+  const shards = useView(({ sharded }) => sharded?.config);
+  const answers = useView(({ sharded }) => sharded?.answers);
+  const isOnMap = useView(({ picture }) => picture === "map");
+  const probes = useMemo(() => probeResults(answers ?? []), [answers]);
+  if (shards === undefined || shards.count === 1) return null;
+  const isNear = shards.by === "nearness";
+  const asked = shards.nprobe ?? shards.count;
+  const ask = (count: number) => {
+    void dispatchCommand(services, { kind: "setNprobe", nprobe: count === shards.count ? undefined : count });
+  };
+  const offered = [1, 2, 3, Math.ceil(shards.count / 2), shards.count].filter((count) => count <= shards.count);
+  const counts = new Set(offered.sort((a, b) => a - b).map(String));
+  const probe = probes[asked - 1];
+  return (
+    <div className="rows starts pad-y-3">
+      {isNear ? (
+        <>
+          <div className="row gap-3">
+            <span aria-hidden="true">Shards queried</span>
+            <SegmentedControl
+              label="Shards queried"
+              value={String(asked)}
+              choices={[...counts].map((value) => ({ value, label: value }))}
+              onChoose={(value) => ask(Number(value))}
+            />
+          </div>
+          {probe === undefined ? null : (
+            <>
+              <RecallCurve probes={probes} asked={asked} onAsk={ask} />
+              <p className="note">{describeProbeTradeoff(asked, probe)}</p>
+            </>
+          )}
+        </>
+      ) : null}
+      {isOnMap ? null : (
+        <LinkButton onPress={() => services.store.getState().showPicture("map")}>Show all products on a map</LinkButton>
+      )}
+      <LinkButton onPress={() => toggleShardingStrategy(services)}>
+        {isNear ? "Shard by hash again" : "Shard by similarity"}
+      </LinkButton>
+    </div>
+  );
+}

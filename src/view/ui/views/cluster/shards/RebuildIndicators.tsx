@@ -1,0 +1,31 @@
+/** Shows under-replicated shards, and the progress of their replacement replicas. */
+import type { CSSProperties } from "react";
+import type { QuorumHealth } from "../../../../../model/protocol/healing.ts";
+import { describeRepairStatus } from "../../../../narration/shardRepairText.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+
+/** Says how many replicas a shard has left, and when it will get a new one. */
+export function UnderReplicatedLabel({ shard, strength }: { readonly shard: number; readonly strength: QuorumHealth }) {
+  const outlook = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
+  return (
+    <span className="shards-state if-space warning">
+      <span>
+        <b className="block">
+          {strength.together} of {strength.voters}
+        </b>{" "}
+        {outlook}
+      </span>
+    </span>
+  );
+}
+
+/** `done` is the fraction of data copied, or undefined for a rebuild that has not started. */
+export function RebuildProgress({ done }: { readonly done: number | undefined }) {
+  return (
+    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": done ?? 0 } as CSSProperties}>
+      <span aria-hidden="true" />
+      <span className="only-read">{done === undefined ? "the target for a new replica" : "a new replica, "}</span>
+      {done === undefined ? null : <b className="unbroken warning">{Math.round(done * 100)}%</b>}
+    </span>
+  );
+}

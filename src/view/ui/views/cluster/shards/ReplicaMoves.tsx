@@ -1,0 +1,70 @@
+/** Shows actual and previewed moves of replicas between machines in the shard grid. */
+import type { CSSProperties } from "react";
+import type { MachineId, MoveEvent, Placement, ReplicaMove } from "../../../../../model/protocol/shards.ts";
+import type { RebalancePlan } from "../../../../narration/rebalancePlan.ts";
+import { describeMoveProgress } from "../../../../narration/replicaMoveText.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+
+interface MovePathProps {
+  readonly move: Pick<ReplicaMove, "from" | "to" | "done"> | MoveEvent;
+  readonly machines: readonly MachineId[];
+}
+
+/** A line from the source machine to the destination, with a progress marker during the move. */
+export function MovePath({ move, machines }: MovePathProps) {
+  const [from, to] = [machines.indexOf(move.from), machines.indexOf(move.to)];
+  if (from < 0 || to < 0) return null;
+  const done = "done" in move ? move.done : 1;
+  const places = { "--from": Math.min(from, to), "--to": Math.max(from, to), "--at": from + (to - from) * done };
+  return (
+    <span className="shards-move" style={places as CSSProperties}>
+      {"done" in move ? <span /> : null}
+    </span>
+  );
+}
+
+/** Marks the destination cell, with the progress unless the move is only a preview. */
+export function MoveDestination({ move, isPlanned }: { readonly move: ReplicaMove; readonly isPlanned: boolean }) {
+  const words = useView(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
+  return (
+    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": move.done } as CSSProperties}>
+      <span aria-hidden="true" />
+      {isPlanned ? (
+        <span className="only-read">a replica would move here</span>
+      ) : (
+        <b className={words.includes(" for ") ? "shards-awaited warning" : "unbroken warning"}>{words}</b>
+      )}
+    </span>
+  );
+}
+
+const PLACEMENT_TEXT: Readonly<Record<Placement, string>> = {
+  emptiest: "least loaded machine",
+  ring: "consistent hashing",
+  modulo: "hash modulo machines",
+};
+const PLACEMENTS = ["emptiest", "ring", "modulo"] as const;
+
+/** A bar chart of how many replicas each placement strategy would move. */
+export function MovesByPlacementChart({
+  plan,
+  placement,
+}: {
+  readonly plan: RebalancePlan;
+  readonly placement: Placement;
+}) {
+  const { moved, copies } = plan;
+  return (
+    <dl className="shards-bars gap-4 rows">
+      {PLACEMENTS.map((way) => (
+        <div key={way} data-own={way === placement ? "" : undefined}>
+          <dt className={way === placement ? "strong ink" : "quiet"}>{PLACEMENT_TEXT[way]}</dt>
+          <dd className="row bold large">
+            <span style={{ width: `${(80 * moved[way]) / copies}%` }} aria-hidden="true" />
+            {Number(moved[way].toFixed(1))}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

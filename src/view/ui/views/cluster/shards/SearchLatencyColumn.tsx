@@ -1,0 +1,153 @@
+/** The shard grid's search column, with a bar for how long each shard took to answer. */
+import { Fragment } from "react";
+import { slotOf } from "../../../../../base/ids.ts";
+import { between } from "../../../../../base/units.ts";
+import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
+import { type MergedAnswer, machineAt, machineName } from "../../../../../model/protocol/shards.ts";
+import { describeNprobe } from "../../../../narration/commandText.ts";
+import { describeShardResponses } from "../../../../narration/shardedSearchText.ts";
+import { formatClientName } from "../../../../narration/storyPhrases.ts";
+import { describeDuration } from "../../../../store/format.ts";
+import { hasOpenQuestion } from "../../../../store/lessonProgress.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+
+/** Names the client or query, and the outcome. */
+export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer | undefined }) {
+  const own = useView((state) => state.storeSearch);
+  const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
+  if (answer === undefined)
+    return <span className="quiet">{own === undefined ? "No search yet" : `Querying ${asked}…`}</span>;
+  const [first, mark, ...more] = describeShardResponses(answer).split(/([:,] )/);
+  const isOwn = own?.client === answer.client && own.at === answer.askedAt;
+  return (
+    <>
+      {isOwn ? (
+        <strong className="one-line block">“{own.label}”</strong>
+      ) : (
+        <strong className="shards-whose if-space">
+          Search<span>{` by ${formatClientName(answer.client)}`}</span>
+        </strong>
+      )}{" "}
+      <span className={answer.outcome === "whole" ? "quiet" : "warning strong"}>
+        {first}
+        <span className="only-read">{mark}</span>
+        {more.length === 0 ? null : <span className="if-space">{more.join("")}</span>}
+      </span>
+    </>
+  );
+}
+
+/** The header when two searches are side by side: the latency and the number of shards that answered. */
+export function ComparedSearchHeader({
+  when,
+  answer,
+}: {
+  readonly when: string;
+  readonly answer: MergedAnswer | undefined;
+}) {
+  if (answer === undefined) return <strong>{when}: ?</strong>;
+  const { parts, askedAt, endedAt } = answer;
+  const heard = parts.filter(({ outcome }) => outcome === "answered").length;
+  return (
+    <>
+      <strong className="block">
+        {when}: <span className="unbroken">{describeDuration(between(askedAt, endedAt))}</span>
+      </strong>{" "}
+      <span className={heard < parts.length ? "warning strong" : "quiet"}>
+        {heard} of {parts.length} <span className="shards-more">shards</span>
+      </span>
+    </>
+  );
+}
+
+/** Maximum number of results that are drawn as dots; more results are a number. */
+const MAX_DOTS = 3;
+
+interface DotsProps {
+  readonly count: number;
+  readonly sign: string;
+  readonly words: string;
+}
+
+function Dots({ count, sign, words }: DotsProps) {
+  return (
+    <span className="shards-found unbroken">
+      <span aria-hidden="true">{count > MAX_DOTS ? `${count} ${sign}` : sign.repeat(count)}</span>
+      <span className="only-read">{count === 0 ? "" : `, ${count} ${words}`}</span>
+    </span>
+  );
+}
+
+interface ShardLatencyBarProps extends Pick<ShardFrame, "copies"> {
+  readonly shard: number;
+  readonly answer: MergedAnswer;
+  /** The duration of a full-width bar, in microseconds. */
+  readonly longest: number;
+}
+
+/**
+ * A shard that was not queried. Each ring is a true neighbour missed there. The rings are hidden during a lesson
+ * question.
+ */
+function SkippedShard({ shard, answer }: { readonly shard: number; readonly answer: MergedAnswer }) {
+  const isHidden = useView(hasOpenQuestion);
+  const lacked = answer.missing?.filter((one) => one.shard === shard && one.why === "notAsked") ?? [];
+  const missed = isHidden ? 0 : lacked.length;
+  return (
+    <div className="row">
+      <span className="grow">not queried</span>
+      <Dots count={missed} sign="◎" words="missed here" />
+    </div>
+  );
+}
+
+/**
+ * The bar is amber up to the last hedged read, or throughout if no replica answered. Each dot is a result from this
+ * shard.
+ */
+export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatencyBarProps) {
+  const arrived = useView(({ sharded }) => sharded?.arrived);
+  const part = answer.parts.find((one) => one.shard === shard);
+  if (part === undefined) return <SkippedShard shard={shard} answer={answer} />;
+  const { askedAt, endedAt } = answer;
+  const whole = Math.max(1, between(askedAt, endedAt));
+  const took = between(askedAt, part.endedAt);
+  const machines = part.asked.flatMap(({ copy, at }) => {
+    const now = copies[slotOf(copy)]?.machine;
+    return now === undefined ? [] : machineName(machineAt(arrived ?? [], { shard, copy }, at, now));
+  });
+  const [first, ...later] = new Set(machines);
+  const isSilent = part.outcome !== "answered";
+  const again = part.asked.length > 1 ? part.asked.at(-1)?.at : undefined;
+  const waited = isSilent ? took : again === undefined ? 0 : between(askedAt, again);
+  const found = answer.neighbours.filter((one) => one.shard === shard).length;
+  return (
+    <div className="row">
+      <div className="grow narrow">
+        <span className="shards-track line gap-0" style={{ width: `${(100 * whole) / longest}%` }} aria-hidden="true">
+          <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
+          <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
+        </span>
+        <span className={waited > 0 ? "shards-took if-space warning strong" : "shards-took if-space"}>
+          <span>
+            {first}
+            {later.map((name) => (
+              <Fragment key={name}>
+                , <span className="shards-more">then </span>
+                {name}
+              </Fragment>
+            ))}{" "}
+            <span className={later.length > 0 ? "shards-more" : undefined}>
+              {part.outcome === "answered"
+                ? describeDuration(took)
+                : part.outcome === "silent"
+                  ? "silent"
+                  : "not queried"}
+            </span>
+          </span>
+        </span>
+      </div>
+      <Dots count={found} sign="●" words="found" />
+    </div>
+  );
+}

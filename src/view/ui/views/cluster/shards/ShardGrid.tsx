@@ -1,0 +1,345 @@
+/**
+ * The overview of a sharded cluster, as an accessible table: rows are shards, columns are machines and cells are
+ * replicas.
+ * Known limit: the header height is calculated in `shards.css`, not measured, so an extra header line pushes the footer
+ * out of view.
+ */
+import { healingTime } from "../../../../../model/protocol/effectiveConfig.ts";
+import { summarizeController } from "../../../../store/shardedController.ts";
+import { ControllerRow } from "./ControllerRow.tsx";
+import "./shards.css";
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef } from "react";
+import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
+import { type MachineId, type MergedAnswer, machineName, shardName } from "../../../../../model/protocol/shards.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { planRebalance, type RebalancePlan } from "../../../../narration/rebalancePlan.ts";
+import { type OutageForecast, predictOutage } from "../../../../narration/shardAvailability.ts";
+import { diagnoseShards } from "../../../../narration/shardProblemLabels.ts";
+import { predictRepairs, type RepairForecast } from "../../../../narration/shardRepairText.ts";
+import { formatList } from "../../../../store/format.ts";
+import { findPartitionSides, summarizeMachines, withAttachedClients } from "../../../../store/shardedSelectors.ts";
+import { useRovingTabIndex } from "../../../shared/controls/useRovingTabIndex.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { SecondFailureRow, ShardImpactLabel } from "./FailurePreview.tsx";
+import { GridFooter } from "./GridFooter.tsx";
+import { messagesPerSquare, WriteThroughputBars } from "./LoadIndicators.tsx";
+import { MachineHeader } from "./MachineHeader.tsx";
+import { MovesByPlacementChart } from "./ReplicaMoves.tsx";
+import { RowMessageRenderer } from "./rowMessages.ts";
+import { ComparedSearchHeader, SearchColumnHeader, ShardLatencyBar } from "./SearchLatencyColumn.tsx";
+import { ShardRow } from "./ShardRow.tsx";
+import { areMovesSettled } from "./settledMoves.ts";
+import { selectUserSearch, useDisplayedSearch } from "./useDisplayedSearch.ts";
+import { useFooterHeight } from "./useFooterHeight.ts";
+import { useLessonMarks } from "./useLessonMarks.ts";
+import { ZoneRow } from "./ZoneRow.tsx";
+
+/** Moves the focus with the arrow keys: up and down between the names of shards, left and right between machines. */
+function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
+  const { target, currentTarget, altKey, ctrlKey, metaKey } = event;
+  // React also bubbles key events from a machine's menu, which is outside this element in the DOM.
+  if (!(target instanceof Node && currentTarget.contains(target)) || altKey || ctrlKey || metaKey) return;
+  const keys: Readonly<Record<string, readonly [string, number]>> = {
+    ArrowDown: [".shards-name", 1],
+    ArrowUp: [".shards-name", -1],
+    ArrowRight: [".shards-zone, .shards-machine", 1],
+    ArrowLeft: [".shards-zone, .shards-machine", -1],
+  };
+  const [names, step] = keys[event.key] ?? [];
+  if (names === undefined || step === undefined) return;
+  const all = [...currentTarget.querySelectorAll<HTMLElement>(names)];
+  const at = all.findIndex((one) => one.matches(":focus"));
+  event.preventDefault();
+  all[at < 0 ? 0 : (at + step + all.length) % all.length]?.focus();
+}
+
+/** Partitions the network between two columns. Keyboard users press P for the partition dialog instead. */
+function PartitionHandle({ after }: { readonly after: MachineId }) {
+  const services = useServices();
+  const cut = () => {
+    const { sharded, clients } = services.store.getState();
+    if (sharded === undefined) return;
+    const ids = sharded.machines.map(({ id }) => id);
+    const shops = clients.map(({ clientId }) => clientId);
+    const sides = [ids.filter((id) => id <= after), ids.filter((id) => id > after)];
+    void dispatchCommand(services, {
+      kind: "partition",
+      groups: sides.map((side) => withAttachedClients(side, shops, sharded)),
+    });
+  };
+  return (
+    <button
+      type="button"
+      className="shards-partition tall"
+      tabIndex={-1}
+      aria-hidden="true"
+      title="Partition the network here"
+      onClick={cut}
+    />
+  );
+}
+
+function useMessages(field: React.RefObject<HTMLElement | null>, isThere: boolean): void {
+  const { frames } = useServices();
+  useEffect(() => {
+    if (!isThere || field.current === null) return undefined;
+    const messages = new RowMessageRenderer(field.current, frames);
+    return () => messages.destroy();
+  }, [field, frames, isThere]);
+}
+
+/** Keeps the events since the last command, so that their replicas stay marked until the next command. */
+function sinceLastCommand<News extends { readonly at: number }>(
+  { commands }: ShardedClusterFrame,
+  news: readonly News[],
+) {
+  const since = commands.at(-1)?.at ?? 0;
+  return news.filter(({ at }) => at > since);
+}
+
+/** A column to the right of the machines, with one cell per shard or one that spans all rows. */
+type SideColumn = { readonly name: string; readonly head: ReactNode } & (
+  | { readonly cell: (shard: number) => ReactNode }
+  | { readonly whole: ReactNode }
+);
+
+function titled(title: ReactNode, more = ""): ReactNode {
+  return (
+    <>
+      <strong className={more === "" ? "two-lines" : "one-line block"}>{title}</strong>{" "}
+      <span className="quiet">{more}</span>
+    </>
+  );
+}
+
+function buildFailureColumn(
+  { machines, zone, fates }: OutageForecast,
+  repairs: RepairForecast | undefined,
+): SideColumn {
+  const cell = (shard: number) => <ShardImpactLabel fate={fates[shard]} outlook={repairs?.outlooks[shard]} />;
+  const dies = zone === undefined ? `${formatList(machines.map(machineName))} fails` : `zone ${zone} fails`;
+  return { name: "death", head: titled(`If ${dies}`), cell };
+}
+
+function buildMovesColumn({ config }: ShardedClusterFrame, plan: RebalancePlan): SideColumn {
+  const whole = <MovesByPlacementChart plan={plan} placement={config.placement} />;
+  const question = (
+    <>
+      How much<span className="shards-more"> moves</span>?
+    </>
+  );
+  return { name: "plan", head: titled(question, `of ${plan.copies} replicas`), whole };
+}
+
+function buildThroughputColumn({ shards }: ShardedClusterFrame, asked: number): SideColumn {
+  const saved = shards.reduce((sum, { savedLately }) => sum + savedLately, 0);
+  return {
+    name: "saves",
+    head: titled("Writes", "per second"),
+    whole: <WriteThroughputBars asked={asked} saved={saved} />,
+  };
+}
+
+/** A column for each search, all on one scale. `before` is an earlier search that stands beside the newest one. */
+function buildSearchColumns(
+  { shards }: ShardedClusterFrame,
+  before?: MergedAnswer,
+  now?: MergedAnswer,
+): readonly SideColumn[] {
+  const longest = Math.max(1, ...[before, now].map((one) => (one === undefined ? 0 : one.endedAt - one.askedAt)));
+  const column = (name: string, answer: MergedAnswer | undefined): SideColumn => ({
+    name,
+    head:
+      before === undefined ? (
+        <SearchColumnHeader answer={answer} />
+      ) : (
+        <ComparedSearchHeader when={name} answer={answer} />
+      ),
+    cell: (shard) =>
+      answer && (
+        <ShardLatencyBar shard={shard} copies={shards[shard]?.copies ?? []} answer={answer} longest={longest} />
+      ),
+  });
+  return before === undefined ? [column("Now", now)] : [column("Before", before), column("Now", now)];
+}
+
+function renderSideCell(aside: SideColumn, shard: number, rows: number): ReactNode {
+  if ("whole" in aside && shard > 0) return null;
+  return (
+    <td key={aside.name} className="shards-aside" rowSpan={"whole" in aside ? rows : undefined}>
+      {"whole" in aside ? aside.whole : aside.cell(shard)}
+    </td>
+  );
+}
+
+export default function ShardGrid() {
+  const services = useServices();
+  const sharded = useView((state) => state.sharded);
+  const config = useView((state) => state.config);
+  const shops = useView((state) => state.clients);
+  const supposed = useView((state) => state.supposed);
+  const { isHidden, dying, lookedAt, hasTwoSearches, hidesMoved } = useLessonMarks();
+  const isSettled = useView(areMovesSettled);
+  const isSearching = useView((state) => selectUserSearch(state) !== undefined);
+  const answer = useDisplayedSearch();
+  const field = useRef<HTMLElement>(null);
+  const table = useRef<HTMLTableElement>(null);
+  useRovingTabIndex(table);
+  const [foot, footHeight] = useFooterHeight();
+  const plan = sharded && config && planRebalance(sharded, config, supposed);
+  const rows = sharded?.shards.length ?? 0;
+  const columns = (sharded?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
+  useMessages(field, sharded !== undefined);
+  const states = sharded?.machines.map(({ id, isUp, isLeaving }) => `${id} ${isUp} ${isLeaving}`).join();
+  // biome-ignore lint/correctness/useExhaustiveDependencies(states): a considered change ends when machines really change
+  useEffect(() => () => services.store.setState({ supposed: undefined }), [services, states]);
+  const death = useMemo(
+    () =>
+      sharded === undefined || config === undefined
+        ? undefined
+        : predictOutage(sharded, config.cluster, shops, supposed),
+    [sharded, config, shops, supposed],
+  );
+  if (sharded === undefined || config === undefined) return null;
+  const standing = summarizeMachines(sharded);
+  const machines = [...standing.map(({ id }) => id), ...(plan?.joins === true ? [plan.machine] : [])];
+  const moves = plan?.moves ?? (isHidden ? [] : sharded.moves);
+  const isPreviewing = death !== undefined || plan !== undefined;
+  const showsWork = standing.some(({ busy }) => busy > 0);
+  const troubles = isHidden ? undefined : diagnoseShards(sharded, config.cluster, shops);
+  const moved = isHidden || hidesMoved || isSettled || isPreviewing ? [] : sinceLastCommand(sharded, sharded.arrived);
+  const heals = healingTime({ ...config, shards: sharded.config }) !== undefined;
+  const repairs = death && predictRepairs(sharded, config, death.machines);
+  const kept = repairs?.newCopies ?? plan?.takes ?? (isHidden ? [] : sharded.missing);
+  const rebuilt = isHidden || isPreviewing ? [] : sinceLastCommand(sharded, sharded.rebuilt);
+  const marked = death?.machines ?? (plan === undefined ? [] : [plan.machine]);
+  const hasSecond = death !== undefined && death.zone === undefined;
+  const { lastLacking } = sharded;
+  const before = hasTwoSearches && !isPreviewing && lastLacking?.number !== answer?.number ? lastLacking : undefined;
+  // During a question about the next search, hide the latest search, which could be mistaken for the answer.
+  const now = isPreviewing || (isHidden && before !== undefined) ? undefined : answer;
+  const { writesPerSecond, searchesPerSecond } = config.workload;
+  const onlySaves = answer === undefined && !isSearching && searchesPerSecond === 0 && writesPerSecond > 0;
+  const single = (death && buildFailureColumn(death, repairs)) ?? (plan && buildMovesColumn(sharded, plan));
+  const asides = single
+    ? [single]
+    : onlySaves
+      ? [buildThroughputColumn(sharded, writesPerSecond)]
+      : buildSearchColumns(sharded, before, now);
+  const controller = summarizeController(sharded);
+  const sides = findPartitionSides(sharded);
+  const sideOf = (id: MachineId) => sides.findIndex((side) => side.includes(id));
+  return (
+    <section
+      ref={field}
+      className="shards scrolls"
+      style={{ "--rows": rows, "--columns": columns, "--foot-height": `${footHeight}px` } as CSSProperties}
+      aria-label="Shards and machines"
+      data-supposing={hasSecond ? "" : undefined}
+      data-zoned={sharded.config.zones === undefined ? undefined : ""}
+      data-working={showsWork ? "" : undefined}
+      data-compared={before === undefined ? undefined : ""}
+      onKeyDown={moveInGrid}
+    >
+      {controller && <ControllerRow sharded={sharded} controller={controller} />}
+      <table ref={table} className="shards-table wide relative">
+        <caption className="only-read">
+          Rows are shards and columns are machines. Use the arrow keys to move between them.
+        </caption>
+        <thead>
+          {sharded.config.zones === undefined ? null : (
+            <ZoneRow
+              sharded={sharded}
+              config={plan?.config ?? sharded.config}
+              machines={machines}
+              asides={asides.map(({ name }) => name)}
+              supposed={isPreviewing ? supposed : undefined}
+            />
+          )}
+          <tr>
+            <td />
+            {standing.map((machine, at) => {
+              const { id, isUp } = machine;
+              const next = standing[at + 1]?.id;
+              return (
+                <th
+                  key={id}
+                  scope="col"
+                  className="shards-column"
+                  data-down={isUp ? undefined : ""}
+                  data-supposed={marked.includes(id) ? "" : undefined}
+                  data-looked={lookedAt(id)}
+                  data-wall={next !== undefined && sideOf(id) !== sideOf(next) ? "" : undefined}
+                >
+                  <MachineHeader
+                    machine={{
+                      ...machine,
+                      leads: machine.leads.filter((shard) => troubles?.[shard]?.works !== false),
+                    }}
+                    isCutOff={sideOf(id) > 0}
+                    isDying={dying.includes(id)}
+                    isHidden={isHidden}
+                    square={showsWork ? messagesPerSquare(sharded) : undefined}
+                    supposed={isPreviewing ? supposed : undefined}
+                  />
+                  {next === undefined || sides.length > 1 ? null : <PartitionHandle after={id} />}
+                </th>
+              );
+            })}
+            {plan?.joins === true ? (
+              <th scope="col" className="shards-column to-middle" data-supposed="">
+                <strong className="large bold block unbroken">new</strong> <span className="if-space">if it joins</span>
+              </th>
+            ) : null}
+            {asides.map(({ name, head }) => (
+              <th key={name} scope="col" className="shards-aside">
+                {head}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {sharded.shards.map((frame, shard) => (
+            <ShardRow
+              key={shardName(shard)}
+              shard={shard}
+              frame={frame}
+              machines={machines}
+              answer={now}
+              trouble={troubles?.[shard]}
+              supposedDead={death?.machines ?? []}
+              isPlanned={plan !== undefined}
+              moves={moves.filter((move) => move.shard === shard)}
+              healing={
+                heals
+                  ? {
+                      rebuild: sharded.rebuilds.find((one) => one.shard === shard),
+                      kept: kept.flatMap((one) => (one.shard === shard ? (one.to ?? []) : [])),
+                      fresh: rebuilt.filter((one) => one.shard === shard).map(({ copy }) => copy),
+                    }
+                  : undefined
+              }
+              moved={moved.filter((move) => move.shard === shard)}
+            >
+              {asides.map((aside) => renderSideCell(aside, shard, rows))}
+            </ShardRow>
+          ))}
+        </tbody>
+        {!hasSecond ? null : (
+          <tfoot>
+            <SecondFailureRow death={death} machines={machines} />
+          </tfoot>
+        )}
+      </table>
+      <GridFooter
+        ref={foot}
+        sharded={sharded}
+        supposed={isPreviewing ? supposed?.what : undefined}
+        answers={[before ?? [], now ?? []].flat()}
+        isCompared={before !== undefined}
+        hasNewCopies={kept.some(({ to }) => to !== undefined)}
+        hasMoved={moved.length > 0}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,67 @@
+/** A replica in the shard grid: a half-size version of the stage's glyph, redrawn on every frame. */
+import { type CSSProperties, useEffect, useRef } from "react";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { GLYPH_RADIUS_RATIO } from "../../../../layout/shardRow.ts";
+import { computeGlyphSizes } from "../../../../layout/stageSizes.ts";
+import { createReplicaGlyph } from "../../../drawing/figures/replicaGlyph.ts";
+import { electionTimeoutRemaining, shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+
+/** Sizes for a disc with a radius of 20 units. The style sheet sets the size of its field. */
+const SIZES = { ...computeGlyphSizes(0.5), detail: "plain" } as const;
+const SIDE = SIZES.reach / GLYPH_RADIUS_RATIO;
+
+interface ShardReplicaGlyphProps {
+  readonly shard: number;
+  /** The replica's index within its shard. */
+  readonly slot: number;
+  /** True if the displayed search queried this replica. */
+  readonly isAsked: boolean;
+  /** The offset in columns from which the replica slides in after a move. Negative means from the left. */
+  readonly slide: number;
+}
+
+/** Shows the replica's term, or its item count in a leaderless cluster. */
+export function ShardReplicaGlyph({ shard, slot, isAsked, slide }: ShardReplicaGlyphProps) {
+  const { frames } = useServices();
+  const field = useRef<SVGGElement>(null);
+  useEffect(() => {
+    const { current: element } = field;
+    if (element === null) return undefined;
+    const figure = createReplicaGlyph(element);
+    figure.resize(SIZES);
+    const draw = ({ sharded, virtualNow }: Frame) => {
+      const copy = sharded?.shards[shard]?.copies[slot];
+      if (copy === undefined) return;
+      const { alive, status } = copy;
+      const isPeer = status.role === "peer";
+      const shape = shapeOfRole(copy);
+      const isWaiting = alive && !isPeer && shape !== "leader" && sharded?.shards[shard]?.controller === undefined;
+      const name = String(isPeer ? status.vectorCount : status.currentTerm);
+      figure.draw({
+        shape,
+        term: status.currentTerm,
+        name,
+        countdown: isWaiting ? electionTimeoutRemaining(copy, virtualNow) : undefined,
+      });
+      if (isPeer) figure.element.dataset.hue = "settled";
+    };
+    const stop = frames.subscribe(draw);
+    return () => {
+      stop();
+      element.replaceChildren();
+    };
+  }, [frames, shard, slot]);
+  return (
+    <svg
+      className="shards-replica wide relative block"
+      data-slides={slide === 0 ? undefined : ""}
+      style={{ "--slide": slide } as CSSProperties}
+      viewBox={`${-SIDE / 2} ${-SIDE / 2} ${SIDE} ${SIDE}`}
+      aria-hidden="true"
+    >
+      <g ref={field} />
+      {isAsked ? <path d={`M-10 ${SIZES.reach + 5}H10`} stroke="var(--ink)" strokeWidth={2.5} /> : null}
+    </svg>
+  );
+}

@@ -1,0 +1,231 @@
+/** A row of the shard grid: the shard's name and state, and each replica in its machine's column. */
+import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "react";
+import { deepEqual } from "../../../../../base/equality.ts";
+import { plural } from "../../../../../base/formatText.ts";
+import { type ReplicaId, replicaId, slotOf } from "../../../../../base/ids.ts";
+import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
+import type { Rebuild } from "../../../../../model/protocol/healing.ts";
+import {
+  type MachineId,
+  type MergedAnswer,
+  type MoveEvent,
+  machineName,
+  type ReplicaMove,
+  shardName,
+} from "../../../../../model/protocol/shards.ts";
+import type { ShardProblems } from "../../../../narration/shardProblemLabels.ts";
+import { getRebuildProgress } from "../../../../narration/shardRepairText.ts";
+import { getShardTerm } from "../../../../store/shardedSelectors.ts";
+import { defaultTermHue } from "../../../drawing/figures/termHues.ts";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+import { RebuildProgress, UnderReplicatedLabel } from "./RebuildIndicators.tsx";
+import { MoveDestination, MovePath } from "./ReplicaMoves.tsx";
+import { ShardReplicaGlyph } from "./ShardReplicaGlyph.tsx";
+
+function describeReplica({ alive, status }: ShardFrame["copies"][number], isLeader: boolean): string {
+  if (!alive) return "down";
+  if (status.role === "peer") return `${plural(status.vectorCount, "item")}`;
+  const role = isLeader
+    ? "leads"
+    : status.role === "follower"
+      ? "follows"
+      : status.role === "leader"
+        ? "former leader"
+        : "candidate";
+  return `${role}, term ${status.currentTerm}`;
+}
+
+interface ReplicationLineProps extends Pick<RowProps, "machines" | "moves" | "moved"> {
+  readonly columns: readonly number[];
+  readonly hue: number | "settled" | undefined;
+  /** The data transfer from the leader's machine to a new replica. */
+  readonly growth: Pick<ReplicaMove, "from" | "to" | "done"> | undefined;
+}
+
+/** The line that joins a shard's replicas. Messages (`rowMessages.ts`) and moving replicas travel along it. */
+function ReplicationLine({ columns, hue, machines, moves, moved, growth }: ReplicationLineProps) {
+  const used = columns.filter((column) => column >= 0);
+  const ends = { "--first": Math.min(...used), "--last": Math.max(...used) } as CSSProperties;
+  return (
+    <span className="shards-route tall" data-hue={hue} style={ends} aria-hidden="true">
+      {moves.map((move) => (
+        <MovePath key={move.copy} move={move} machines={machines} />
+      ))}
+      {moved.map((move) => (
+        <MovePath key={`${move.copy} ${move.at}`} move={move} machines={machines} />
+      ))}
+      {growth === undefined ? null : <MovePath move={growth} machines={machines} />}
+      <canvas />
+    </span>
+  );
+}
+
+interface RowHealing {
+  readonly rebuild: Rebuild | undefined;
+  /** The machines chosen for a new replica, in the run or in a what-if preview. */
+  readonly kept: readonly MachineId[];
+  /** Replicas that were just rebuilt. */
+  readonly fresh: readonly ReplicaId[];
+}
+
+interface RowProps {
+  readonly shard: number;
+  readonly frame: ShardFrame;
+  readonly machines: readonly MachineId[];
+  readonly answer: MergedAnswer | undefined;
+  /** Undefined while an open lesson question hides the shards' state. */
+  readonly trouble: ShardProblems | undefined;
+  /** The machines that fail in the what-if preview. */
+  readonly supposedDead: readonly MachineId[];
+  /** Undefined if the cluster never replaces lost replicas. */
+  readonly healing: RowHealing | undefined;
+  /** True if `moves` comes from a what-if preview. */
+  readonly isPlanned: boolean;
+  /** This shard's ongoing or previewed moves. */
+  readonly moves: readonly ReplicaMove[];
+  /** This shard's recently completed moves. */
+  readonly moved: readonly MoveEvent[];
+  /** The cells at the right of the machines. */
+  readonly children: ReactNode;
+}
+
+/** A machine's column index, or -1 for a replica that no longer has a machine. */
+function columnOf(machines: RowProps["machines"], machine: MachineId | undefined): number {
+  return machine === undefined ? -1 : machines.indexOf(machine);
+}
+
+/** Each replica's offset in columns to its previous machine, for the slide animation. */
+function useSlides(copies: ShardFrame["copies"], machines: RowProps["machines"]): readonly number[] {
+  const places = copies.map(({ machine }) => machine);
+  const [known, setKnown] = useState({ places, slides: places.map(() => 0) });
+  if (deepEqual(known.places, places)) return known.slides;
+  const slides = places.map((machine, slot) => {
+    const [from, to] = [columnOf(machines, known.places[slot] ?? machine), columnOf(machines, machine)];
+    return from < 0 || to < 0 ? 0 : from - to;
+  });
+  setKnown({ places, slides });
+  return slides;
+}
+
+/** Shows the shard's item count and term, unless it is under-replicated or cannot accept writes. */
+function ShardState({ shard, frame, trouble, healing }: RowProps) {
+  if (trouble?.why !== undefined) {
+    return (
+      <span className="shards-stuck flagged unbroken">
+        <span className="block">cannot write:</span> {trouble.why}
+      </span>
+    );
+  }
+  const { strength } = frame;
+  if (trouble !== undefined && healing !== undefined && strength.together < strength.voters) {
+    return <UnderReplicatedLabel shard={shard} strength={strength} />;
+  }
+  const running = frame.copies.filter(({ alive }) => alive);
+  const items = Math.max(0, ...(running.length > 0 ? running : frame.copies).map(({ status }) => status.vectorCount));
+  const term = trouble && getShardTerm(frame);
+  return (
+    <span className="shards-state if-space quiet">
+      <span>
+        <span className="block">{plural(items, "item")}</span> {term === undefined ? "" : `term ${term}`}
+      </span>
+    </span>
+  );
+}
+
+/** The colour of a row's line. Undefined if the shard is not working, except while a lesson question hides that. */
+function hueOfRow({ frame, trouble }: Pick<RowProps, "frame" | "trouble">): ReplicationLineProps["hue"] {
+  if (trouble?.works === false) return undefined;
+  if (frame.copies.some(({ status }) => status.role === "peer")) return "settled";
+  return defaultTermHue(getShardTerm(frame) ?? Math.max(...frame.copies.map(({ status }) => status.currentTerm)));
+}
+
+export function ShardRow(row: RowProps) {
+  const { shard, frame, machines, answer, trouble, supposedDead, healing, isPlanned, moves, moved, children } = row;
+  const services = useServices();
+  const { copies, leader } = frame;
+  const open = () => services.store.getState().showShard(shard);
+  const onClick = ({ target }: MouseEvent) => {
+    if (target instanceof Element && target.closest("button") === null) open();
+  };
+  const part = answer?.parts.find((one) => one.shard === shard);
+  const asked = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
+  const slides = useSlides(copies, machines);
+  const columns = copies.map(({ machine }) => columnOf(machines, machine));
+  const growing = healing?.rebuild?.phase === "learns" ? healing.rebuild : undefined;
+  const done = growing && getRebuildProgress(frame, growing);
+  const from = leader && copies[slotOf(leader)]?.machine;
+  const growth = growing && from && from !== growing.to ? { from, to: growing.to, done: done ?? 0 } : undefined;
+  return (
+    // The whole row reacts to the pointer. For the keyboard there is a button in it.
+    <tr
+      className="shards-row"
+      data-unasked={answer !== undefined && part === undefined ? "" : undefined}
+      data-stuck={trouble?.why === undefined ? undefined : ""}
+      onClick={onClick}
+    >
+      <th scope="row">
+        <div className="row gap-1">
+          <button
+            type="button"
+            // Focus returns to this id when the user comes back from the single-shard view.
+            id={`shard-${shardName(shard)}`}
+            className="shards-name large bold to-middle round target"
+            aria-label={`Open shard ${shardName(shard)}`}
+            onClick={open}
+          >
+            {shardName(shard)}
+          </button>
+          <ShardState {...row} />
+        </div>
+      </th>
+      {machines.map((id, column) => {
+        const slot = columns.indexOf(column);
+        const copy = growing?.to === id ? undefined : copies[slot];
+        const idle = copy === undefined || copy.membership === "voter" ? trouble?.copies[slot] : "removed";
+        const isFresh = copy !== undefined && healing?.fresh.includes(replicaId(slot + 1)) === true;
+        const isKept = growing?.to === id || (copy === undefined && healing?.kept.includes(id) === true);
+        const isGoing = supposedDead.includes(id) || (isPlanned && moves.some(({ from }) => from === id));
+        const coming = moves.find(({ to }) => to === id);
+        const came = moved.findLast(({ to }) => to === id);
+        const caption = idle ?? (came && `from ${machineName(came.from)}`) ?? (isFresh ? "new" : undefined);
+        const isInSync = slot < 0 ? undefined : frame.controller?.assignment.inSync.includes(replicaId(slot + 1));
+        const isLeft = slot < 0 && !isKept && coming === undefined && moved.some(({ from }) => from === id);
+        return (
+          <td
+            key={id}
+            data-supposed={isGoing ? "" : undefined}
+            data-idle={idle && ""}
+            data-in-sync={isInSync ? "" : undefined}
+          >
+            {column === 0 ? (
+              <ReplicationLine
+                columns={columns}
+                machines={machines}
+                moves={moves}
+                moved={moved}
+                growth={growth}
+                hue={hueOfRow(row)}
+              />
+            ) : null}
+            {coming === undefined ? null : <MoveDestination move={coming} isPlanned={isPlanned} />}
+            {isKept ? <RebuildProgress done={growing?.to === id ? done : undefined} /> : null}
+            {isLeft ? <span className="shards-left centre rows cover" /> : null}
+            {copy === undefined ? null : (
+              <>
+                <ShardReplicaGlyph shard={shard} slot={slot} isAsked={asked.has(slot)} slide={slides[slot] ?? 0} />
+                <span className="only-read">
+                  {describeReplica(copy, leader !== undefined && slotOf(leader) === slot)}
+                  {isInSync === undefined ? "" : `, ${isInSync ? "in" : "outside"} the in-sync set`}
+                  {asked.has(slot) ? ", queried by this search" : ""}
+                  {caption === undefined ? "" : ", "}
+                </span>
+                {caption === undefined ? null : <span className="shards-caption flagged unbroken">{caption}</span>}
+              </>
+            )}
+          </td>
+        );
+      })}
+      {children}
+    </tr>
+  );
+}

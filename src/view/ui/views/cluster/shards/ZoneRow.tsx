@@ -1,0 +1,67 @@
+/** The zone headers of the shard grid. Each brackets its machines and has a menu of actions for all of them. */
+import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
+import { type MachineId, type ShardsConfig, zoneOf } from "../../../../../model/protocol/shards.ts";
+import { getRunningMachinesInZone } from "../../../../store/shardedSelectors.ts";
+import type { HypotheticalChange } from "../../../../store/uiState.ts";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
+import { buildZoneMenu } from "./machineMenus.ts";
+
+interface ZoneProps {
+  readonly sharded: ShardedClusterFrame;
+  readonly supposed: HypotheticalChange | undefined;
+}
+
+interface BracketProps extends ZoneProps {
+  readonly zone: string;
+  /** True above a single machine, where only the name has space. */
+  readonly isNarrow: boolean;
+}
+
+/**
+ * A click opens the zone's menu. During an outage preview for another zone, it moves the preview to this one instead.
+ */
+function Bracket({ sharded, supposed, zone, isNarrow }: BracketProps) {
+  const services = useServices();
+  const isSupposed = supposed?.what === "dark" && supposed.zone === zone;
+  const isChoice = supposed?.what === "dark" && !isSupposed && getRunningMachinesInZone(sharded, zone).length > 0;
+  const choose = () => services.store.setState({ supposed: { what: "dark", zone } });
+  return (
+    <HeaderMenuButton
+      className={`shards-zone wide to-middle one-line ${isSupposed ? "bold" : "strong"}`}
+      aria-label={`Zone ${zone}`}
+      name={`zone ${zone}`}
+      entriesIn={(now) => buildZoneMenu(now, zone)}
+      onChoose={isChoice ? choose : undefined}
+    >
+      {zone.length > 2 || isNarrow ? zone : `zone ${zone}`}
+    </HeaderMenuButton>
+  );
+}
+
+interface ZoneRowProps extends ZoneProps {
+  /** Gives the zone of each machine, including one that joins only in a what-if preview. */
+  readonly config: ShardsConfig;
+  readonly machines: readonly MachineId[];
+  /** The names of the columns at the right of the machines. */
+  readonly asides: readonly string[];
+}
+
+/** The first row of the table. Neighbouring machines of one zone share a bracket. */
+export function ZoneRow({ config, machines, asides, ...bracket }: ZoneRowProps) {
+  const names = machines.map((id) => zoneOf(config, id)?.name ?? "");
+  const starts = names.flatMap((zone, at) => (zone === names[at - 1] ? [] : [{ zone, at }]));
+  return (
+    <tr className="shards-zones">
+      <td />
+      {starts.map(({ zone, at }, place) => (
+        <th key={machines[at]} scope="col" colSpan={(starts[place + 1]?.at ?? names.length) - at}>
+          <Bracket {...bracket} zone={zone} isNarrow={names[at + 1] !== zone} />
+        </th>
+      ))}
+      {asides.map((name) => (
+        <td key={name} className="shards-aside" />
+      ))}
+    </tr>
+  );
+}

@@ -1,0 +1,170 @@
+/** Builds the action menus for machines and zones. A fault on a machine affects every replica that it hosts. */
+
+import { type Command, createKillCommand } from "../../../../../model/protocol/commands.ts";
+import { listOwnMembers } from "../../../../../model/protocol/controllerMembers.ts";
+import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
+import type { MachineId } from "../../../../../model/protocol/shards.ts";
+import { createRollingRestart } from "../../../../controllers/membershipMenu.ts";
+import { performStoryAction } from "../../../../controllers/storyActions.ts";
+import { describeControllerFault } from "../../../../store/controllerStatusText.ts";
+import { getCompareBlockedReason } from "../../../../store/lessonProgress.ts";
+import { isVotingMember } from "../../../../store/membershipView.ts";
+import { summarizeController } from "../../../../store/shardedController.ts";
+import {
+  findPartitionSides,
+  getMachinesInZone,
+  getRunningMachinesInZone,
+  type MachineSummary,
+  summarizeMachines,
+} from "../../../../store/shardedSelectors.ts";
+import type { HypotheticalChange } from "../../../../store/uiState.ts";
+import type { AppServices } from "../../../shared/hooks/appContext.ts";
+import { commandMenuEntry, createCommandAction, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";
+import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/replicaMenu.ts";
+
+/**
+ * Returns an action that opens a what-if preview, or closes it if given undefined. A lesson blocks previews that would
+ * give away an answer.
+ */
+export function createWhatIfAction(supposed: HypotheticalChange | undefined): (services: AppServices) => void {
+  return ({ store }) => {
+    const held = getCompareBlockedReason(store.getState());
+    if (held === undefined) store.setState({ supposed });
+    else store.getState().notify(held);
+  };
+}
+
+/** True if stopping these machines alone would leave some shard unable to accept writes. */
+function wouldLoseQuorum({ shards }: ShardedClusterFrame, batch: readonly MachineId[]): boolean {
+  return shards.some(({ copies, strength: { voters, needed } }) => {
+    const stopped = copies.filter((copy) => isVotingMember(copy) && batch.some((id) => id === copy.machine));
+    return voters - stopped.length < needed;
+  });
+}
+
+/** Warns if a rolling restart would block writes or may have to wait. By default, each batch is one machine. */
+export function rollingRestartWarning(
+  sharded: ShardedClusterFrame,
+  batches = sharded.machines.map(({ id }): readonly MachineId[] => [id]),
+): string | undefined {
+  if (sharded.restarts !== undefined) return undefined;
+  const controller = summarizeController(sharded);
+  if (controller?.fault !== undefined)
+    return `The controller ${describeControllerFault(controller.fault)}. The restart may have to wait for it.`;
+  if (batches.some((batch) => wouldLoseQuorum(sharded, batch)))
+    return "Some shards will stop accepting writes during a restart.";
+  const cutOff = findPartitionSides(sharded).slice(1).flat();
+  const isAway = ({ id, isUp, isPaused }: MachineSummary) => !isUp || isPaused || cutOff.includes(id);
+  const isRisky = summarizeMachines(sharded).some((one) => one.shards.length > 0 && isAway(one));
+  return isRisky ? "A machine is unavailable. The restart may have to wait for it." : undefined;
+}
+
+function planRestart({ store }: AppServices): ReturnType<typeof createRollingRestart> {
+  return createRollingRestart(store.getState().config?.cluster ?? {});
+}
+
+interface MenuContext {
+  /** True if the network is partitioned. */
+  readonly isHealable: boolean;
+  /** True if the other machines can take over this machine's replicas. */
+  readonly canLeave: boolean;
+  /** The warning for a restart of all machines, if there is one. */
+  readonly warning: string | undefined;
+}
+
+export function buildMachineMenu(
+  { id, isUp, isPaused, shards }: MachineSummary,
+  { isHealable, canLeave, warning }: MenuContext,
+): readonly MenuGroup[] {
+  const giving = (entry: string, name: string, kind: "crash" | "restart" | "resume" | "isolate"): MenuEntry => {
+    return { id: entry, name, perform: createCommandAction([{ kind, replicaId: id }]) };
+  };
+  const pausing: MenuEntry = isPaused
+    ? giving("resume", "Resume", "resume")
+    : { id: "pause", name: "Pause", choices: pauseEntries(id) };
+  // Corruption affects a single replica, so it is offered only in the single-shard view.
+  const disk = diskEntries(id).filter((entry) => entry.id !== "corrupt");
+  const leaving: MenuEntry = {
+    id: "leaves",
+    name: "What if it leaves?",
+    perform: createWhatIfAction({ what: "leaves", machine: id }),
+  };
+  return [
+    [
+      isUp ? commandMenuEntry("kill", "Kill", createKillCommand(id)) : giving("restart", "Restart", "restart"),
+      giving("isolate", "Isolate", "isolate"),
+      ...(isHealable
+        ? [{ id: "heal", name: "Heal the network", key: "H", perform: createCommandAction([{ kind: "heal" }]) }]
+        : []),
+    ],
+    [
+      {
+        id: "process",
+        name: "Process",
+        choices: [
+          ...(isUp ? [pausing] : []),
+          { id: "slow", name: "Slow down", choices: slowEntries(id) },
+          ...(isUp ? [giving("power", "Power off", "crash")] : []),
+        ],
+      },
+      { id: "disk", name: "Disk", choices: disk },
+      { id: "clock", name: "Clock", choices: clockEntries(id) },
+    ],
+    [
+      {
+        id: "restartAll",
+        name: "Rolling restart",
+        note: warning,
+        perform: (services) => createCommandAction([planRestart(services)])(services),
+      },
+      ...((isUp || shards.length === 0) && canLeave ? [leaving] : []),
+    ],
+  ];
+}
+
+/** Each entry is a single undo step, however many machines it affects. */
+export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): readonly MenuGroup[] {
+  const entry = (id: string, name: string, [first, ...more]: readonly Command[]): readonly MenuEntry[] =>
+    first === undefined
+      ? []
+      : [
+          {
+            id,
+            name,
+            perform: (services) => performStoryAction(services, { kind: "give", commands: [first, ...more] }),
+          },
+        ];
+  const all = getMachinesInZone(sharded, zone).map(({ id }) => id);
+  const up = getRunningMachinesInZone(sharded, zone);
+  const members = listOwnMembers(summarizeController(sharded)?.group).filter((member) => member.zone === zone);
+  const kills: Command[] = up.map((replicaId) => ({ kind: "crash", replicaId }));
+  const restarts: Command[] = all.filter((id) => !up.includes(id)).map((replicaId) => ({ kind: "restart", replicaId }));
+  for (const { ownStatus, number: member } of members) {
+    if (ownStatus === "down") restarts.push({ kind: "restartController", member });
+    else kills.push({ kind: "crashController", member });
+  }
+  const zones = (sharded.config.zones ?? []).map(({ name }) => getMachinesInZone(sharded, name).map(({ id }) => id));
+  const groups = [
+    [
+      ...entry("kill", "Power off its machines", kills),
+      ...entry("restart", "Restart its machines", restarts),
+      ...entry("isolate", "Isolate", [
+        { kind: "partition", groups: [[...all, ...members.map(({ address }) => address)]] },
+      ]),
+      ...entry("heal", "Heal the network", sharded.cuts.length === 0 ? [] : [{ kind: "heal" }]),
+    ],
+    [
+      {
+        id: "restartAll",
+        name: "Rolling restart by zone",
+        note: rollingRestartWarning(sharded, zones),
+        perform: (services: AppServices) =>
+          performStoryAction(services, { kind: "give", commands: [{ ...planRestart(services), byZone: true }] }),
+      },
+    ],
+    up.length === 0
+      ? []
+      : [{ id: "dark", name: "What if it fails?", perform: createWhatIfAction({ what: "dark", zone }) }],
+  ];
+  return groups.filter(({ length }) => length > 0);
+}

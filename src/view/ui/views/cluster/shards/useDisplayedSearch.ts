@@ -1,0 +1,57 @@
+/** Chooses the search to show in the shard grid and map: the user's own, or else the latest by any client. */
+import { useEffect } from "react";
+import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import type { ShardedSearchState } from "../../../../store/uiState.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+/** Ignores searches that a client skipped because it had too many requests outstanding. */
+export function findLatestSearch(answers: readonly MergedAnswer[] | undefined): MergedAnswer | undefined {
+  return answers?.findLast(({ outcome }) => outcome !== "skipped");
+}
+
+/** The products that a search returned, followed by those that it missed. */
+export function listFoundAndMissing({ neighbours, missing = [] }: MergedAnswer) {
+  return [
+    ...neighbours.map(({ id, shard, fault, now }) => ({ id, shard, fault, now, isShown: true })),
+    ...missing.map(({ id, shard, why }) => ({ id, shard, fault: why, now: undefined, isShown: false })),
+  ];
+}
+
+/** The user's search, unless the playhead is before it. */
+export function selectUserSearch({ storeSearch, virtualNow }: ViewState): ShardedSearchState | undefined {
+  return storeSearch !== undefined && virtualNow >= storeSearch.at ? storeSearch : undefined;
+}
+
+/** True if the result is for the query in the search field, rather than a background search. */
+export function matchesCurrentQuery(
+  { client, askedAt }: MergedAnswer,
+  { storeSearch: own, question }: ViewState,
+): boolean {
+  return own?.client === client && own.at === askedAt && own.label === question.label;
+}
+
+/** Returns undefined until the chosen search has completed. */
+export function useDisplayedSearch(): MergedAnswer | undefined {
+  const { store } = useServices();
+  const answers = useView((state) => state.sharded?.answers);
+  const own = useView(selectUserSearch);
+  const held = useView((state) => state.heldAnswer);
+  const now = useView((state) => state.virtualNow);
+  const found = answers?.find(({ client, askedAt }) => client === own?.client && askedAt === own.at);
+  // Frames carry only the last few searches, so save the result of the user's own.
+  useEffect(() => {
+    if (found === undefined) return;
+    store.setState(({ storeSearch }) =>
+      storeSearch === undefined || storeSearch.answer !== undefined
+        ? {}
+        : { storeSearch: { ...storeSearch, answer: found } },
+    );
+  }, [store, found]);
+  // Hide the result while the playhead is before the end of the search.
+  if (own !== undefined) {
+    const answer = own.answer ?? found;
+    return answer !== undefined && answer.endedAt <= now ? answer : undefined;
+  }
+  return held !== undefined && held.endedAt <= now ? held : findLatestSearch(answers);
+}

@@ -1,0 +1,54 @@
+/** Works out what the current lesson step highlights or hides in the shard grid. */
+import { between, millis } from "../../../../../base/units.ts";
+import type { Scene } from "../../../../../model/protocol/lessonScenes.ts";
+import type { MachineId } from "../../../../../model/protocol/shards.ts";
+import {
+  getCurrentScene,
+  getStopTime,
+  type LessonPhase,
+  selectLessonProgress,
+} from "../../../../store/lessonProgress.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { getHighlightedMember } from "../../../teaching/lessons/LessonMarkers.tsx";
+
+/** A scripted crash this soon after a question is taken to be the subject of the question. */
+const IMMINENT_CRASH_WINDOW = millis(10);
+
+interface LessonMarks {
+  /** True while a question is open. Fault indicators are hidden then, because they would give away the answer. */
+  readonly isHidden: boolean;
+  /** The machines that die as soon as the question is answered. */
+  readonly dying: readonly MachineId[];
+  /** The step of the lesson if it points at this machine, and otherwise undefined. */
+  readonly lookedAt: (machine: MachineId) => LessonPhase | undefined;
+  /** True if the last search that lacked a shard stays beside the newest one. */
+  readonly hasTwoSearches: boolean;
+  /** True if the scene is not about moves, so that marks on moved replicas would be a distraction. */
+  readonly hidesMoved: boolean;
+}
+
+/** True if the sentence or the question of `scene` has measures, and none of them counts moves. */
+function measuresNoMoves({ provided = [], ask }: Scene): boolean {
+  const measures = [...provided, ...(ask === undefined ? [] : [ask, ...(ask.provided ?? [])])];
+  return measures.length > 0 && measures.every(({ measure }) => measure.of !== "moves");
+}
+
+export function useLessonMarks(): LessonMarks {
+  const progress = useView(selectLessonProgress);
+  const script = useView(({ lesson }) => lesson?.inputs.commands) ?? [];
+  const stop = progress?.step === "asking" ? getStopTime(progress) : undefined;
+  const dying = script.flatMap(({ at, command }) =>
+    command.kind === "crash" && stop !== undefined && at > stop && between(stop, at) <= IMMINENT_CRASH_WINDOW
+      ? [command.replicaId]
+      : [],
+  );
+  const looked = progress && getHighlightedMember(progress);
+  const scene = progress && getCurrentScene(progress);
+  return {
+    isHidden: progress?.step === "asking",
+    dying,
+    lookedAt: (machine) => (machine === looked || dying.includes(machine) ? progress?.step : undefined),
+    hasTwoSearches: scene?.picture === "twoSearches",
+    hidesMoved: scene !== undefined && measuresNoMoves(scene),
+  };
+}

@@ -1,0 +1,42 @@
+/**
+ * Finds the kinds of message in flight, for the shard grid's legend. They are listed only while paused, when they can
+ * be read.
+ */
+import { useEffect, useState } from "react";
+import { keepIfEqual } from "../../../../../base/equality.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { isInFlight } from "../../../../layout/messagePositions.ts";
+import { countLabelThreshold } from "../../../drawing/figures/messageShapes.ts";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+
+interface MessageLegend {
+  /** True if an election message, drawn as a diamond, is in flight. */
+  readonly hasVotes: boolean;
+  /** True if a snapshot chunk is in flight. */
+  readonly hasPieces: boolean;
+  /** The largest entry count shown beside a message, or 0 if none is shown. */
+  readonly mostCounted: number;
+}
+
+function deriveMessageLegend(frame: Frame | undefined): MessageLegend {
+  const standing = frame === undefined || frame.playing ? [] : (frame.shardFlights ?? []).flat();
+  const drawn = standing.filter((flight) => frame !== undefined && isInFlight(flight, frame.virtualNow));
+  return {
+    hasVotes: drawn.some(({ shape }) => shape.startsWith("vote") || shape === "handover"),
+    hasPieces: drawn.some(({ shape }) => shape === "snapshot"),
+    mostCounted: drawn.reduce(
+      (most, { shape, entries }) => (entries > countLabelThreshold(shape) ? Math.max(most, entries) : most),
+      0,
+    ),
+  };
+}
+
+export function useMessageLegend(): MessageLegend {
+  const { frames } = useServices();
+  const [signs, setSigns] = useState(() => deriveMessageLegend(frames.latest));
+  useEffect(
+    () => frames.subscribe((frame) => setSigns((before) => keepIfEqual(before, deriveMessageLegend(frame)))),
+    [frames],
+  );
+  return signs;
+}

@@ -1,0 +1,309 @@
+/** The legend of the stage. It explains only shapes that are visible now or were visible a moment ago. */
+
+import { List } from "lucide-react";
+import {
+  createContext,
+  type ReactNode,
+  type RefObject,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
+import { keepIfEqual } from "../../../../../base/equality.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import type { MessageShape } from "../../../../../model/protocol/messages.ts";
+import { MEMBER_ROLE_LABELS, type MemberRole } from "../../../../store/controllerStatusText.ts";
+import { ENVELOPE_SIZE, envelopePaths } from "../../../drawing/figures/hintIcon.ts";
+import { HOURGLASS_PATH } from "../../../drawing/figures/indexShapes.ts";
+import { itemCellPaths } from "../../../drawing/figures/itemShapes.ts";
+import { burstPath, MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
+import { lazyPopup, PopupButton, type PopupProps } from "../../../shared/controls/PopupButton.tsx";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+import { MemberMark } from "./MemberMark.tsx";
+import "./legend.css";
+import { isLeaderlessMark, LEADERLESS_MARK_LABELS, type LeaderlessMark, MARK_CELLS } from "./leaderlessLegend.ts";
+import {
+  buildLegendContent,
+  type LegendContent,
+  type LegendMark,
+  recordVisibleShapes,
+  type SeenShape,
+} from "./legendContent.ts";
+
+const [BODY, FLAP] = envelopePaths(ENVELOPE_SIZE.width, ENVELOPE_SIZE.height);
+
+/** An icon with its centre at the origin, in the colour of `hue`. */
+function Icon({ half, hue, children }: { readonly half: number; readonly hue: number; readonly children: ReactNode }) {
+  return (
+    <svg viewBox={`${-half} -11 ${2 * half} 24`} width={2 * half} height={24} data-hue={hue} aria-hidden="true">
+      {children}
+    </svg>
+  );
+}
+
+/** The icon for a legend entry specific to leaderless clusters. */
+function leaderlessIcon(mark: LeaderlessMark, hue: number): ReactNode {
+  const cell = MARK_CELLS[mark];
+  if (cell !== undefined) {
+    const { body, part, sign, rule } = itemCellPaths({ isDeleted: false, isOverwritten: false, ...cell, hue }, 17, 20);
+    return (
+      <g className="stage-item" data-look={cell.look} transform="translate(-8.5 -10)">
+        <path className="stage-item-body" d={body} />
+        <path className="stage-item-part" d={part} />
+        <path className="stage-item-sign" d={sign} />
+        <path className="lost" strokeWidth={4} d={rule} />
+      </g>
+    );
+  }
+  if (mark === "differing")
+    return <path className="stage-range" data-differs="" d="M-8 0A16 16 0 0 1 8 0L5 8A9 9 0 0 0-5 8Z" />;
+  return (
+    <>
+      <path className="stage-item-body" d={BODY} />
+      <path className="stage-item-sign" d={FLAP} />
+    </>
+  );
+}
+
+/** A cell of a log. */
+function logCell(state: "committed" | "appended" | "covered" | "elsewhere", strike = ""): ReactNode {
+  return (
+    <g className="stage-cell" data-state={state}>
+      <rect x={-7.5} y={-9} width={15} height={18} />
+      <path className="stage-cell-strike" strokeWidth={2} d={strike} />
+    </g>
+  );
+}
+
+function explainMember(role: MemberRole) {
+  return { name: MEMBER_ROLE_LABELS[role], sign: <MemberMark member={role} x={-10} y={-10} width={20} height={20} /> };
+}
+
+const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
+const BAR = "M-10-4h20v8h-20Z";
+const BOX = "M-4.5-4.5h9v9h-9Z";
+
+/** Labels and icons for leader-based clusters. */
+const MARKS: Readonly<
+  Record<Exclude<LegendMark, LeaderlessMark>, { readonly name: string; readonly sign: ReactNode }>
+> = {
+  leader: {
+    name: "leader",
+    sign: (
+      <>
+        <circle r={9.5} strokeWidth={3} className="ink" />
+        <circle r={5} data-paint="solid" />
+      </>
+    ),
+  },
+  candidate: { name: "candidate", sign: <path data-paint="solid" d="M0-10L10 0L0 10L-10 0Z" /> },
+  learner: { name: "learner (no vote)", sign: DASHED_RING },
+  joining: { name: "learner", sign: DASHED_RING },
+  leading: explainMember("leading"),
+  successor: explainMember("successor"),
+  voting: explainMember("voting"),
+  away: explainMember("away"),
+  inSync: {
+    name: "in-sync set",
+    sign: <rect className="stage-in-sync" x={-10} y={-7} width={20} height={14} rx={6} />,
+  },
+  queueLine: {
+    name: "queued",
+    sign: (
+      <>
+        {logCell("elsewhere")}
+        <path className="faint" strokeWidth={3} d="M-8 12H8" />
+      </>
+    ),
+  },
+  committed: { name: "committed", sign: logCell("committed") },
+  appended: { name: "uncommitted", sign: logCell("appended") },
+  olderTerm: { name: "older term", sign: logCell("committed") },
+  covered: { name: "in a snapshot", sign: logCell("covered") },
+  lacking: { name: "missing", sign: logCell("elsewhere") },
+  commit: { name: "commit index", sign: <path strokeWidth={4} d="M0-11V11" /> },
+  applied: { name: "applied", sign: <path className="filled" d="M0-5l6 9h-12Z" /> },
+  waiting: { name: "queued", sign: <path className="filled quiet" d={BOX} /> },
+  owed: { name: "waiting for a leader", sign: <path className="quiet" d={BOX} /> },
+  dropped: { name: "dropped", sign: <path strokeWidth={2} d={burstPath(0.5)} /> },
+  doomed: {
+    name: "acknowledged, to be rolled back",
+    sign: (
+      <>
+        {logCell("committed", "M-4-5L4 5M4-5L-4 5")}
+        <path className="lost" strokeWidth={4} d="M-8 11H8" />
+      </>
+    ),
+  },
+  members: {
+    name: "membership change",
+    sign: (
+      <g className="stage-cell" data-state="committed">
+        <rect x={-8} y={-9} width={16} height={18} rx={16} />
+      </g>
+    ),
+  },
+  voters: {
+    name: "responding voters",
+    sign: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
+  },
+  folded: { name: "hidden entries", sign: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
+  searchable: { name: "nothing left to index", sign: <path className="stage-index-mark" d={BAR} /> },
+  awaitingRefresh: {
+    name: "next refresh",
+    sign: <path className="stage-index-mark" data-behind="" transform="scale(1.3)" d={HOURGLASS_PATH} />,
+  },
+  rebuilding: {
+    name: "rebuilding the index",
+    sign: (
+      <>
+        <path className="stage-index-mark" data-behind="" d={BAR} />
+        <path className="stage-index-hatching" d="M-10 4l8-8m-2 8l8-8m-2 8l8-8" />
+      </>
+    ),
+  },
+  traffic: { name: "messages per simulated second", sign: <path className="faint" strokeWidth={6} d="M-10 0H10" /> },
+};
+
+/** Real time in milliseconds between two updates of the legend. */
+const UPDATE_INTERVAL_MS = 500;
+
+/** The entries for the current frame. `tooQuick` is true while links show numbers instead of single messages. */
+function useLegendContent(tooQuick: () => boolean, isDetailed = true): LegendContent {
+  const { frames } = useServices();
+  const [use, setUse] = useState<LegendContent>({ shapes: [], marks: [], hue: 1, leftOut: "" });
+  useEffect(() => {
+    let lookedAt = Number.NEGATIVE_INFINITY;
+    const seen = new Map<MessageShape, SeenShape>();
+    let runId = 0;
+    return frames.subscribe((frame: Frame) => {
+      const now = performance.now();
+      if (frame.runId !== runId) seen.clear();
+      runId = frame.runId;
+      recordVisibleShapes(frame, seen);
+      if (frame.playing && now - lookedAt < UPDATE_INTERVAL_MS) return;
+      lookedAt = now;
+      const next = buildLegendContent(frame, seen, tooQuick(), isDetailed);
+      setUse((before) => keepIfEqual(before, next));
+    });
+  }, [frames, tooQuick, isDetailed]);
+  return use;
+}
+
+interface EntriesProps {
+  readonly use: LegendContent;
+  readonly shown?: number;
+  /** True in the one-line legend, which starts with roles and logs and omits entry numbers. */
+  readonly isBrief?: boolean;
+}
+
+/** The entries of the legend as items of a list, the most important first. Only the first `shown` are visible. */
+function Entries({ use, shown = Number.POSITIVE_INFINITY, isBrief = false }: EntriesProps) {
+  const shapes = use.shapes.map(({ shape, hue }) => ({
+    key: `shape ${shape}`,
+    icon: <MessageIcon shape={shape} hue={hue} />,
+    name: MESSAGE_GLYPHS[shape].name,
+  }));
+  const marks = use.marks.map((mark) => {
+    const { name, sign } = isLeaderlessMark(mark)
+      ? { name: LEADERLESS_MARK_LABELS[mark], sign: leaderlessIcon(mark, use.hue) }
+      : MARKS[mark];
+    const icon = (
+      <Icon half={11} hue={use.cellHues?.[mark] ?? use.hue}>
+        {sign}
+      </Icon>
+    );
+    return { key: mark, icon, name: mark === "folded" && !isBrief ? `hidden: ${use.leftOut}` : name };
+  });
+  // Message shapes normally come first. In a leaderless cluster, the item cells need explaining more.
+  const entries = isBrief || use.marks.some(isLeaderlessMark) ? [...marks, ...shapes] : [...shapes, ...marks];
+  return entries.map(({ key, icon, name }, at) => (
+    <li key={key} className="unbroken" data-away={at < shown ? undefined : ""}>
+      {icon}
+      {name}
+    </li>
+  ));
+}
+
+/** Measures how many trailing entries overflow the list. */
+function useOverflowCount(list: RefObject<HTMLElement | null>, use: LegendContent): number {
+  const [leftOver, setLeftOver] = useState(0);
+  useLayoutEffect(() => {
+    const { current: element } = list;
+    if (element === null) return undefined;
+    const measure = () => {
+      const room = element.getBoundingClientRect();
+      const boxes = [...element.children].map((entry) => entry.getBoundingClientRect());
+      const first = boxes.findIndex(({ right, bottom }) => right > room.right + 1 || bottom > room.bottom + 1);
+      setLeftOver(first < 0 ? 0 : use.shapes.length + use.marks.length - first);
+    };
+    measure();
+    const sizes = new ResizeObserver(measure);
+    for (const one of [element, ...element.children]) sizes.observe(one);
+    return () => sizes.disconnect();
+  }, [list, use]);
+  return leftOver;
+}
+
+const LegendPopup = lazyPopup("The full legend", () => import("./LegendPopup.tsx"));
+
+/** Passes the entries to the popup, because `PopupButton` forwards no extra props. */
+const LegendContext = createContext<ReactNode>(null);
+
+function WholeLegend(props: PopupProps) {
+  return <LegendPopup {...props} entries={useContext(LegendContext)} />;
+}
+
+/** The button shows how many entries do not fit, and opens the full legend. */
+export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
+  const use = useLegendContent(tooQuick);
+  const list = useRef<HTMLUListElement>(null);
+  const leftOver = useOverflowCount(list, use);
+  const name = leftOver > 0 ? `+${leftOver}: full legend` : "Full legend";
+  return (
+    <div className="stage-legend small quiet">
+      <LegendContext value={<Entries use={use} />}>
+        <PopupButton className="fixed" kind="icon" name={name} opens="dialog" popup={WholeLegend}>
+          {leftOver > 0 ? `+${leftOver}` : <List size={16} aria-hidden="true" />}
+        </PopupButton>
+      </LegendContext>
+      <ul className="stage-entries" aria-label="Legend" ref={list}>
+        <Entries use={use} shown={use.shapes.length + use.marks.length - leftOver} />
+      </ul>
+    </div>
+  );
+}
+
+/** The one-line legend of a presentation. It drops the entries that do not fit, least important first. */
+export function PresenterLegend({
+  tooQuick,
+  isDetailed,
+}: {
+  readonly tooQuick: () => boolean;
+  readonly isDetailed: boolean;
+}) {
+  const use = useLegendContent(tooQuick, isDetailed);
+  const list = useRef<HTMLUListElement>(null);
+  const leftOver = useOverflowCount(list, use);
+  return (
+    <ul className="stage-entries stage-legend-line quiet" aria-label="Legend" ref={list}>
+      <Entries use={use} shown={use.shapes.length + use.marks.length - leftOver} isBrief />
+    </ul>
+  );
+}
+
+function MessageIcon({ shape, hue }: { readonly shape: MessageShape; readonly hue: number }) {
+  const { half, neutral, parts, letter } = MESSAGE_GLYPHS[shape];
+  return (
+    <Icon half={Math.max(11, half + 2)} hue={neutral ? 0 : hue}>
+      {parts.map((part) => (
+        <path key={part.d} d={part.d} data-paint={part.paint} />
+      ))}
+      <text className="small bold centred" y={1}>
+        {letter}
+      </text>
+    </Icon>
+  );
+}

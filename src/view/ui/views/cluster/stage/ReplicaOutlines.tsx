@@ -1,0 +1,32 @@
+/** Outlines of the replicas that a lesson mentions before they join. */
+
+import { centreOf } from "../../../../layout/geometry.ts";
+import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { glyphTextMetrics } from "../../../drawing/figures/replicaGlyph.ts";
+
+export function ReplicaOutlines({ layout: { size, sizes, outlines = [] } }: { readonly layout: StageLayout }) {
+  const name = outlines.map(({ replicaId }) => `replica ${shownName(replicaId)}, not added yet`).join("; ");
+  return (
+    <svg
+      className="stage-drawing stage-outlines quiet"
+      viewBox={`0 0 ${size.width} ${size.height}`}
+      role="img"
+      aria-label={name}
+    >
+      {outlines.map(({ replicaId, x, y, card }) => (
+        <g key={replicaId}>
+          <circle cx={x} cy={y} r={sizes.ring} strokeWidth={2.5} strokeDasharray="0 7" strokeLinecap="round" />
+          <text className="bold centred" x={x} y={y} fontSize={glyphTextMetrics(sizes.disc).name}>
+            {shownName(replicaId)}
+          </text>
+          {sizes.shows === "words" ? (
+            <text className="strong centred" {...centreOf(card)} fontSize={sizes.isTerse ? 13 : 15}>
+              {sizes.isTerse ? "will join" : "not added yet"}
+            </text>
+          ) : null}
+        </g>
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,128 @@
+/**
+ * The stage: the app's main view of the cluster. React renders its containers, menus, tags and legend, while `../../../drawing/figures`
+ * updates replicas, links and messages on every frame.
+ */
+
+import { resetWhatIfValues } from "../../../../controllers/closePreview.ts";
+import { selectSupports } from "../../../../store/featureSupport.ts";
+import "./stage.css";
+import "./figures.css";
+import "./nodes.css";
+import "./peers.css";
+import "./controller.css";
+import "./tags.css";
+import { useCallback, useEffect, useRef, useState } from "react";
+import { plural } from "../../../../../base/formatText.ts";
+import { canShowStorefront, isStorefrontOpen, openStorefront } from "../../../../controllers/storefront.ts";
+import { getCompareBlockedReason, selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { filterVoters } from "../../../../store/membershipView.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
+import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import type { FigureTarget } from "../gestures/figureInput.ts";
+import { Legend, PresenterLegend } from "./Legend.tsx";
+import { offerPressToLesson } from "./lessonPress.ts";
+import { PartitionTag } from "./PartitionTag.tsx";
+import { ReplicaOutlines } from "./ReplicaOutlines.tsx";
+import { useStageFigure } from "./useStageFigure.ts";
+
+/** Loaded on the first click, because the menu code would be a fifth of the initial bundle. */
+const FigureMenu = lazyComponent("The menu", () => import("./StageMenu.tsx"), {
+  closes: ({ isOpen, onClose }) => (isOpen ? onClose : undefined),
+});
+
+const LessonPins = lazyComponent("The lesson overlay", () => import("../../../teaching/lessons/LessonMarkers.tsx"));
+
+const AnswerArrow = lazyComponent("The response arrow", () => import("../customer/AnswerArrow.tsx"), {
+  isQuiet: true,
+});
+const ConflictTag = lazyComponent("The conflict marker", () => import("./ConflictTag.tsx"));
+
+/** Whether clicking a client opens its results window. In a lesson or an embedded page, it opens a menu instead. */
+function opensResultsWindow(state: ViewState): boolean {
+  return canShowStorefront(state) && selectLessonProgress(state) === undefined && !isEmbedded();
+}
+
+export function Stage() {
+  const services = useServices();
+  const { store, session } = services;
+  const [target, setTarget] = useState<FigureTarget>();
+  const [isOpen, setOpen] = useState(false);
+  /** True if opening a message's menu paused playback, which must resume when the menu closes. */
+  const goesOn = useRef(false);
+  const replicaCount = useView((state) => filterVoters(state.replicas).length);
+  const isCourse = useView((state) => selectLessonProgress(state) !== undefined);
+  const showsAll = useView((state) => state.showsAll);
+  const presents = useView((state) => state.presents);
+  const isWatched = useView(isStorefrontOpen);
+  // The mark of a conflict opens the conflict view, so it is hidden without that view and while a question is open.
+  const hasConflict = useView(
+    (state) =>
+      state.conflict !== undefined &&
+      selectSupports(state, "conflictView") &&
+      getCompareBlockedReason(state) === undefined,
+  );
+  const open = useCallback(
+    (figure: FigureTarget) => {
+      const state = store.getState();
+      const { selection, element } = figure;
+      if (offerPressToLesson(services, element, selection.kind === "replica" ? selection.replicaId : undefined)) return;
+      // Open the client's results window if one is available, and otherwise its menu.
+      if (selection.kind === "client" && opensResultsWindow(state)) {
+        void openStorefront(services, selection.clientId, element.getBoundingClientRect());
+        return;
+      }
+      // Menus act on the real run, so close any what-if preview. A preview's messages do not exist in the real run.
+      resetWhatIfValues(services);
+      if (selection.kind === "message" && state.preview !== undefined) return;
+      // Pause, or the message would arrive before the user chose an action.
+      if (selection.kind === "message" && state.playing) {
+        goesOn.current = true;
+        void session.pause();
+      }
+      state.select(selection);
+      setTarget(figure);
+      setOpen(true);
+    },
+    [services, store, session],
+  );
+  const close = useCallback(() => {
+    setOpen(false);
+    const { selection, select } = store.getState();
+    if (selection?.kind === "message") select(undefined);
+    if (goesOn.current) void session.play();
+    goesOn.current = false;
+  }, [store, session]);
+  useEffect(() => {
+    target?.element.setAttribute("aria-expanded", String(isOpen));
+    return () => target?.element.setAttribute("aria-expanded", "false");
+  }, [target, isOpen]);
+  const { refs, layout, tooQuick } = useStageFigure(open);
+  return (
+    <>
+      <section className="stage" aria-label="Stage" ref={refs.field}>
+        <div className="stage-window">
+          <div className="stage-plane" ref={refs.plane}>
+            <div
+              className="stage-figure unringed"
+              ref={refs.surface}
+              role="group"
+              tabIndex={-1}
+              aria-label={`Cluster of ${plural(replicaCount, "replica")}`}
+            />
+            <canvas className="stage-flights" ref={refs.canvas} />
+            {layout?.outlines?.length ? <ReplicaOutlines layout={layout} /> : null}
+            <PartitionTag layout={layout} />
+            {hasConflict && !isWatched && layout !== undefined ? <ConflictTag layout={layout} /> : null}
+            {isCourse && layout !== undefined ? <LessonPins layout={layout} /> : null}
+            {isWatched && layout !== undefined ? <AnswerArrow layout={layout} /> : null}
+          </div>
+        </div>
+        {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
+      </section>
+      {presents ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsAll} /> : null}
+      {showsAll && !presents ? <Legend tooQuick={tooQuick} /> : null}
+    </>
+  );
+}

@@ -1,0 +1,203 @@
+/** The menu of actions for a replica, a link, a message, a client or the controller. */
+
+import { Menu } from "@base-ui/react/menu";
+import { useMemo } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import type { ReplicaSummary, Selection, ViewState } from "../../../../store/viewStore.ts";
+import { NARROW_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
+import { FocusFirstMenuItem } from "../../../shared/controls/FocusFirstMenuItem.tsx";
+import { MenuItemLabel } from "../../../shared/controls/MenuItemLabel.tsx";
+import { Submenu } from "../../../shared/controls/Submenu.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
+import type { FigureTarget } from "../gestures/figureInput.ts";
+import { buildControllerMenu } from "./controllerMenu.ts";
+import { buildClientMenu, buildLinkMenu } from "./linkMenu.ts";
+import type { MenuEntry, MenuGroup } from "./menuEntry.ts";
+import { buildMessageMenu } from "./messageMenu.ts";
+import { buildReplicaMenu } from "./replicaMenu.ts";
+
+/** The menu entries for the selected element. `frame` is the frame in which it was selected. */
+function menuFor(selection: Selection, state: ViewState, frame: Frame | undefined): readonly MenuGroup[] {
+  switch (selection.kind) {
+    case "replica":
+      return buildReplicaMenu(selection.replicaId, state, frame);
+    case "link":
+      return buildLinkMenu(selection.from, selection.to, state, frame);
+    case "message":
+      return buildMessageMenu(selection);
+    case "controller": {
+      const replicas = state.replicas.map(({ replicaId }) => replicaId);
+      return frame?.controller ? buildControllerMenu(frame.controller, state, replicas) : [];
+    }
+    case "client":
+      return buildClientMenu(selection.clientId, state);
+  }
+}
+
+/** The name of the selected element, for the heading of the menu. */
+function selectionName(selection: Selection): string {
+  switch (selection.kind) {
+    case "replica":
+      return shownName(selection.replicaId);
+    case "link":
+      return `${shownName(selection.from)} – ${shownName(selection.to)}`;
+    case "message":
+      return `the message ${shownName(selection.from)} → ${shownName(selection.to)}`;
+    case "controller":
+      return "the controller";
+    case "client":
+      return shownName(selection.clientId);
+  }
+}
+
+interface StageMenuProps {
+  readonly target: FigureTarget;
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+/**
+ * The menu for `target`, at the pointer or beside the element. For screen readers it belongs to the stage, but it may
+ * extend beyond it.
+ */
+export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
+  const { store, frames } = useServices();
+  // The menu entries depend only on these parts of the state, so React renders again only when one of them changes.
+  useView(
+    useShallow(({ replicas, cuts, config, group, clients, playing }) => ({
+      states: replicas.map(menuStateOf).join(),
+      controller: frames.latest?.controller?.status,
+      members: frames.latest?.controller?.group?.members.map(({ status }) => status).join(),
+      cuts,
+      config,
+      group,
+      clients,
+      playing,
+    })),
+  );
+  const { selection, element, at } = target;
+  const entries = menuFor(selection, store.getState(), frames.latest);
+  const anchor = useMemo(() => anchorOf(target), [target]);
+  const name = selectionName(selection);
+  return (
+    <MenuEntryList
+      name={name}
+      entries={entries}
+      element={element}
+      anchor={anchor}
+      isOpen={isOpen}
+      onClose={onClose}
+      isByKey={at === undefined}
+    />
+  );
+}
+
+interface EntryListProps extends Omit<StageMenuProps, "target"> {
+  /** The name of the thing that the entries affect. */
+  readonly name: string;
+  readonly entries: readonly MenuGroup[];
+  /** The element that opened the menu, and gets the focus back afterwards. */
+  readonly element: HTMLElement | SVGElement;
+  /** The place beside which the menu appears. */
+  readonly anchor: Element | { readonly getBoundingClientRect: () => DOMRect };
+  readonly isByKey: boolean;
+}
+
+/** A list of menu entries in groups. */
+export function MenuEntryList({ name, entries, element, anchor: beside, isByKey, isOpen, onClose }: EntryListProps) {
+  const isPhone = useMediaQuery(NARROW_VIEWPORT);
+  const anchor = isPhone ? PAGE_BOTTOM_ANCHOR : beside;
+  return (
+    <Menu.Root open={isOpen} onOpenChange={(open) => !open && onClose()} modal={false}>
+      <Menu.Portal container={element.closest("main")}>
+        <Menu.Positioner
+          anchor={anchor}
+          positionMethod="fixed"
+          side={isPhone ? "top" : "right"}
+          align="center"
+          sideOffset={6}
+          className="popup-positioner"
+        >
+          <Menu.Popup
+            className="popup menu stage-menu"
+            aria-label={`Actions for ${name}`}
+            finalFocus={() => {
+              element.focus({ preventScroll: true });
+              return false;
+            }}
+          >
+            <FocusFirstMenuItem isWanted={isByKey} />
+            <div className="bold pad-y-1 pad-x-3" aria-hidden="true">
+              {name}
+            </div>
+            <Groups groups={entries} />
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
+  );
+}
+
+/** Groups of entries, each below a line unless it is the first of the menu. */
+function Groups({ groups }: { readonly groups: readonly MenuGroup[] }) {
+  return groups.map((group, at) => (
+    <div key={group[0]?.id ?? at} className={at === 0 ? "pad-y-1" : "pad-y-1 line-above"}>
+      {group.map((entry) => (
+        <EntryItem key={entry.id} entry={entry} />
+      ))}
+    </div>
+  ));
+}
+
+/** The parts of a replica's state that decide which entries its menu has, as one text. */
+function menuStateOf({ replicaId, alive, role, conditions }: ReplicaSummary): string {
+  return `${replicaId}${alive ? role : "down"}${conditions.paused}${conditions.refusesWrites}${conditions.distance}`;
+}
+
+function EntryItem({ entry: { name, note, key, choices, perform } }: { readonly entry: MenuEntry }) {
+  const services = useServices();
+  if (choices === undefined || choices.length === 0) {
+    return (
+      <Menu.Item
+        className="menu-item apart breaks"
+        disabled={choices !== undefined}
+        onClick={() => void perform?.(services)}
+      >
+        <MenuItemLabel name={name} note={note} />
+        {key === undefined ? null : (
+          <span className="menu-item-key faint" aria-hidden="true">
+            {key}
+          </span>
+        )}
+      </Menu.Item>
+    );
+  }
+  return (
+    <Submenu name={name}>
+      {choices.map((choice) => (
+        <EntryItem key={choice.id} entry={choice} />
+      ))}
+    </Submenu>
+  );
+}
+
+/** On a phone there is no space beside an element, so the menu opens at the bottom, within reach of the thumb. */
+const PAGE_BOTTOM_ANCHOR = { getBoundingClientRect: () => new DOMRect(0, innerHeight, innerWidth, 0) };
+
+/**
+ * The position of the menu: beside the figure, or at the clicked point of a link or message (the middle when
+ * it was selected with the keyboard).
+ */
+function anchorOf({ selection, element, at }: FigureTarget) {
+  if (selection.kind !== "link" && selection.kind !== "message") return element;
+  return {
+    getBoundingClientRect: () => {
+      const box = element.getBoundingClientRect();
+      const { x, y } = at ?? { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+      return new DOMRect(x, y, 0, 0);
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** The controller's menu: kill, restart, pause, resume, isolate or disconnect it. */
+
+import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
+import type { ControllerCommand, ControllerFrame, ControllerStatus } from "../../../../../model/protocol/controller.ts";
+import { listOwnMembers } from "../../../../../model/protocol/controllerMembers.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import {
+  commandMenuEntry,
+  createCommandAction,
+  healMenuEntries,
+  linkEntry,
+  type MenuGroup,
+  submenuEntries,
+} from "./menuEntry.ts";
+
+type ControllerState = Pick<ControllerFrame, "status" | "group">;
+
+/** The entries for the whole controller, or for the member with this number. */
+function processEntries(status: ControllerStatus, member?: number): MenuGroup {
+  const entry = (id: string, name: string, kind: ControllerCommand["kind"]) =>
+    commandMenuEntry(`${id}${member ?? ""}`, name, member === undefined ? { kind } : { kind, member });
+  const kill = entry("kill", "Kill", "crashController");
+  if (status === "down") return [entry("restart", "Restart", "restartController")];
+  return status === "up"
+    ? [kill, entry("pause", "Pause", "pauseController")]
+    : [entry("resume", "Resume", "resumeController"), kill];
+}
+
+/** A member on a data machine fails with that machine, so it has no entries here. */
+function memberEntries({ status, group }: ControllerState): MenuGroup {
+  const own = listOwnMembers(group).flatMap(({ number, ownStatus }) =>
+    submenuEntries(`member${number}`, `Member #${number}`, processEntries(ownStatus, number)),
+  );
+  const canRebuild = status === "up" && group?.members.some((member) => member.status === "wiped");
+  const rebuild = commandMenuEntry("rebuild", "Rebuild", { kind: "restartController" });
+  return canRebuild ? [...own, { ...rebuild, note: "Gives wiped members their votes back." }] : own;
+}
+
+/** `replicas` are those whose link to the controller can be disconnected. */
+export function buildControllerMenu(
+  controller: ControllerState,
+  state: ViewState,
+  replicas: readonly ReplicaId[],
+): readonly MenuGroup[] {
+  // A partition replaces the previous one, so repeat its groups. With shards, these are groups of machines.
+  const current = (state.sharded ?? state).groups;
+  const others = current.map((group) => group.filter((member) => member !== CONTROLLER));
+  const groups = [[CONTROLLER], ...others.filter((group) => group.length > 0)];
+  return [
+    [
+      ...processEntries(controller.status),
+      {
+        id: "isolate",
+        name: "Isolate",
+        perform: createCommandAction([{ kind: "partition", groups }], { isRouted: true }),
+      },
+      ...healMenuEntries(state).flat(),
+    ],
+    memberEntries(controller),
+    submenuEntries(
+      "network",
+      "Network",
+      replicas.map((id) => linkEntry(CONTROLLER, id, state)),
+    ),
+  ].filter((group) => group.length > 0);
+}

@@ -1,0 +1,68 @@
+/** The legend entries for leaderless clusters, and which of them a frame needs. */
+import type { Frame, ItemStatus } from "../../../../../model/protocol/frame.ts";
+import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
+import type { ItemCell } from "../../../drawing/figures/itemShapes.ts";
+import { HUE_COUNT } from "../../../drawing/figures/termHues.ts";
+
+/** In display order, with problems first. */
+export const LEADERLESS_MARK_LABELS = {
+  overwritten: "acknowledged write lost",
+  conflicting: "conflicting versions",
+  absent: "missing",
+  older: "stale version",
+  differing: "some items differ",
+  kept: "hint for another replica",
+  deleted: "deleted",
+  unsettled: "not on every replica yet",
+  unsettledInRegion: "missing on some replicas",
+  fewCopies: "on fewer than W replicas",
+  settled: "on every replica",
+} as const;
+
+export type LeaderlessMark = keyof typeof LEADERLESS_MARK_LABELS;
+
+/** Marks that are drawn as the cell of an item. */
+export const MARK_CELLS: Partial<Readonly<Record<LeaderlessMark, Partial<ItemCell> & Pick<ItemCell, "look">>>> = {
+  overwritten: { look: "everywhere", isOverwritten: true },
+  conflicting: { look: "conflict" },
+  absent: { look: "missing" },
+  older: { look: "outdated" },
+  deleted: { look: "everywhere", isDeleted: true },
+  unsettled: { look: "newest" },
+  unsettledInRegion: { look: "newest" },
+  fewCopies: { look: "taken" },
+  settled: { look: "everywhere" },
+};
+
+/** The marks that a frame uses, beginning with the marks for problems. */
+export function listLeaderlessMarks({ written = [], replicas, config }: Frame): readonly LeaderlessMark[] {
+  const { cluster } = config;
+  const peers = replicas.flatMap(({ peer, alive }) => (peer === undefined ? [] : [{ ...peer, alive }]));
+  const stands = (standing: ItemStatus) => peers.some(({ standings }) => standings.includes(standing));
+  const isUsed: Readonly<Record<LeaderlessMark, boolean>> = {
+    overwritten: written.some(({ isOverwritten }) => isOverwritten),
+    conflicting: stands("conflict"),
+    absent: stands("missing"),
+    older: stands("outdated"),
+    differing: peers.some(({ ranges, alive }) => alive && ranges.includes(false)),
+    kept: peers.some(({ hints }) => hints.length > 0),
+    deleted: written.some(({ isDeleted }) => isDeleted),
+    unsettled: stands("newest") && replicas.length <= HUE_COUNT,
+    unsettledInRegion: stands("newest") && replicas.length > HUE_COUNT,
+    fewCopies: stands("newest") && written.some(({ copies }) => copies < cluster.writeQuorum),
+    settled: stands("everywhere"),
+  };
+  return Object.keys(LEADERLESS_MARK_LABELS)
+    .filter(isLeaderlessMark)
+    .filter((mark) => isUsed[mark]);
+}
+
+export function isLeaderlessMark(mark: string): mark is LeaderlessMark {
+  return Object.hasOwn(LEADERLESS_MARK_LABELS, mark);
+}
+
+/** The hue of the latest write that has not reached every replica. */
+export function pendingWriteHue({ written = [], replicas, config }: Frame): number {
+  const writer = written.findLast(({ copies }) => copies < replicas.length)?.version.stamp?.coordinator;
+  return writer === undefined ? 1 : coordinatorHue(writer, config.cluster);
+}

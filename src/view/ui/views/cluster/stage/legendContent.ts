@@ -1,0 +1,212 @@
+/** Finds the shapes and marks in a frame, so that the legend explains only those. */
+
+import type { Micros } from "../../../../../base/units.ts";
+import { hasIndexOrRefresh } from "../../../../../model/protocol/effectiveConfig.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import type { MessageShape } from "../../../../../model/protocol/messages.ts";
+import { isInFlight } from "../../../../layout/messagePositions.ts";
+import { describeOmittedEntries } from "../../../../narration/logGapText.ts";
+import { type MemberRole, roleOfMember } from "../../../../store/controllerStatusText.ts";
+import { withCurrentMembers } from "../../../../store/membershipView.ts";
+import { messageHue } from "../../../drawing/figures/coordinatorHues.ts";
+import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
+import { GREY_HUE, listGreyTerms, stageHues } from "../../../drawing/figures/termHues.ts";
+import { type LeaderlessMark, listLeaderlessMarks, pendingWriteHue } from "./leaderlessLegend.ts";
+
+/** Marks on logs, queues and links, and on replicas in a leaderless cluster. */
+export type LegendMark =
+  | LeaderlessMark
+  | MemberRole
+  | "leader"
+  | "candidate"
+  | "learner"
+  | "joining"
+  | "inSync"
+  | "queueLine"
+  | "committed"
+  | "appended"
+  | "olderTerm"
+  | "covered"
+  | "lacking"
+  | "commit"
+  | "applied"
+  | "waiting"
+  | "owed"
+  | "dropped"
+  | "doomed"
+  | "voters"
+  | "members"
+  | "folded"
+  | "searchable"
+  | "awaitingRefresh"
+  | "rebuilding"
+  | "traffic";
+
+/** When a shape was last visible, and its hue at the time. */
+export interface SeenShape {
+  readonly at: Micros;
+  readonly hue: number;
+}
+
+interface LegendShape {
+  readonly shape: MessageShape;
+  /** Colour number of the shape. */
+  readonly hue: number;
+}
+
+/** The content of the legend. */
+export interface LegendContent {
+  readonly shapes: readonly LegendShape[];
+  readonly marks: readonly LegendMark[];
+  /** Colour number for the marks. */
+  readonly hue: number;
+  /** For each kind of log cell, the most common hue among such cells on the stage. */
+  readonly cellHues?: Readonly<Partial<Record<LegendMark, number>>>;
+  /** A text about the entries that the drawn logs omit; empty when there are none. */
+  readonly leftOut: string;
+}
+
+/**
+ * How long a shape stays in the legend after its last message: a virtual or a wall-clock duration, whichever is longer.
+ * Otherwise the legend would change with every heartbeat.
+ */
+const RETENTION_MICROS = { virtual: 2_000_000, real: 4_000_000 };
+
+/** The order of the legend: election messages, replication messages (rare ones first), then client messages. */
+const ORDER: readonly MessageShape[] = [
+  ...(["voteRequest", "voteGranted", "voteRefused", "handover"] as const),
+  ...(["heartbeat", "entries", "accepted", "refused", "snapshot"] as const),
+  ...(["connectionClosed", "ping", "pingReply"] as const),
+  ...(["letter", "repair", "copy", "comparison", "copied", "probe", "probeReply"] as const),
+  ...(["write", "read", "search", "acknowledgement", "answer", "leaderQuestion", "redirect"] as const),
+];
+
+/** Stores in `seen` the shapes of a frame, with their colours and the current virtual time. */
+export function recordVisibleShapes(frame: Frame, seen: Map<MessageShape, SeenShape>): void {
+  for (const flight of frame.flights)
+    if (isInFlight(flight, frame.virtualNow))
+      seen.set(flight.shape, { at: frame.virtualNow, hue: messageHue(flight, frame.config.cluster, stageHues(frame)) });
+}
+
+/** The entries of the legend for a frame. `seen` has the last appearance of each shape. */
+export function buildLegendContent(
+  frame: Frame,
+  seen: ReadonlyMap<MessageShape, SeenShape>,
+  tooQuick: boolean,
+  isDetailed = true,
+): LegendContent {
+  const isRecent = (shape: MessageShape) => {
+    const at = seen.get(shape)?.at;
+    const memory = Math.max(RETENTION_MICROS.virtual, RETENTION_MICROS.real * frame.playbackRate);
+    return at !== undefined && at <= frame.virtualNow && frame.virtualNow - at <= memory;
+  };
+  const shows = tooQuick && frame.playing ? [] : ORDER.filter(isRecent);
+  const shapes = shows.map((shape) => ({ shape, hue: seen.get(shape)?.hue ?? 0 }));
+  if (frame.written !== undefined) {
+    const marks = [
+      ...(tooQuick && frame.playing ? (["traffic"] as const) : []),
+      ...listLeaderlessMarks(frame),
+      ...listIndexMarks(frame),
+    ];
+    // An envelope is explained only once.
+    const others = shapes.filter(({ shape }) => shape !== "letter" || !marks.includes("kept"));
+    return { shapes: others, marks, hue: pendingWriteHue(frame), leftOut: "" };
+  }
+  // Grey has its own entry in the legend.
+  const isColoured = (term: number) => stageHues(frame)(term) !== GREY_HUE;
+  const hueOfMost = (mark: CellMark) => stageHues(frame)(commonest(termsOfCells(frame, mark).filter(isColoured)));
+  const hueOfRole = (role: string) =>
+    stageHues(frame)(
+      commonest(frame.replicas.flatMap((one) => (shapeOfRole(one) === role ? one.status.currentTerm : []))),
+    );
+  const cellHues = {
+    committed: hueOfMost("committed"),
+    appended: hueOfMost("appended") || hueOfMost("committed"),
+    doomed: hueOfMost("doomed"),
+    olderTerm: GREY_HUE,
+    leader: hueOfRole("leader"),
+    candidate: hueOfRole("candidate"),
+  };
+  const marks = [...rolesOf(frame), ...listIndexMarks(frame), ...marksOf(frame, tooQuick && frame.playing, isDetailed)];
+  return { shapes, marks, hue: cellHues.committed || 1, cellHues, leftOut: describeOmittedEntries(frame.stripIndices) };
+}
+
+function rolesOf({ replicas, controller }: Frame): readonly LegendMark[] {
+  // Where nobody votes, the lack of a vote does not describe a learner.
+  const learner = controller ? "joining" : "learner";
+  const roles = replicas.map((one) => (one.alive && one.membership === "learner" ? learner : shapeOfRole(one)));
+  const group = controller?.group;
+  const shown = [...roles, ...(group?.members.map((member) => roleOfMember(group, member)) ?? [])];
+  return (["leader", "candidate", learner, "leading", "successor", "voting", "away"] as const).filter((role) =>
+    shown.includes(role),
+  );
+}
+
+/** The bars of the index indicator. Refreshes come and go with every write, so their mark is listed permanently. */
+function listIndexMarks({ config: { cluster }, replicas }: Frame): readonly LegendMark[] {
+  if (!hasIndexOrRefresh(cluster)) return [];
+  const marks: LegendMark[] = [];
+  if (replicas.some(({ alive, status }) => alive && status.indexRebuild !== undefined)) marks.push("rebuilding");
+  if (cluster.refreshInterval) marks.push("awaitingRefresh");
+  return [...marks, "searchable"];
+}
+
+/** The marks for problems, then the marks for the log itself. */
+function marksOf(frame: Frame, tooQuick: boolean, isDetailed: boolean): readonly LegendMark[] {
+  const { replicas } = withCurrentMembers(frame);
+  const hasLeader = replicas.some((replica) => replica.alive && replica.status.role === "leader");
+  const marks: LegendMark[] = [];
+  if (tooQuick) marks.push("traffic");
+  if (replicas.some((replica) => replica.doomedCount > 0)) marks.push("doomed");
+  if (listGreyTerms(frame).length > 0) marks.push("olderTerm");
+  if (describeOmittedEntries(frame.stripIndices) !== "") marks.push("folded");
+  if (!tooQuick && frame.flights.some(({ lostAt }) => lostAt !== undefined && lostAt <= frame.virtualNow))
+    marks.push("dropped");
+  if (replicas.some(({ alive, status, queueDepth }) => alive && status.role === "follower" && queueDepth > 0)) {
+    marks.push(!isDetailed ? "queueLine" : hasLeader ? "waiting" : "owed");
+  }
+  if (frame.controller) marks.push("inSync");
+  else if (frame.group !== undefined && hasLeader) marks.push("voters");
+  if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
+  if (hasCoveredCells(frame)) marks.push("covered");
+  if (hasLackingCells(withCurrentMembers(frame))) marks.push("lacking");
+  if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
+  if (termsOfCells(frame, "committed").length > 0) marks.push("committed");
+  if (isDetailed) return [...marks, "commit", "applied"];
+  // Uncommitted entries come and go with every write. Listing them permanently keeps a one-line legend steady.
+  return [...new Set<LegendMark>(["committed", "appended", ...marks])];
+}
+
+/** True if a drawn log has grey cells: entries that the replica has only in its snapshot. */
+function hasCoveredCells({ replicas, stripIndices }: Frame): boolean {
+  return replicas.some(({ strip, lastLogIndex }) =>
+    strip.some(({ term }, at) => term === 0 && (stripIndices[at] ?? Infinity) <= lastLogIndex),
+  );
+}
+
+/** Number of dotted cells in one log from which they are explained. Fewer come and go with each write. */
+const MANY_LACKING = 3;
+
+/** True if a drawn log has several dotted cells: entries that only other replicas have. */
+function hasLackingCells({ replicas, stripIndices }: Frame): boolean {
+  const held = stripIndices.filter((_, at) => replicas.some(({ strip }) => (strip[at]?.term ?? 0) > 0));
+  return replicas.some(({ lastLogIndex }) => held.filter((index) => index > lastLogIndex).length >= MANY_LACKING);
+}
+
+type CellMark = Extract<LegendMark, "committed" | "appended" | "doomed">;
+
+/** The term of each drawn cell that a mark explains. */
+function termsOfCells({ replicas, stripIndices }: Frame, mark: CellMark): readonly number[] {
+  return replicas.flatMap(({ strip, status }) =>
+    strip.flatMap(({ term, doomed }, at) => {
+      const state = (stripIndices[at] ?? 0) <= status.commitIndex ? "committed" : "appended";
+      return term > 0 && (mark === "doomed" ? doomed : mark === state) ? [term] : [];
+    }),
+  );
+}
+
+/** The term that occurs most often; 0 without any. */
+function commonest(terms: readonly number[]): number {
+  const times = (term: number) => terms.filter((one) => one === term).length;
+  return [...new Set(terms)].sort((a, b) => times(b) - times(a) || b - a)[0] ?? 0;
+}

@@ -1,0 +1,32 @@
+/** Reads from a lesson's script which replicas need a place on the stage. */
+import { nameOf, replicaIds } from "../../../../../base/ids.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import type { ReservedPlaces } from "../../../../layout/stageInput.ts";
+import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";
+
+/** Returns undefined outside a lesson, and in a lesson that neither adds nor removes replicas. */
+export function reserveLessonPlaces(
+  state: Pick<ViewState, "lesson" | "course">,
+  frame: Frame,
+): ReservedPlaces | undefined {
+  const lesson = state.lesson?.chapter === undefined ? state.lesson?.within?.lesson : state.lesson;
+  if (lesson === undefined || frame.sharded !== undefined) return undefined;
+  const initial = lesson.inputs.config.cluster.replicaCount;
+  let total = initial;
+  let removes = false;
+  for (const { command } of lesson.inputs.commands) {
+    if (command.kind === "addReplica" || command.kind === "replaceReplica") total += 1;
+    if (command.kind === "changeMembers") total = Math.max(total, ...command.voters);
+    removes ||= command.kind === "removeReplica" || command.kind === "changeMembers";
+  }
+  if (total === initial && !removes) return undefined;
+  const progress = selectLessonProgress(state);
+  const told = progress?.chapter.scenes.slice(0, progress.at + (progress.step === "coming" ? 0 : 1)) ?? [];
+  const announced = replicaIds(total)
+    .slice(frame.replicas.length)
+    .filter((id) => told.some(({ say, ask }) => `${say} ${ask?.words}`.includes(nameOf(id))));
+  // During a partition, a new replica starts on the leader's side.
+  return { initial, total, announced, beside: announced.length === 0 ? undefined : findLiveLeader(frame) };
+}

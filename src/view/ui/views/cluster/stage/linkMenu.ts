@@ -1,0 +1,154 @@
+/** Menu entries for a link, and for a client with its link. */
+
+import type { Address, ClientId } from "../../../../../base/ids.ts";
+import { searchTextField } from "../../../../../model/protocol/commands.ts";
+import {
+  type LinkQuality,
+  linkQualityOverride,
+  type NetworkConfig,
+  qualityBetween,
+} from "../../../../../model/protocol/config.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
+import { withScaledLatency } from "../../../../layout/linkState.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import {
+  blockedSenders,
+  commandMenuEntry,
+  healMenuEntries,
+  type MenuEntry,
+  type MenuGroup,
+  twoWayLinkCommands,
+} from "./menuEntry.ts";
+import { linkMessageEntries } from "./messageMenu.ts";
+
+/** Factor for the latency of a "slow" link, and share of messages that a "lossy" link loses. */
+const SLOW_FACTOR = 5;
+const LOSSY_SHARE = 0.2;
+
+/** The menu entries for the link between two replicas, or between a client and a replica. */
+export function buildLinkMenu(
+  from: Address,
+  to: Address,
+  state: ViewState,
+  frame: Frame | undefined,
+): readonly MenuGroup[] {
+  const network = state.config?.network;
+  const quality = network === undefined ? [] : qualityEntries(from, to, network);
+  return [
+    disconnectEntries(from, to, state),
+    quality,
+    linkMessageEntries(from, to, frame),
+    ...healMenuEntries(state),
+  ].filter((group) => group.length > 0);
+}
+
+/** Both directions of a link, each as a pair of sender and receiver. */
+function directions(from: Address, to: Address) {
+  return [
+    [from, to],
+    [to, from],
+  ] as const;
+}
+
+function disconnectEntries(from: Address, to: Address, state: ViewState): MenuGroup {
+  const cut = blockedSenders(from, to, state);
+  if (cut.length === 2) return [commandMenuEntry("restore", "Reconnect", ...twoWayLinkCommands("restore", from, to))];
+  const single = directions(from, to).map(([a, b]) =>
+    cut.includes(a)
+      ? commandMenuEntry(`restore-${a}`, `Reconnect ${shownName(a)} → ${shownName(b)}`, {
+          kind: "restore",
+          from: a,
+          to: b,
+        })
+      : commandMenuEntry(`cut-${a}`, `Disconnect ${shownName(a)} → ${shownName(b)}`, { kind: "cut", from: a, to: b }),
+  );
+  return cut.length === 1
+    ? single
+    : [...single, commandMenuEntry("cutBoth", "Disconnect both directions", ...twoWayLinkCommands("cut", from, to))];
+}
+
+function qualityEntries(from: Address, to: Address, network: NetworkConfig): MenuGroup {
+  const ends = directions(from, to);
+  const changing = (id: string, name: string, change: (now: LinkQuality) => LinkQuality | undefined) =>
+    commandMenuEntry(
+      id,
+      name,
+      ...ends.map(
+        ([a, b]) => ({ kind: "setLink", from: a, to: b, quality: change(qualityBetween(network, a, b)) }) as const,
+      ),
+    );
+  const { latency } = withScaledLatency(network.quality, SLOW_FACTOR);
+  const tuning: MenuEntry = {
+    id: "tune",
+    name: "Link settings",
+    choices: ends.map(([a, b]) => ({
+      id: `tune-${a}`,
+      name: `${shownName(a)} → ${shownName(b)}`,
+      perform: ({ store }) => store.getState().tuneLink(a, b),
+    })),
+  };
+  const isOwn = ends.some(([a, b]) => linkQualityOverride(network, a, b) !== undefined);
+  return [
+    changing("slow", `Increase latency ${SLOW_FACTOR}×`, (now) => ({ ...now, latency })),
+    changing("lossy", `Drop ${LOSSY_SHARE * 100}% of packets`, (now) => ({ ...now, loss: LOSSY_SHARE })),
+    tuning,
+    ...(isOwn ? [changing("asNetwork", "Reset to network defaults", () => undefined)] : []),
+  ];
+}
+
+/** The menu entries for a client: its writes and searches, and the link to its replica. */
+export function buildClientMenu(clientId: ClientId, state: ViewState): readonly MenuGroup[] {
+  const home = state.clients.find((client) => client.clientId === clientId)?.home;
+  const writing: MenuEntry = {
+    id: "write",
+    name: "Write…",
+    perform: ({ store }) => {
+      store.getState().select({ kind: "client", clientId });
+      store.getState().setPanel("write");
+    },
+  };
+  const links: MenuEntry[] = [];
+  if (home !== undefined) {
+    const kind = blockedSenders(clientId, home, state).length > 0 ? "restore" : "cut";
+    links.push(
+      commandMenuEntry(
+        kind,
+        `${kind === "cut" ? "Disconnect from" : "Reconnect to"} ${shownName(home)}`,
+        ...twoWayLinkCommands(kind, clientId, home),
+      ),
+      {
+        id: "tune",
+        name: `Settings for the link to ${shownName(home)}…`,
+        perform: ({ store }) => store.getState().tuneLink(clientId, home),
+      },
+    );
+  }
+  return [[writing, ...searchEntries(clientId, state)], links, ...healMenuEntries(state)].filter(
+    (group) => group.length > 0,
+  );
+}
+
+/**
+ * The entry that lets the client search within the run, by the read policy. The page compares the answer with the
+ * newest acknowledged versions.
+ */
+function searchEntries(client: ClientId, { question, config }: ViewState): MenuGroup {
+  if (config === undefined) return [];
+  const { workload } = config;
+  const asked =
+    question.vector === undefined ? createTextQuery(workload, getExampleQueries(workload.dataset)[0] ?? "") : question;
+  const { vector: values, text, label } = asked;
+  return values === undefined
+    ? []
+    : [
+        commandMenuEntry("search", `Search: ${label}`, {
+          kind: "search",
+          client,
+          values,
+          k: workload.k,
+          ...searchTextField(text),
+        }),
+      ];
+}

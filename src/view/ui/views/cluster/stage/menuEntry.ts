@@ -1,0 +1,67 @@
+/** The type of a menu entry on the stage, and the entries that several menus share. */
+
+import { type Address, CONTROLLER } from "../../../../../base/ids.ts";
+import type { Command } from "../../../../../model/protocol/commands.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import type { AppServices } from "../../../shared/hooks/appContext.ts";
+
+/** One menu entry; with `choices` it opens a submenu. */
+export interface MenuEntry {
+  readonly id: string;
+  readonly name: string;
+  /** A second line that explains the action's cost. */
+  readonly note?: string | undefined;
+  /** The keyboard shortcut with the same effect, if there is one. */
+  readonly key?: string;
+  readonly perform?: (services: AppServices) => void | Promise<void>;
+  readonly choices?: readonly MenuEntry[];
+}
+
+/** Entries that belong together; a line separates groups. */
+export type MenuGroup = readonly MenuEntry[];
+
+/** Returns an action that sends the commands in sequence, stopping at the first rejection. */
+export function createCommandAction(commands: readonly Command[], options?: { readonly isRouted: boolean }) {
+  return async (services: AppServices) => {
+    for (const command of commands) if (!(await dispatchCommand(services, command, options))) return;
+  };
+}
+
+/** A menu entry that sends the commands in sequence. */
+export function commandMenuEntry(id: string, name: string, ...commands: readonly Command[]): MenuEntry {
+  return { id, name, perform: createCommandAction(commands) };
+}
+
+/** A submenu with these entries, or nothing if there are none. */
+export function submenuEntries(id: string, name: string, choices: readonly MenuEntry[]): MenuGroup {
+  return choices.length === 0 ? [] : [{ id, name, choices }];
+}
+
+/** Commands that cut or restore both directions of a link. */
+export function twoWayLinkCommands(kind: "cut" | "restore", from: Address, to: Address): readonly Command[] {
+  return [
+    { kind, from, to },
+    { kind, from: to, to: from },
+  ];
+}
+
+/** The ends of a link whose messages do not reach the other end: `a`, `b`, both or neither. */
+export function blockedSenders(a: Address, b: Address, { cuts }: ViewState): readonly Address[] {
+  const isCut = (from: Address, to: Address) => cuts.some((cut) => cut.from === from && cut.to === to);
+  return [...(isCut(a, b) ? [a] : []), ...(isCut(b, a) ? [b] : [])];
+}
+
+/** The entry that restores all links; empty when no link is cut. */
+export function healMenuEntries({ cuts }: ViewState): readonly MenuGroup[] {
+  return cuts.length === 0 ? [] : [[{ ...commandMenuEntry("heal", "Heal the network", { kind: "heal" }), key: "H" }]];
+}
+
+/** An entry that disconnects or reconnects the link to a replica or to the controller. */
+export function linkEntry(from: Address, to: Address, state: ViewState): MenuEntry {
+  const name = to === CONTROLLER ? "the controller" : shownName(to);
+  return blockedSenders(from, to, state).length > 0
+    ? commandMenuEntry(`restore-${to}`, `Reconnect to ${name}`, ...twoWayLinkCommands("restore", from, to))
+    : commandMenuEntry(`cut-${to}`, `Disconnect from ${name}`, ...twoWayLinkCommands("cut", from, to));
+}

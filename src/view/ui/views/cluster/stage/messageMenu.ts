@@ -1,0 +1,139 @@
+/**
+ * Menu entries that drop, delay or duplicate a message: either the selected one or, since messages can be too fast to
+ * click, the next one on a link.
+ */
+
+import type { Address } from "../../../../../base/ids.ts";
+import { type Micros, micros, millis, seconds } from "../../../../../base/units.ts";
+import type { Command, NextMessage } from "../../../../../model/protocol/commands.ts";
+import type { Frame, MessageFrame } from "../../../../../model/protocol/frame.ts";
+import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
+import { tryCommand } from "../../../../controllers/tryCommand.ts";
+import { isInFlight } from "../../../../layout/messagePositions.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { describeDuration } from "../../../../store/format.ts";
+import type { Selection } from "../../../../store/viewStore.ts";
+import { MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
+import type { AppServices } from "../../../shared/hooks/appContext.ts";
+import { createCommandAction, type MenuEntry, type MenuGroup } from "./menuEntry.ts";
+
+type MessageAction = Extract<Command, { kind: "message" }>["action"];
+
+/** Offered durations for delaying a message. */
+const DELAYS: readonly Micros[] = [millis(20), millis(100), seconds(1)];
+
+/** How long to wait for a message on the link before giving up with a notification. */
+const MAX_WAIT_FRAMES = 120;
+
+/** Limit of messages in the list of a link. */
+const MAX_LISTED_MESSAGES = 12;
+
+/** Entries that drop, delay or duplicate a message. `perform` returns the function that executes an action. */
+function actionEntries(
+  id: string,
+  perform: (action: MessageAction) => NonNullable<MenuEntry["perform"]>,
+): readonly MenuEntry[] {
+  const entry = (name: string, key: string, action: MessageAction): MenuEntry => ({
+    id: `${id}-${key}`,
+    name,
+    perform: perform(action),
+  });
+  return [
+    entry("Drop", "drop", { kind: "drop" }),
+    ...DELAYS.map((by) => entry(`Delay by ${describeDuration(by)}`, `delay${by}`, { kind: "delay", by })),
+    entry("Duplicate", "duplicate", { kind: "duplicate" }),
+  ];
+}
+
+function entriesForMessage(id: string, flight: number): MenuGroup {
+  return actionEntries(id, (action) => createCommandAction([{ kind: "message", flight, action }]));
+}
+
+/** The menu entries for a message that is on its way. */
+export function buildMessageMenu({ flight }: Extract<Selection, { kind: "message" }>): readonly MenuGroup[] {
+  return [entriesForMessage("message", flight)];
+}
+
+/** A message in words: "vote request r1 → r2, 4 ms to go". */
+function describeMessage({ shape, from, to, deliverAt }: MessageFrame, now: Micros): string {
+  const left = describeDuration(micros(Math.max(0, deliverAt - now)));
+  return `${MESSAGE_GLYPHS[shape].name} ${shownName(from)} → ${shownName(to)}, ${left} to go`;
+}
+
+/** Messages on their way between `a` and `b`, in the order of arrival. */
+function flightsBetween({ flights, virtualNow }: Frame, a: Address, b: Address): readonly MessageFrame[] {
+  return flights
+    .filter(({ from, to }) => (from === a && to === b) || (from === b && to === a))
+    .filter((flight) => flight.lostAt === undefined && isInFlight(flight, virtualNow))
+    .sort((one, other) => one.deliverAt - other.deliverAt);
+}
+
+/**
+ * Menu entries for the messages of a link: the next message in each direction and, while time is paused, every message
+ * on its way.
+ */
+export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefined): MenuGroup {
+  const entries: MenuEntry[] = [];
+  if (frame?.playing === true) {
+    const perform = ({ session }: AppServices) => session.pause();
+    entries.push({ id: "pauseForMessage", name: "Pause to choose a message", perform });
+  } else if (frame !== undefined) {
+    const flights = flightsBetween(frame, a, b).slice(0, MAX_LISTED_MESSAGES);
+    entries.push({
+      id: "messages",
+      name: `Messages in flight: ${flights.length === 0 ? "none" : flights.length}`,
+      choices: flights.map((flight) => ({
+        id: `flight-${flight.id}`,
+        name: describeMessage(flight, frame.virtualNow),
+        choices: entriesForMessage(`flight-${flight.id}`, flight.id),
+      })),
+    });
+  }
+  for (const [from, to] of [
+    [a, b],
+    [b, a],
+  ] as const) {
+    entries.push({
+      id: `next-${from}`,
+      name: `Next message ${shownName(from)} → ${shownName(to)}`,
+      choices: actionEntries(
+        `next-${from}`,
+        (action) => (services) =>
+          applyToNextMessage(services, { kind: "nextMessage", from, to, of: undefined, action }),
+      ),
+    });
+  }
+  return entries;
+}
+
+/** Retries the command every frame until a message is in flight. While paused, it only tries once. */
+async function applyToNextMessage(services: AppServices, command: NextMessage): Promise<void> {
+  const { frames, store } = services;
+  const ask = () => notifyOnError(services, () => tryCommand(services, command));
+  let outcome = await ask();
+  for (
+    let tries = 1;
+    tries < MAX_WAIT_FRAMES && foundNoMessage(outcome) && frames.latest?.playing === true;
+    tries += 1
+  ) {
+    await nextFrame(services);
+    outcome = await ask();
+  }
+  if (outcome?.taken === false) store.getState().notify(outcome.problem.message);
+}
+
+function foundNoMessage(outcome: Awaited<ReturnType<AppServices["session"]["command"]>> | undefined): boolean {
+  return outcome?.taken === false && outcome.problem.field === "flight";
+}
+
+function nextFrame({ frames }: AppServices): Promise<void> {
+  return new Promise((resolve) => {
+    // A new listener immediately gets the current frame, but the next one is needed.
+    const before = frames.latest;
+    const stop = frames.subscribe((frame) => {
+      if (frame === before) return;
+      stop();
+      resolve();
+    });
+  });
+}

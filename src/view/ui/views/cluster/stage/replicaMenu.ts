@@ -1,0 +1,168 @@
+/** A replica's menu: kill, restart, isolate, move, inject machine faults, change membership or make it the leader. */
+
+import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
+import { type Micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
+import { createKillCommand } from "../../../../../model/protocol/commands.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { buildReplicaMembershipItems } from "../../../../controllers/membershipMenu.ts";
+import { replayWithLeader } from "../../../../controllers/runLifecycle.ts";
+import { canShowStorefront, openSearch, openStorefrontForReplica } from "../../../../controllers/storefront.ts";
+import { type ClusterKindText, selectClusterKindText } from "../../../../store/clusterKindText.ts";
+import { selectSupports } from "../../../../store/featureSupport.ts";
+import { isVotingMember } from "../../../../store/membershipView.ts";
+import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
+import { distanceMenuEntries } from "./distanceControls.ts";
+import { explainRollbackEntries } from "./explainRollback.ts";
+import {
+  commandMenuEntry,
+  healMenuEntries,
+  linkEntry,
+  type MenuEntry,
+  type MenuGroup,
+  submenuEntries,
+} from "./menuEntry.ts";
+import { writeToReplica } from "./writeToReplica.ts";
+
+const SLOW_FACTORS = [2, 5, 20];
+
+export function buildReplicaMenu(
+  replicaId: ReplicaId,
+  state: ViewState,
+  frame: Frame | undefined,
+): readonly MenuGroup[] {
+  const replica = state.replicas.find((summary) => summary.replicaId === replicaId);
+  if (replica === undefined) return [];
+  const others = [
+    ...state.replicas.map((summary) => summary.replicaId).filter((id) => id !== replicaId),
+    ...(frame?.controller ? [CONTROLLER] : []),
+  ];
+  const isolating = others.length === 0 ? [] : [commandMenuEntry("isolate", "Isolate", { kind: "isolate", replicaId })];
+  const links = others.map((other) => linkEntry(replicaId, other, state));
+  const looking: MenuEntry = {
+    id: "search",
+    name: "Search here",
+    perform: async (services) => {
+      const { store } = services;
+      if (canShowStorefront(store.getState())) openStorefrontForReplica(services, replicaId);
+      else store.getState().select({ kind: "replica", replicaId });
+      await openSearch(services);
+    },
+  };
+  const writing: MenuEntry = {
+    id: "write",
+    name: "Write here",
+    perform: (services) => writeToReplica(services, replicaId),
+  };
+  const using = replica.alive && isVotingMember(replica) && state.clients.length > 0 ? [writing, looking] : [looking];
+  const inspecting: MenuEntry = {
+    id: "machine",
+    name: "Inspect…",
+    perform: ({ store }) => store.getState().openDialog({ kind: "machine", replicaId }),
+  };
+  return [
+    [killOrRestartEntry(replicaId, replica), ...isolating, ...healMenuEntries(state).flat()],
+    [
+      ...submenuEntries("network", "Network", [...links, ...distanceMenuEntries(replicaId, state, frame)]),
+      ...submenuEntries("process", "Process", processEntries(replica, selectClusterKindText(state))),
+      ...submenuEntries("disk", "Disk", diskEntries(replicaId)),
+      ...submenuEntries("clock", "Clock", clockEntries(replicaId)),
+      ...submenuEntries("leadership", "Leadership", leadershipEntries(replica, state)),
+      ...submenuEntries("membership", "Membership", buildReplicaMembershipItems(replica, state)),
+    ],
+    [...using, inspecting, ...explainRollbackEntries(replicaId, state, frame)],
+  ];
+}
+
+function killOrRestartEntry(replicaId: ReplicaId, replica: ReplicaSummary): MenuEntry {
+  if (!replica.alive) return commandMenuEntry("restart", "Restart", { kind: "restart", replicaId });
+  const killing = commandMenuEntry("kill", "Kill", createKillCommand(replicaId));
+  return replica.role === "leader" ? { ...killing, key: "K" } : killing;
+}
+
+/** Entries that cause or end faults of a replica's process. */
+function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusing }: ClusterKindText): MenuGroup {
+  const pausing = conditions.paused
+    ? commandMenuEntry("resume", "Resume", { kind: "resume", replicaId })
+    : { id: "pause", name: "Pause", choices: pauseEntries(replicaId) };
+  return [
+    ...(alive ? [pausing] : []),
+    { id: "slow", name: "Slow down", choices: slowEntries(replicaId) },
+    ...(alive ? [commandMenuEntry("power", "Power off", { kind: "crash", replicaId })] : []),
+    conditions.refusesWrites
+      ? commandMenuEntry("acceptWrites", "Accept writes", { kind: "acceptWrites", replicaId })
+      : commandMenuEntry("refuseWrites", refusing.order, { kind: "refuseWrites", replicaId }),
+  ];
+}
+
+/** Entries that pause a machine for different durations. */
+export function pauseEntries(replicaId: ReplicaId): readonly MenuEntry[] {
+  const lasting = (id: string, name: string, lasts: Micros) =>
+    commandMenuEntry(id, name, { kind: "pause", replicaId, lasts });
+  return [
+    commandMenuEntry("pauseOpen", "Until resumed", { kind: "pause", replicaId }),
+    lasting("pauseShort", "For 200 ms", millis(200)),
+    lasting("pause1", "For 1 s", seconds(1)),
+    lasting("pause5", "For 5 s", seconds(5)),
+  ];
+}
+
+/** Entries that change the speed of a machine. */
+export function slowEntries(replicaId: ReplicaId): readonly MenuEntry[] {
+  return [1, ...SLOW_FACTORS].map((factor) =>
+    commandMenuEntry(`slow${factor}`, factor === 1 ? "Full speed" : `${factor}× slower`, {
+      kind: "slow",
+      replicaId,
+      factor,
+    }),
+  );
+}
+
+/** Entries for faults of a machine's disk, and one that ends them. */
+export function diskEntries(replicaId: ReplicaId): readonly MenuEntry[] {
+  const disk = (id: string, name: string, syncTime: Micros, lies: boolean) =>
+    commandMenuEntry(id, name, { kind: "disk", replicaId, syncTime, lies });
+  return [
+    disk("diskFast", "Healthy", ZERO, false),
+    disk("diskSlow", "Slow sync (20 ms)", millis(20), false),
+    disk("diskLies", "Unsafe sync (confirms 1 s early)", seconds(1), true),
+    commandMenuEntry("corrupt", "Corrupt a record", { kind: "corrupt", replicaId }),
+    commandMenuEntry("wipe", "Wipe and restart", { kind: "wipe", replicaId }),
+  ];
+}
+
+/** Entries for errors of a machine's clock, and one that corrects it. */
+export function clockEntries(replicaId: ReplicaId): readonly MenuEntry[] {
+  const clock = (id: string, name: string, offset: Micros, drift: number) =>
+    commandMenuEntry(id, name, { kind: "clock", replicaId, offset, drift });
+  return [
+    clock("clockRight", "Correct", ZERO, 0),
+    clock("clockAhead", "Ahead by 1 s", seconds(1), 0),
+    clock("clockBehind", "Behind by 1 s", seconds(-1), 0),
+    clock("clockFast", "20% fast", ZERO, 0.2),
+    clock("clockSlow", "20% slow", ZERO, -0.2),
+  ];
+}
+
+/**
+ * Entries that make a replica the leader: by a transfer from the current leader, without an election (which can result
+ * in two leaders), or from the beginning of the run.
+ */
+function leadershipEntries(replica: ReplicaSummary, state: ViewState): MenuGroup {
+  const { config, replicas, group } = state;
+  const { replicaId, alive, role } = replica;
+  if (!alive || !isVotingMember(replica) || role === "leader" || !selectSupports(state, "leaderChange")) return [];
+  const promoting = commandMenuEntry("promote", "Force promotion", { kind: "promote", replicaId });
+  const handing = commandMenuEntry("transfer", "Transfer here", { kind: "transfer", replicaId });
+  const now = replicas.some((other) => other.alive && other.role === "leader") ? [handing, promoting] : [promoting];
+  const region = config?.cluster.regions.find(({ replicas }) => replicas.includes(replicaId));
+  if (config === undefined || region === undefined || config.cluster.initialLeader === replicaId) return now;
+  // A replica that joined later cannot be the initial leader.
+  if (group !== undefined && replicaId > group.atFirst.cluster.replicaCount) return now;
+  const { name } = region;
+  const leading: MenuEntry = {
+    id: "leadFrom",
+    name: "Replay with this leader",
+    perform: (services) => replayWithLeader(services, replicaId, name),
+  };
+  return [...now, leading];
+}

@@ -1,0 +1,102 @@
+/** Redraws the stage on every frame, and whenever its size or theme changes. */
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import type { StageSize } from "../../../../layout/stageSizes.ts";
+import type { FrameSource } from "../../../../store/frameSource.ts";
+import { CanvasSurface, MAX_PIXEL_RATIO } from "../../../drawing/figures/canvasSurface.ts";
+import { ClusterFigure, type StageUiState } from "../../../drawing/figures/clusterFigure.ts";
+import type { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
+
+export interface StageElements {
+  readonly field: HTMLElement;
+  readonly plane: HTMLElement;
+  /** The element that the painter fills with the figures. */
+  readonly surface: HTMLElement;
+  readonly canvas: HTMLCanvasElement;
+}
+
+interface PainterOptions {
+  readonly elements: StageElements;
+  readonly frames: FrameSource;
+  /** Returns the selected and highlighted elements. It is called for each frame. */
+  readonly interestIn: (frame: Frame) => StageUiState;
+  /** Omitted while the app is loading, because the first frames have no partitions or membership changes. */
+  readonly changing?: typeof LAZY_STAGE_FEATURES;
+  readonly onLayout?: (layout: StageLayout) => void;
+}
+
+/** Size in CSS pixels of a stage whose element has no size, as in tests. */
+const FALLBACK_SIZE: StageSize = { width: 1124, height: 696 };
+
+/** Draws the stage into its elements until it is destroyed. */
+export class StagePainter {
+  readonly figure: ClusterFigure;
+  readonly #options: PainterOptions;
+  readonly #field: CanvasSurface;
+  readonly #unsubscribe: () => void;
+  readonly #coarse = matchMedia("(pointer: coarse)");
+  #zoom = 1;
+  #shownLayout: StageLayout | undefined;
+  /** The current frame: the newest one, or one that was interpolated on the way to it. */
+  #frame: Frame | undefined;
+
+  constructor(options: PainterOptions) {
+    const { elements, frames } = options;
+    this.#options = options;
+    this.figure = new ClusterFigure(elements.surface, elements.canvas, options.changing);
+    this.#field = new CanvasSurface(elements.field, () => this.draw(), { usual: FALLBACK_SIZE });
+    this.#unsubscribe = frames.subscribe((frame) => {
+      this.#frame = frame;
+      this.draw();
+    });
+  }
+
+  /** Size of the stage in its own units, which are larger than CSS pixels on large screens. */
+  get size(): StageSize {
+    const { width, height } = this.#field.size;
+    return { width: width / this.growth, height: height / this.growth };
+  }
+
+  /** CSS pixels for each unit of the stage. */
+  get growth(): number {
+    return this.#field.palette.grow;
+  }
+
+  /** Whether the primary pointer is a touchscreen. */
+  get isTouch(): boolean {
+    return this.#coarse.matches;
+  }
+
+  /** Draws the canvas with the resolution that is needed for this zoom. */
+  zoomTo(zoom: number): void {
+    this.#zoom = zoom;
+    this.draw();
+  }
+
+  draw(): void {
+    const { interestIn, onLayout } = this.#options;
+    const frame = this.#frame;
+    if (frame === undefined) return;
+    const { palette, resolution, isStill } = this.#field;
+    const view = {
+      size: this.size,
+      palette,
+      resolution: Math.min(MAX_PIXEL_RATIO, resolution * this.#zoom * this.growth),
+      isStill,
+      isTouch: this.isTouch,
+      realNow: performance.now(),
+    };
+    this.figure.draw(frame, view, interestIn(frame));
+    const { layout } = this.figure;
+    if (layout !== undefined && layout !== this.#shownLayout) {
+      this.#shownLayout = layout;
+      onLayout?.(layout);
+    }
+  }
+
+  destroy(): void {
+    this.#field.destroy();
+    this.#unsubscribe();
+    this.#options.elements.surface.replaceChildren();
+  }
+}

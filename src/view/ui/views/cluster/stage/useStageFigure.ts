@@ -1,0 +1,233 @@
+/** Connects the drawn stage with the page: focus, selection, gestures and zoom. */
+
+import { useCallback, useEffect, useRef, useState } from "react";
+import { present } from "../../../../../base/assert.ts";
+import { lazyModule } from "../../../../../base/lazyModules.ts";
+import type { Preset } from "../../../../../data/databases/presets.ts";
+import { hasIndexOrRefresh } from "../../../../../model/protocol/effectiveConfig.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { isStorefrontOpen } from "../../../../controllers/storefront.ts";
+import { type StageLayout, undirectedLinkKey } from "../../../../layout/stageLayout.ts";
+import { selectStory } from "../../../../narration/selectStory.ts";
+import { selectWithheld } from "../../../../store/indexState.ts";
+import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import type { Selection } from "../../../../store/viewStore.ts";
+import {
+  type ClusterFigure,
+  resolveTabStops,
+  type StageUiState,
+  type TabStops,
+} from "../../../drawing/figures/clusterFigure.ts";
+import { createPartitionPreview } from "../../../drawing/figures/partitionPreview.ts";
+import { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
+import { retryWithBackoff } from "../../../shared/browser/retry.ts";
+import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
+import { useMatchingPreset } from "../../../shared/hooks/useMatchingPreset.ts";
+import { attachFigureInput, type FigureTarget } from "../gestures/figureInput.ts";
+import { attachPartitionDrag } from "../gestures/partitionDrag.ts";
+import { replayEarlyDrag } from "../gestures/replayEarlyDrag.ts";
+import { attachDistanceDrag } from "./distanceControls.ts";
+import { reserveLessonPlaces } from "./lessonPlaces.ts";
+import { type StageElements, StagePainter } from "./stagePainter.ts";
+
+/** Largest distance in CSS pixels from the centre of a message at which a click selects it. */
+const MESSAGE_HIT_RADIUS_PX = { mouse: 16, touch: 22 };
+
+/** State that must trigger a redraw even while paused. */
+const OBSERVED_STATE_KEYS = ["hovered", "hoveredMessage", "selection", "showsAll", "watched", "course"] as const;
+
+/** The code for zooming, which is not part of the page's first load. */
+const zooming = lazyModule(() => import("../gestures/stageZoom.ts"));
+
+/**
+ * Draws the stage into the elements of `refs`, and handles focus and gestures. The function `tooQuick` returns true
+ * while links show numbers instead of single messages.
+ */
+export function useStageFigure(onOpen: (target: FigureTarget) => void) {
+  const services = useServices();
+  const field = useRef<HTMLDivElement>(null);
+  const plane = useRef<HTMLDivElement>(null);
+  const surface = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const mounted = useRef<StageController>(undefined);
+  const preset = useMatchingPreset();
+  const [layout, setLayout] = useState<StageLayout>();
+  useEffect(() => {
+    const elements = {
+      field: present(field.current, "the stage"),
+      plane: present(plane.current, "its plane"),
+      surface: present(surface.current, "its surface"),
+      canvas: present(canvas.current, "its canvas"),
+    };
+    const stage = new StageController(services, elements, setLayout, onOpen);
+    mounted.current = stage;
+    replayEarlyDrag(elements.surface);
+    return () => stage.destroy();
+  }, [services, onOpen]);
+  useEffect(() => mounted.current?.showPreset(preset));
+  const tooQuick = useCallback(() => mounted.current?.figure.tooQuick ?? false, []);
+  return { refs: { field, plane, surface, canvas }, layout, tooQuick };
+}
+
+/** Controls the stage while it is on the page. */
+class StageController {
+  readonly #services: AppServices;
+  readonly #elements: StageElements;
+  readonly #ending = new AbortController();
+  #preset: Preset | undefined;
+  #stops: TabStops | undefined;
+  #threatened: ReadonlySet<string> = new Set();
+  readonly #painter: StagePainter;
+  #pullIn: ReturnType<typeof attachDistanceDrag> | undefined;
+
+  constructor(
+    services: AppServices,
+    elements: StageElements,
+    onLayout: (layout: StageLayout) => void,
+    onOpen: (target: FigureTarget) => void,
+  ) {
+    this.#services = services;
+    this.#elements = elements;
+    const { frames, store } = services;
+    const interestIn = (frame: Frame) => this.#interestIn(frame);
+    this.#painter = new StagePainter({ elements, frames, interestIn, onLayout, changing: LAZY_STAGE_FEATURES });
+    this.#startBehaviours(onOpen);
+    this.#startZoomWhenNear();
+    this.#pointAtMessages();
+    const leave = store.subscribe((now, before) => {
+      if (OBSERVED_STATE_KEYS.some((part) => now[part] !== before[part])) this.#painter.draw();
+    });
+    this.#ending.signal.addEventListener("abort", leave);
+  }
+
+  get figure(): ClusterFigure {
+    return this.#painter.figure;
+  }
+
+  /** Labels the controller with the name that the preset's database has for it. */
+  showPreset(preset: Preset | undefined): void {
+    if (preset === this.#preset) return;
+    this.#preset = preset;
+    this.#painter.draw();
+  }
+
+  destroy(): void {
+    this.#ending.abort();
+    this.#painter.destroy();
+  }
+
+  #startBehaviours(onOpen: (target: FigureTarget) => void): void {
+    const { surface, plane } = this.#elements;
+    const { signal } = this.#ending;
+    const stage = { surface, plane, layout: () => this.figure.layout, signal };
+    const drawDraft = createPartitionPreview(surface);
+    this.#pullIn = attachDistanceDrag(this.#services, stage, () => this.#painter.draw());
+    attachFigureInput(surface, {
+      onOpen,
+      onFocus: (selection) => this.#focused(selection),
+      onHover: (replica) => this.#services.store.getState().hover(replica),
+      messageAt: (x, y) => this.#messageAt(x, y),
+      signal,
+    });
+    attachPartitionDrag(stage, {
+      onDraft: (line) => {
+        drawDraft(line, this.#painter.size);
+        this.#threatened = line?.cut?.crossed ?? new Set();
+        this.#painter.draw();
+      },
+      onCut: ({ groups }) => void dispatchCommand(this.#services, { kind: "partition", groups }),
+    });
+  }
+
+  /** Highlights the message under the pointer on the stage and in the space-time diagram. */
+  #pointAtMessages(): void {
+    const { field } = this.#elements;
+    const { signal } = this.#ending;
+    const hover = (selection: Selection | undefined) => {
+      const { hoveredMessage, hoverMessage } = this.#services.store.getState();
+      const flight = selection?.kind === "message" ? selection.flight : undefined;
+      if (flight !== hoveredMessage) hoverMessage(flight);
+    };
+    const onMove = ({ clientX, clientY, pointerType, buttons }: PointerEvent) => {
+      if (pointerType !== "touch" && buttons === 0) hover(this.#messageAt(clientX, clientY));
+    };
+    field.addEventListener("pointermove", onMove, { signal });
+    field.addEventListener("pointerleave", () => hover(undefined), { signal });
+  }
+
+  /** Loads the code for zooming when a pointer first reaches the stage. */
+  #startZoomWhenNear(): void {
+    const { field, plane } = this.#elements;
+    const { signal } = this.#ending;
+    const start = async () => {
+      const { attachStageZoom } = await retryWithBackoff(zooming.load, { isWanted: () => !signal.aborted });
+      if (signal.aborted) return;
+      attachStageZoom(field, {
+        size: () => {
+          const { size, growth } = this.#painter;
+          return { width: size.width * growth, height: size.height * growth };
+        },
+        onZoom: ({ x, y, k }) => {
+          plane.style.setProperty("transform", k === 1 ? "none" : `translate(${x}px, ${y}px) scale(${k})`);
+          this.#painter.zoomTo(k);
+        },
+        signal,
+      });
+    };
+    // Loading can fail only when the stage was removed in the meantime.
+    field.addEventListener("pointerover", () => void start().catch(() => undefined), { once: true, signal });
+  }
+
+  /** The message at a position on the page. A finger may be further away from it than a mouse. */
+  #messageAt(x: number, y: number): Selection | undefined {
+    const frame = this.#services.frames.latest;
+    if (frame === undefined) return undefined;
+    const box = this.#elements.surface.getBoundingClientRect();
+    const scale = box.width > 0 ? this.#painter.size.width / box.width : 1;
+    const reach = this.#painter.isTouch ? MESSAGE_HIT_RADIUS_PX.touch : MESSAGE_HIT_RADIUS_PX.mouse;
+    const at = { x: (x - box.left) * scale, y: (y - box.top) * scale };
+    const flight = this.figure.flightAt(frame, at, reach);
+    return flight === undefined ? undefined : { kind: "message", flight: flight.id, from: flight.from, to: flight.to };
+  }
+
+  #focused(selection: Selection | undefined): void {
+    const { store } = this.#services;
+    store.getState().hover(selection?.kind === "replica" ? selection.replicaId : undefined);
+    if (selection === undefined || this.#stops === undefined) return;
+    if (selection.kind === "replica") this.#stops = { ...this.#stops, replica: selection.replicaId };
+    else if (selection.kind === "client") this.#stops = { ...this.#stops, client: selection.clientId };
+    else if (selection.kind === "link")
+      this.#stops = { ...this.#stops, link: undirectedLinkKey(selection.from, selection.to) };
+    this.#painter.draw();
+  }
+
+  #interestIn(frame: Frame): StageUiState {
+    const state = this.#services.store.getState();
+    const { selection, hovered, hoveredMessage: message, showsAll } = state;
+    const watched = isStorefrontOpen(state) ? state.watched?.shop : undefined;
+    this.#stops = resolveTabStops(frame, this.#stops);
+    const progress = selectLessonProgress(state);
+    const story = watched === undefined ? selectStory(state) : undefined;
+    // While a question is open, nothing may hint at its answer.
+    const isTold = progress === undefined || canAdvanceScene(progress);
+    const preset = this.#preset;
+    return {
+      selection,
+      hovered,
+      message,
+      focusStops: this.#stops,
+      threatened: this.#threatened,
+      watched,
+      reserved: reserveLessonPlaces(state, frame),
+      controllerAlias: preset?.controllerName
+        ? { database: preset.shortTitle, name: preset.controllerName }
+        : undefined,
+      pull: this.#pullIn?.(frame),
+      scope: showsAll ? "all" : watched === undefined ? "plain" : "window",
+      readsLogs: !showsAll && progress === undefined && story?.readsLogs === true,
+      withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
+      trace: isTold ? story?.trace : undefined,
+    };
+  }
+}

@@ -1,0 +1,18 @@
+/** Lets a client write to a particular replica. A follower refuses this and names the leader. */
+import type { ReplicaId } from "../../../../../base/ids.ts";
+import { datasetForWorkload } from "../../../../../data/dataset.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import type { AppServices } from "../../../shared/hooks/appContext.ts";
+
+/** Sends a write from the replica's own client, or else the first client. Cycles through the dataset's items. */
+export async function writeToReplica(services: AppServices, to: ReplicaId): Promise<void> {
+  const { config, clients, receipts } = services.store.getState();
+  const client = clients.find(({ home }) => home === to) ?? clients[0];
+  if (config === undefined || client === undefined) return;
+  const { items } = datasetForWorkload(config.workload);
+  const item = items[receipts.length % items.length];
+  const next = item?.drafts.at(-1);
+  if (item === undefined || next === undefined) return;
+  const draft = { kind: "put", id: item.id, values: next.embedding, payload: next.payload } as const;
+  await dispatchCommand(services, { kind: "write", client: client.clientId, draft, to });
+}

@@ -1,0 +1,42 @@
+/** The story of the run as a headline: what happened, why, the next question, and a button that answers it. */
+import { performStoryAction } from "../../../../controllers/storyActions.ts";
+import { type Story, type StoryButton, selectStory } from "../../../../narration/selectStory.ts";
+import { useEqualView, useServices } from "../../../shared/hooks/appContext.ts";
+import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
+
+function StepButton({
+  step: { label, action },
+  className,
+}: {
+  readonly step: StoryButton;
+  readonly className: string;
+}) {
+  const services = useServices();
+  return (
+    <button type="button" className={className} onClick={() => void performStoryAction(services, action)}>
+      {label}
+    </button>
+  );
+}
+
+/** The story of a run as a headline, with a button for the next step. */
+export function StoryHeadline({ story }: { readonly story: Story }) {
+  const { sentence, reason, more, question, step, note } = story;
+  usePublishStory(story);
+  return (
+    <div className="headline rows starts grow scroller">
+      <h2 className="headline-sentence bold balanced">{sentence}</h2>
+      <p className="headline-reason">
+        {reason} {more === undefined ? null : <StepButton step={more} className="link-button" />}
+      </p>
+      {question === undefined ? null : <p className="strong">{question}</p>}
+      {step === undefined ? null : <StepButton step={step} className="button" />}
+      {note === undefined ? null : <p>{note}</p>}
+    </div>
+  );
+}
+
+/** The headline for an unsharded cluster. */
+export function Headline() {
+  return <StoryHeadline story={useEqualView(selectStory)} />;
+}

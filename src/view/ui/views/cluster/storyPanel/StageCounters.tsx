@@ -1,0 +1,219 @@
+/** The stage's counters of acknowledged and lost writes. Failed writes and other counters appear when needed. */
+
+import { Check, X } from "lucide-react";
+import { useLayoutEffect, useRef } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { countFailures } from "../../../../../model/protocol/requests.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { describeFailedWrites, summarizeFailedWrites } from "../../../../narration/counterText.ts";
+import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
+import { countFailedSearches, selectWriteFailures } from "../../../../store/failedRequests.ts";
+import { formatCount, formatList } from "../../../../store/format.ts";
+import {
+  countLateLosses,
+  countLostWrites,
+  countWritesAtRisk,
+  selectLossFigures,
+} from "../../../../store/lostWrites.ts";
+import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { selectVisibleMetrics } from "../../../../store/toolbarMetrics.ts";
+import type { WriteListName } from "../../../../store/uiState.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { Tooltip } from "../../../shared/controls/Tooltip.tsx";
+import { observeRow } from "../../../shared/controls/useCollapseLevel.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+
+interface Counter {
+  readonly name: string;
+  /** The name beside a count of one, if that differs. */
+  readonly singular?: string;
+  /** A few words below the name that explain it. */
+  readonly note?: string;
+  /** One sentence that says what is counted. */
+  readonly meaning: string;
+  /** Replaces `meaning` with a breakdown of the count, if there is one. */
+  readonly detail?: (state: ViewState) => string | undefined;
+  /** Replaces `note` with a few words about the parts of the count. */
+  readonly parts?: (state: ViewState) => string | undefined;
+  /** The list that a click opens. A count above zero is then amber. */
+  readonly list?: WriteListName;
+  /** True if a run from the drill leaves its isolated clients out of this count, as the table does. */
+  readonly omitsIsolated?: boolean;
+  /** The current count, or undefined to hide the counter. */
+  readonly value: (state: ViewState) => number | undefined;
+}
+
+const COUNTERS: readonly Counter[] = [
+  {
+    name: "stale results",
+    singular: "stale result",
+    meaning: "Results that missed an acknowledged write: a product was absent, out of date or already deleted.",
+    value: (state) =>
+      selectVisibleMetrics(state).outdated && state.sharded === undefined ? (state.customers?.stale ?? 0) : undefined,
+  },
+  {
+    name: "failed searches",
+    singular: "failed search",
+    meaning: "Searches that found nothing or timed out, or were not sent because too many requests were waiting.",
+    omitsIsolated: true,
+    value: (state) => {
+      const isShown =
+        state.sharded === undefined
+          ? selectVisibleMetrics(state).empty
+          : isShardOverview(state) && state.furthest.empty > 0;
+      return isShown ? (countDrillFailures(state)?.searches ?? countFailedSearches(state)) : undefined;
+    },
+  },
+  {
+    name: "writes",
+    singular: "write",
+    note: "acknowledged",
+    meaning: "A client added, updated or deleted a product, and was told before its timeout that the write succeeded.",
+    value: ({ requests }) => requests?.writes.succeeded ?? 0,
+  },
+  {
+    name: "failed writes",
+    singular: "failed write",
+    meaning: "Writes that were not acknowledged in time.",
+    detail: describeFailedWrites,
+    parts: (state) => summarizeFailedWrites(selectWriteFailures(state)),
+    list: "failed",
+    value: (state) => (state.furthest.failedWrites > 0 ? countFailures(selectWriteFailures(state)) : undefined),
+  },
+  {
+    name: "recovered",
+    note: "by a restore",
+    meaning: "Acknowledged writes that were lost until a backup brought them back.",
+    value: ({ counters }) => counters?.writesRecovered,
+  },
+  {
+    name: "discarded",
+    note: "by a restore",
+    meaning: "Acknowledged writes that the restored data lacks, apart from bulk deletes.",
+    value: ({ counters }) => counters?.writesDiscarded,
+  },
+];
+
+function CounterItem({ counter }: { readonly counter: Counter }) {
+  const value = useView(counter.value);
+  const omitted = useView((state) =>
+    counter.omitsIsolated ? formatList(selectDrillResult(state)?.isolatedClients ?? []) : "",
+  );
+  const meaning = useView((state) =>
+    omitted === ""
+      ? (counter.detail?.(state) ?? counter.meaning)
+      : `${counter.meaning} The drill leaves out ${omitted}.`,
+  );
+  const parts = useView((state) => counter.parts?.(state));
+  const openDialog = useView((state) => state.openDialog);
+  if (value === undefined) return null;
+  const { list } = counter;
+  const name = value === 1 ? (counter.singular ?? counter.name) : counter.name;
+  const note = parts ?? counter.note;
+  const isAmber = list !== undefined && value > 0;
+  return (
+    <dl className={`counters-item ${isAmber ? "warning" : ""}`} data-list={list}>
+      <dt className={`counters-name ${isAmber ? "strong" : "quiet"}`}>
+        <Tooltip text={meaning}>
+          <button
+            type="button"
+            className="unbroken"
+            aria-label={`${formatCount(value)} ${name}${list === undefined ? "" : ". List the writes"}`}
+            onClick={list && (() => openDialog({ kind: "writes", list }))}
+          >
+            {name}
+          </button>
+        </Tooltip>
+      </dt>
+      {note === undefined ? null : <dd className="counters-note small faint">{note}</dd>}
+      <dd className="counters-value row bold unbroken" aria-hidden="true">
+        {formatCount(value)}
+      </dd>
+    </dl>
+  );
+}
+
+/** Clicking this counter opens the list of the writes that it counts or, without any, the guarantees. */
+function LostCounter() {
+  const { lost, omittedLate, atRisk } = useView(useShallow(selectLossFigures));
+  // The shard overview does not know which replicas hold the writes.
+  const holders = useView((state) =>
+    isShardOverview(state)
+      ? ""
+      : formatList(
+          state.replicas.flatMap(({ replicaId, doomedCount }) =>
+            doomedCount > 0 || state.stranded?.holders.includes(replicaId) ? [shownName(replicaId)] : [],
+          ),
+        ),
+  );
+  const openDialog = useView((state) => state.openDialog);
+  const late = useView(countLateLosses);
+  const isWarned = useView(({ shownStory }) => shownStory?.warnsOfLoss === true);
+  const isOpen = lost === 0 && (atRisk > 0 || isWarned);
+  const count = isOpen ? atRisk : lost;
+  const isWhole = count === 0 && !isOpen;
+  const [name, note] = isWhole
+    ? ["nothing lost"]
+    : isOpen
+      ? ["at risk", count === 0 ? "so far" : `only on ${holders || "some replicas"}`]
+      : [
+          "lost",
+          late > 0
+            ? `(${omittedLate > 0 ? "plus " : ""}${formatCount(late)} acknowledged late)`
+            : `acknowledged ${lost === 1 ? "write" : "writes"}`,
+        ];
+  const label = isWhole ? "Nothing lost" : `${formatCount(count)} ${name} ${note}`;
+  return (
+    <button
+      type="button"
+      className={`counters-lost to-right round ${isWhole ? "" : isOpen ? "warning" : "lost"}`}
+      aria-label={`${label}. ${count === 0 ? "Show the guarantees" : "List the writes"}`}
+      onClick={() => openDialog(count === 0 ? { kind: "verdicts" } : { kind: "writes", list: "lost" })}
+    >
+      <span className="counters-value row bold unbroken">
+        {isWhole ? <Check aria-hidden="true" /> : isOpen ? null : <X aria-hidden="true" />}
+        {isWhole ? null : formatCount(count)}
+      </span>{" "}
+      <span className="counters-name strong">{name}</span>
+      {note === undefined ? null : <span className="counters-note small faint"> {note}</span>}
+    </button>
+  );
+}
+
+/** Sets `data-tight` while the counters overflow their cell. Returns a cleanup function. */
+function keepCountersInside(cell: HTMLElement): () => void {
+  const measure = () => {
+    cell.toggleAttribute("data-tight", false);
+    const room = cell.getBoundingClientRect();
+    const last = cell.lastElementChild?.getBoundingClientRect() ?? room;
+    cell.toggleAttribute("data-tight", last.right > room.right + 1 || last.bottom > room.bottom + 1);
+  };
+  measure();
+  // Measuring can change sizes, so defer it to the next frame to avoid a ResizeObserver loop.
+  return observeRow(cell, () => requestAnimationFrame(measure), measure);
+}
+
+/** The counters at the upper right of the stage. `isWrong` adds a mark that the search result beside them is wrong. */
+export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean }) {
+  const isWhole = useView((state) => countLostWrites(state).total + countWritesAtRisk(state) === 0);
+  const hasRestoreCounter = useView(
+    ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
+  );
+  const cell = useRef<HTMLElement>(null);
+  useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
+  return (
+    <section className="counters line to-right" aria-label="Acknowledged and lost writes" ref={cell}>
+      {COUNTERS.map((counter) => (
+        <CounterItem key={counter.name} counter={counter} />
+      ))}
+      {isWrong ? (
+        <dl className="counters-item">
+          <dt className="counters-name warning strong">wrong result</dt>
+          <dd className="counters-value row bold unbroken flagged">1</dd>
+        </dl>
+      ) : null}
+      {/* Beside a wrong answer or a restore's counters, "nothing lost" would be understood as "everything is fine". */}
+      {(isWrong || hasRestoreCounter) && isWhole ? null : <LostCounter />}
+    </section>
+  );
+}

@@ -1,0 +1,114 @@
+/** The story on the stage: what happened, why, the next question, and a button that answers the question. */
+import "./steps.css";
+import type { ReactNode } from "react";
+import { performStoryAction } from "../../../../controllers/storyActions.ts";
+import { type Story, type StoryButton, selectStory } from "../../../../narration/selectStory.ts";
+import { formatShortcut } from "../../../shared/actions/performAction.ts";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
+import { FirstLessonLink } from "../../../teaching/lessons/FirstLessonLink.tsx";
+import { useRealRunView } from "../../../teaching/whatIf/useRealRunView.ts";
+import { WhatIfAnswer } from "../../../teaching/whatIf/WhatIfAnswer.tsx";
+import { keepTextFitted } from "./fitText.ts";
+
+const StoryWhatIf = lazyComponent("The what-if control", () => import("../../../teaching/whatIf/StoryWhatIf.tsx"), {
+  isQuiet: true,
+});
+
+/** Tells users of an earlier version how to bring back the panels that are now hidden. */
+function SimplerLayoutNote() {
+  const showAll = useView((state) => state.showAll);
+  return (
+    <p className="steps-note">
+      Details are now hidden by default. Press{" "}
+      <LinkButton onPress={() => showAll(true)}>{formatShortcut("i")}</LinkButton> to show them.
+    </p>
+  );
+}
+
+/** Brings back the suggested next step after the user has dismissed it with Escape. */
+export function WhatNextLink() {
+  const { store } = useServices();
+  return (
+    <div className="steps-next">
+      <LinkButton onPress={() => store.setState({ endsSteps: false })}>What next?</LinkButton>
+    </div>
+  );
+}
+
+interface StoryLayoutProps {
+  readonly story: Story;
+  /** Content below the next step. */
+  readonly below: ReactNode;
+  /** A link that replaces the next step after it was closed. */
+  readonly instead?: ReactNode;
+}
+
+/** A story with its next step. On a phone, the sentence is above the stage and the button below it. */
+export function StoryLayout({ story, below, instead }: StoryLayoutProps) {
+  const services = useServices();
+  const { sentence, reason, more, question, step, note, otherStep } = story;
+  const linkTo = (one: StoryButton | undefined) =>
+    one === undefined ? null : (
+      <>
+        {" "}
+        <LinkButton onPress={() => performStoryAction(services, one.action)}>{one.label}</LinkButton>
+      </>
+    );
+  usePublishStory(instead === undefined ? story : { sentence, reason, warnsOfLoss: story.warnsOfLoss });
+  return (
+    <section className="steps" aria-label="What happens" ref={keepTextFitted}>
+      <div className="steps-narration">
+        <WhatIfAnswer title="steps-sentence" more="steps-reason">
+          <h2 className="steps-sentence">{sentence}</h2>
+          <p className="steps-reason">
+            {reason}
+            {linkTo(more)}
+          </p>
+        </WhatIfAnswer>
+      </div>
+      {instead ?? (
+        <div className="steps-next">
+          {step?.action.kind === "again" ? <StoryWhatIf cause={step.action.at} question={question} /> : null}
+          {question === undefined || step?.action.kind === "again" ? null : (
+            <p className="steps-question">{question}</p>
+          )}
+          {step === undefined ? null : (
+            <button
+              type="button"
+              className="steps-button"
+              onClick={() => void performStoryAction(services, step.action)}
+            >
+              {step.label}
+              {step.key === undefined ? null : <kbd>{formatShortcut(step.key)}</kbd>}
+            </button>
+          )}
+          {note === undefined ? null : (
+            <p className="steps-note">
+              {note}
+              {linkTo(otherStep)}
+            </p>
+          )}
+          {below}
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** The story of the run and its next step. */
+export function StoryPanel() {
+  const story = useRealRunView(selectStory);
+  const isFresh = useView(({ undoRuns, lesson }) => undoRuns.length === 0 && lesson === undefined);
+  const saysLess = useView((state) => state.saysLess && !state.showsAll);
+  const endsSteps = useView((state) => state.endsSteps);
+  const below = (
+    <>
+      {isFresh ? <FirstLessonLink /> : null}
+      {saysLess ? <SimplerLayoutNote /> : null}
+    </>
+  );
+  return <StoryLayout story={story} below={below} instead={endsSteps ? <WhatNextLink /> : undefined} />;
+}

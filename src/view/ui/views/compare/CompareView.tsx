@@ -1,0 +1,300 @@
+/**
+ * The Compare view. It replays the same seed and commands under two to six settings, or compares two branches. A
+ * separate worker computes the runs while the open run is paused.
+ */
+import "./compare.css";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { hasController, protocolOf } from "../../../../model/protocol/clusterTraits.ts";
+import {
+  type ComparedSettings,
+  type ComparisonBasis,
+  type ComparisonRequest,
+  inEveryMode,
+} from "../../../../model/protocol/comparison.ts";
+import { kindOfCluster } from "../../../../model/protocol/config.ts";
+import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { describeDroppedOptions } from "../../../store/droppedOptions.ts";
+import { getInitialMembersConfig, withCurrentMembers } from "../../../store/membershipView.ts";
+import type { CompareChoices } from "../../../store/openViews.ts";
+import type { Branch } from "../../../store/viewStore.ts";
+import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useHiddenRun } from "../../shared/hooks/useHiddenRun.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+import { AddColumn, ColumnEditor } from "./ColumnEditor.tsx";
+import { CompareFrame } from "./CompareFrame.tsx";
+import { CompareOutcome, ComparePlayback } from "./CompareResults.tsx";
+import {
+  buildBranchComparison,
+  buildSettingsComparison,
+  defaultComparisonSpan,
+  type OpenRun,
+  SPAN_CHOICES,
+} from "./comparisonRequest.ts";
+import { describeStartingState } from "./comparisonSummary.ts";
+import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
+import { describeOwnFaults, findFaultPeriod } from "./ownFaults.ts";
+import { ProjectorComparison } from "./ProjectorComparison.tsx";
+import { type ComparisonResults, type ComparisonState, useRunComparison } from "./useRunComparison.ts";
+
+/** The open run, with sentences about its state. */
+interface DescribedRun extends OpenRun {
+  readonly beginning: readonly string[];
+  /** The cluster settings before any membership change. */
+  readonly firstCluster: OpenRun["cluster"];
+}
+
+function summarizeOpenRun({ store, frames }: AppServices, { config }: RunInputs): Omit<DescribedRun, "inputs" | "at"> {
+  return {
+    cluster: (frames.latest === undefined ? config : withCurrentMembers(frames.latest).config).cluster,
+    firstCluster: getInitialMembersConfig(frames.latest ?? { config }).cluster,
+    end: frames.latest?.travelled.end ?? store.getState().virtualNow,
+    beginning: frames.latest === undefined ? [] : describeStartingState(frames.latest),
+  };
+}
+
+/** The open run, which is paused while the view is open; undefined until its inputs are known. */
+function useOpenRun(): DescribedRun | undefined {
+  const services = useServices();
+  const [open, setOpen] = useState<DescribedRun>();
+  useEffect(() => {
+    const { session } = services;
+    let isOver = false;
+    void notifyOnError(services, async () => {
+      await session.pause();
+      const { inputs, at } = await session.inputs();
+      if (!isOver) setOpen({ inputs, at, ...summarizeOpenRun(services, inputs) });
+    });
+    return () => {
+      isOver = true;
+    };
+  }, [services]);
+  return open;
+}
+
+const bases: readonly SegmentedChoice<ComparisonBasis>[] = [
+  { value: "faults", label: "Your faults" },
+  { value: "here", label: "Modes from now" },
+  { value: "beginning", label: "Modes from the start" },
+  { value: "branches", label: "Branches" },
+];
+
+/** The cluster whose voter count limits W and R in the columns. */
+function clusterFor(basis: ComparisonBasis, { cluster, firstCluster }: DescribedRun): OpenRun["cluster"] {
+  return basis === "beginning" || basis === "faults" ? firstCluster : cluster;
+}
+
+function hasFaults({ inputs }: OpenRun): boolean {
+  return findFaultPeriod(inputs) !== undefined;
+}
+
+function listOfferedBases(open: OpenRun, branches: readonly Branch[]): readonly SegmentedChoice<ComparisonBasis>[] {
+  const isOffered = { faults: hasFaults(open), here: true, beginning: true, branches: branches.length > 0 };
+  return bases.filter(({ value }) => isOffered[value]);
+}
+
+/** All choices: by default every mode under the run's own faults, or from the playhead on if it has none. */
+function withDefaults(chosen: CompareChoices, open: DescribedRun, branches: readonly Branch[]) {
+  const { seconds, branch, columns } = chosen;
+  // The choices may come from a link, so they need not fit the run.
+  const offered = listOfferedBases(open, branches).find(({ value }) => value === chosen.basis);
+  const basis = offered?.value ?? (hasFaults(open) ? "faults" : "here");
+  const cluster = clusterFor(basis, open);
+  const fits = ({ writeQuorum, readQuorum }: ComparedSettings): boolean =>
+    Math.max(writeQuorum, readQuorum) <= Math.max(cluster.replicaCount, cluster.writeQuorum, cluster.readQuorum);
+  return {
+    basis,
+    span: SPAN_CHOICES.find(({ value }) => Number(value) === seconds)?.value ?? defaultComparisonSpan(open, basis),
+    branch: branches.find(({ id }) => id === branch) ?? branches.at(-1),
+    columns: columns?.every(fits) ? columns : inEveryMode(cluster),
+  };
+}
+
+function useComparisonRequest(open: DescribedRun | undefined, chosen: CompareChoices): ComparisonRequest | undefined {
+  const branches = useView((state) => state.branches);
+  const current = useView((state) => state.currentBranch);
+  return useMemo(() => {
+    if (open === undefined) return undefined;
+    const { basis, span, branch, columns } = withDefaults(chosen, open, branches);
+    if (basis !== "branches") return buildSettingsComparison(open, columns, basis, span);
+    return branch === undefined ? undefined : buildBranchComparison(open, current, branch, span);
+  }, [open, chosen, branches, current]);
+}
+
+interface ChoicesProps {
+  readonly open: DescribedRun;
+  readonly chosen: CompareChoices;
+  readonly onChoose: (chosen: CompareChoices) => void;
+}
+
+/** In a small window the choices are collapsed, so that the results are immediately visible. */
+function CollapsedChoices(props: ChoicesProps) {
+  return (
+    <details>
+      <summary className="strong pad-y-3">Comparison type</summary>
+      <div className="rows gap-3">
+        <Choices {...props} />
+        <Columns {...props} />
+      </div>
+    </details>
+  );
+}
+
+function Columns({ open, chosen, onChoose }: ChoicesProps) {
+  const branches = useView((state) => state.branches);
+  const { basis, columns } = withDefaults(chosen, open, branches);
+  if (basis === "branches") return null;
+  return (
+    <ColumnEditor
+      cluster={clusterFor(basis, open)}
+      columns={columns}
+      onChange={(changed) => onChoose({ ...chosen, columns: changed })}
+    />
+  );
+}
+
+function Choices({ open, chosen, onChoose }: ChoicesProps) {
+  const branches = useView((state) => state.branches);
+  const { basis, span, branch, columns } = withDefaults(chosen, open, branches);
+  // Columns that were chosen for another number of voters do not carry over.
+  const kept =
+    open.cluster.replicaCount === open.firstCluster.replicaCount ? chosen : { ...chosen, columns: undefined };
+  return (
+    <div className="compare-choices row gap-4 wrap">
+      <SegmentedControl
+        label="What to compare"
+        value={basis}
+        choices={listOfferedBases(open, branches)}
+        onChoose={(next) => onChoose({ ...kept, basis: next, seconds: undefined })}
+      />
+      {basis === "branches" && branch !== undefined ? (
+        <SelectField
+          row
+          label="With"
+          value={String(branch.id)}
+          choices={branches.map(({ id, name }) => ({ value: String(id), label: name }))}
+          onChoose={(id) => onChoose({ ...chosen, branch: Number(id) })}
+        />
+      ) : null}
+      <SelectField
+        row
+        label="Duration"
+        value={span}
+        choices={SPAN_CHOICES}
+        onChoose={(next) => onChoose({ ...chosen, seconds: Number(next) })}
+      />
+      {basis === "branches" ? null : (
+        <AddColumn
+          cluster={clusterFor(basis, open)}
+          columns={columns}
+          onChange={(changed) => onChoose({ ...chosen, columns: changed })}
+        />
+      )}
+    </div>
+  );
+}
+
+/** Describes the faults that all runs share, and any options that a column lacks. */
+function describeSetup(open: DescribedRun, chosen: CompareChoices, order: ComparisonRequest): string {
+  const { basis, columns } = withDefaults(chosen, open, []);
+  if (order.kind === "runs") return "";
+  const modes = columns.map(({ mode }) => mode);
+  const faults = [...(basis === "here" ? open.beginning : []), ...describeOwnFaults(open.inputs, order)];
+  return faults.concat(describeDroppedOptions(open.inputs, modes) ?? []).join(" ");
+}
+
+function describeProgress(found: ComparisonResults | undefined): string {
+  if (found === undefined) return "Computing the runs on a single thread";
+  const missing = found.runs.filter((run) => run === undefined).length;
+  return `Computing ${missing === 1 ? "the missing column" : `the ${missing} missing columns`}`;
+}
+
+interface ProgressProps {
+  readonly state: ComparisonState;
+  readonly onCancel: () => void;
+  readonly onAgain: () => void;
+}
+
+function Progress({ state, onCancel, onAgain }: ProgressProps) {
+  if (state.kind === "done") return null;
+  if (state.kind === "failed") return <p role="alert">The runs could not be compared: {state.message}</p>;
+  const isComputing = state.kind === "computing";
+  return (
+    <div className="row gap-3 wrap target" role="status" aria-label={isComputing ? "Computing the runs" : undefined}>
+      <p>{isComputing ? describeProgress(state.found) : "Cancelled. Your run is unchanged."}</p>
+      {isComputing ? <progress max={1} value={state.share} aria-label="Progress" /> : null}
+      <Button onClick={isComputing ? onCancel : onAgain}>{isComputing ? "Cancel" : "Compute"}</Button>
+    </div>
+  );
+}
+
+/**
+ * Explains that columns with another kind of cluster are simulated from time 0, because a run cannot change its
+ * protocol.
+ */
+function describeOtherClusterKind({
+  columns,
+  inputs,
+  since,
+}: Extract<ComparisonRequest, { readonly kind: "settings" }>): string {
+  const { cluster } = inputs.config;
+  if (since === "beginning" || columns.every((column) => protocolOf(column) === protocolOf(cluster))) return "";
+  if (hasController(cluster)) return "Columns without a controller rerun from the start, so roles may differ. ";
+  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].others;
+}
+
+function description(order: ComparisonRequest | undefined, { columns }: CompareChoices): string {
+  const how = "Your run is paused while you compare.";
+  if (order === undefined) return how;
+  if (order.kind === "runs")
+    return `Two branches, starting shortly before they diverge at ${formatClock(order.from)}. ${how}`;
+  const since = order.since === "here" ? `from ${formatClock(order.from)}` : "from the start";
+  const what = columns === undefined && !hasController(order.inputs.config.cluster) ? "every mode" : "other settings";
+  return `Seed ${order.inputs.config.seed}, same commands, ${what} ${since}. ${describeOtherClusterKind(order)}${how}`;
+}
+
+const NO_CHOICES: CompareChoices = {};
+
+function Comparison(): ReactNode {
+  const { store } = useServices();
+  const open = useOpenRun();
+  const chosen = useView((state) => state.compareChoices) ?? NO_CHOICES;
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
+  const order = useComparisonRequest(open, chosen);
+  const { state, cancel, again } = useRunComparison(order);
+  const found = state.kind === "done" || state.kind === "computing" ? state.found : undefined;
+  const [isForClass, setForClass] = useState(useView(({ presents }) => presents));
+  const setUp = open === undefined || order === undefined ? "" : describeSetup(open, chosen, order);
+  const choose = (next: CompareChoices) => {
+    again();
+    store.setState({ compareChoices: next });
+  };
+  const choices = open === undefined || isForClass ? undefined : { open, chosen, onChoose: choose };
+  return (
+    <CompareFrame description={isForClass ? undefined : description(order, chosen)}>
+      {choices && (isLarge ? <Choices {...choices} /> : <CollapsedChoices {...choices} />)}
+      <Progress state={state} onCancel={cancel} onAgain={again} />
+      <Button className="compare-audience" onClick={() => setForClass(!isForClass)}>
+        {isForClass ? "Settings and details" : "Present"}
+      </Button>
+      {found === undefined || isForClass ? null : <CompareOutcome found={found} setUp={setUp} />}
+      {choices !== undefined && isLarge ? <Columns {...choices} /> : null}
+      {found === undefined || isForClass ? null : (
+        <ComparePlayback found={found} isBelowEditor={isLarge && found.order.kind === "settings"} />
+      )}
+      {isForClass && state.kind === "done" ? <ProjectorComparison found={state.found} setUp={setUp} /> : null}
+    </CompareFrame>
+  );
+}
+
+export default function CompareView(): ReactNode {
+  useHiddenRun(useServices());
+  // Compare replays the real run, so it waits until any what-if preview has closed.
+  const runId = useView((state) => (state.preview === undefined ? state.runId : undefined));
+  return runId === undefined ? null : <Comparison key={runId} />;
+}

@@ -1,0 +1,110 @@
+/** A large-type comparison for the classroom: the runs play side by side, followed by the result and a short table. */
+import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
+import { toSeconds } from "../../../../base/units.ts";
+import type { ComparedSpan } from "../../../../model/protocol/comparison.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+import { CompareStages } from "./CompareStages.tsx";
+import { CompareTable } from "./CompareTable.tsx";
+import {
+  concludeRuns,
+  describeBacklogWrites,
+  describeMissingFailure,
+  describeSharedFault,
+  describeWhoLostWhat,
+} from "./comparisonSummary.ts";
+import { Findings } from "./Findings.tsx";
+import { describeOmittedActions } from "./omittedActions.ts";
+import { PlayheadBar } from "./PlayheadBar.tsx";
+import { COMPARISON_PLAYBACK_RATES } from "./playhead.ts";
+import { completedRuns, namedColumns } from "./runNames.ts";
+import type { ComparisonResults } from "./useRunComparison.ts";
+
+/** Wall-clock limit on playback. It is exceeded only if even the fastest rate takes longer. */
+const MAX_PLAYBACK_SECONDS = 20;
+
+/** The slowest rate, 1× or above, that plays the span within {@link MAX_PLAYBACK_SECONDS}. */
+export function choosePlaybackRate({ from, to }: ComparedSpan): number {
+  const offered = COMPARISON_PLAYBACK_RATES.filter((rate) => rate >= 1);
+  return offered.find((rate) => toSeconds(to) - toSeconds(from) <= rate * MAX_PLAYBACK_SECONDS) ?? Math.max(...offered);
+}
+
+/** Plays the runs from the beginning. With reduced motion, it only rewinds them. */
+function useAutoplay({ playhead }: ComparisonResults): void {
+  const prefersReducedMotion = useMediaQuery("(prefers-reduced-motion: reduce)");
+  useEffect(() => {
+    const { rate, span } = playhead;
+    playhead.seek(span.from);
+    playhead.setRate(choosePlaybackRate(span));
+    if (!prefersReducedMotion) playhead.play();
+    return () => {
+      playhead.pause();
+      playhead.setRate(rate);
+    };
+  }, [playhead, prefersReducedMotion]);
+}
+
+/** Lets a presentation remote turn pages: Page Down shows the table, Page Up the stages. */
+function usePageKeys(onTurn: (isTable: boolean) => void): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== "PageDown" && event.key !== "PageUp") return;
+      event.preventDefault();
+      onTurn(event.key === "PageDown");
+    };
+    window.addEventListener("keydown", onKey);
+    return () => window.removeEventListener("keydown", onKey);
+  }, [onTurn]);
+}
+
+interface ProjectorComparisonProps {
+  readonly found: ComparisonResults;
+  /** The state in which all runs began, and their faults. */
+  readonly setUp: string;
+}
+
+export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) {
+  const { order, runs, playhead } = found;
+  const columns = useMemo(() => namedColumns(order, runs), [order, runs]);
+  const [isTable, setTable] = useState(false);
+  const isOver = useSyncExternalStore(playhead.onPanel, () => playhead.panelAt() >= playhead.span.to);
+  const trouble = useSyncExternalStore(playhead.onDraw, () => describeSharedFault(order, playhead.frames));
+  const { conclusion, answer, omitted, waited } = useMemo(() => {
+    const known = completedRuns(columns);
+    return {
+      conclusion: concludeRuns(known, order),
+      answer: describeWhoLostWhat(known),
+      omitted: describeOmittedActions(order, known),
+      waited: describeBacklogWrites(known, order.from),
+    };
+  }, [columns, order]);
+  const notes = [setUp, ...omitted].join(" ").trim();
+  const question = `${trouble === undefined ? "" : `${trouble} `}Who loses what?`;
+  useAutoplay(found);
+  usePageKeys(setTable);
+  return (
+    <div className="compare-class column gap-3 medium">
+      {notes === "" ? null : <p>{notes}</p>}
+      <p className="compare-answer bold balanced" role="status">
+        {isTable ? conclusion.verdict : (describeMissingFailure(order) ?? (isOver ? answer : question))}
+      </p>
+      {waited === "" ? null : <p className="quiet">{waited}</p>}
+      {isTable ? (
+        <div className="compare-outcome">
+          <CompareTable columns={columns} span={order} />
+          <Findings findings={conclusion.findings} />
+        </div>
+      ) : (
+        <>
+          <CompareStages columns={columns} playhead={playhead} hasCounts />
+          <PlayheadBar playhead={playhead} />
+        </>
+      )}
+      <div>
+        <Button kind={isOver && !isTable ? "main" : undefined} onClick={() => setTable(!isTable)}>
+          {isTable ? "Back to the clusters" : "Show the table"}
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,187 @@
+/** Sentences that summarise a comparison: lost writes, active faults and the overall conclusion. */
+
+import { capitalize } from "../../../../base/formatText.ts";
+import { type Address, isClient, isReplica } from "../../../../base/ids.ts";
+import { between, type Micros, toMillis } from "../../../../base/units.ts";
+import {
+  acknowledgedNothing,
+  type ComparedCase,
+  computeShare,
+  type Figures,
+} from "../../../../data/comparisonConcerns.ts";
+import { type Conclusion, concludeComparison } from "../../../../data/comparisonSummary.ts";
+import { dataLossRisk } from "../../../../data/dataLossRisk.ts";
+import { findTradeOffs } from "../../../../data/tradeOffs.ts";
+import type { ComparedRun, ComparisonRequest, PerColumn } from "../../../../model/protocol/comparison.ts";
+import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import { countUnsuccessful } from "../../../../model/protocol/requests.ts";
+import { formatReplicaCount, formatWriteCount, isOrAre } from "../../../narration/storyPhrases.ts";
+import { describeControllerFault } from "../../../store/controllerStatusText.ts";
+import { formatCount, formatList, formatNames } from "../../../store/format.ts";
+import { filterVoters } from "../../../store/membershipView.ts";
+import { includesFault } from "./ownFaults.ts";
+import type { NamedRun } from "./runNames.ts";
+
+/** Says how many acknowledged writes each run lost. */
+export function summarizeLostWrites(runs: readonly NamedRun[]): string {
+  const losers = runs.filter(({ run }) => run.measures.lost > 0);
+  const [first, ...more] = losers;
+  if (first === undefined) return "No cluster lost an acknowledged write.";
+  const others = runs.filter((run) => !losers.includes(run));
+  const [other] = others;
+  const none = other === undefined ? [] : [`${others.length === 1 ? other.title : "the others"} none`];
+  const counts = more.map(({ title, run }) => `${title} ${formatCount(run.measures.lost)}`);
+  return `${first.title} lost ${formatWriteCount(first.run.measures.lost, "acknowledged")}${[...counts, ...none].map((part) => `, ${part}`).join("")}.`;
+}
+
+/** Alternative descriptions of a run's active fault, most specific first. Empty if there is no fault. */
+function describeFaults({ groups, ...frame }: Frame): readonly string[] {
+  const replicas = filterVoters(frame.replicas);
+  const down = replicas.filter(({ alive }) => !alive).map(({ replicaId }) => replicaId);
+  if (down.length > 0)
+    return [formatNames(down), capitalize(formatReplicaCount(down.length))].map(
+      (who) => `${who} ${isOrAre(down)} down.`,
+    );
+  const condition = frame.controller === undefined ? "up" : conditionOf(frame.controller);
+  if (condition !== "up") return [`The controller ${describeControllerFault(condition)}.`];
+  const named = new Set(groups.flat());
+  const rest = replicas.map(({ replicaId }) => replicaId).filter((id) => !named.has(id));
+  const [side = [], other = [], ...more] = [...groups, rest]
+    .filter((members) => replicasOf(members).length > 0)
+    .sort((a, b) => replicasOf(a).length - replicasOf(b).length);
+  const cutOff = replicasOf(side);
+  if (other.length === 0) return frame.controller?.connected.length === 0 ? ["The controller is isolated."] : [];
+  // Name the isolated side only if there are exactly two sides and one is smaller.
+  if (more.length > 0 || cutOff.length === replicasOf(other).length) return [PARTITION_TEXT];
+  const shops = side.filter(isClient).length;
+  const withShop = shops === 0 ? "" : shops === 1 ? " with a client" : " with clients";
+  return [`${formatNames(cutOff)} ${isOrAre(cutOff)} isolated${withShop}.`, PARTITION_TEXT];
+}
+
+const PARTITION_TEXT = "The network is partitioned.";
+
+function replicasOf(side: readonly Address[]): readonly Address[] {
+  return side.filter(isReplica);
+}
+
+/** The most exact sentence about faults that is true of all compared runs; undefined if there is nothing to say. */
+export function describeSharedFault(order: ComparisonRequest, pictures: PerColumn<Frame>): string | undefined {
+  const frames = pictures.filter((frame) => frame !== undefined);
+  const [first = [], ...others] = frames.map(describeFaults);
+  const shared = first.find((words) => others.every((known) => known.includes(words)));
+  if (shared !== undefined) return shared;
+  if ([first, ...others].some(({ length }) => length > 0)) return "The faults differ between clusters.";
+  const now = frames[0]?.virtualNow ?? order.from;
+  const isBack =
+    order.kind === "settings" &&
+    order.inputs.commands.some(({ at, command }) => {
+      const { kind } = command.kind === "aimed" ? command.verb : command;
+      return kind === "restart" && at >= order.from && at <= now;
+    });
+  return isBack ? "All replicas are up." : undefined;
+}
+
+/** A write that had already waited this long when the comparison began is worth a note. */
+const LONG_WAIT_MS = 1_000;
+
+/** True if the run acknowledged a write that was sent well before `from`. */
+function acknowledgedBacklog({ points }: ComparedRun, from: Micros): boolean {
+  return points.some(({ at, writeMs }) => writeMs !== null && writeMs - toMillis(between(from, at)) >= LONG_WAIT_MS);
+}
+
+/** Names the runs that acknowledged writes sent well before the comparison began. Empty if none did. */
+export function describeBacklogWrites(runs: readonly NamedRun[], from: Micros): string {
+  const savers = runs.filter(({ run }) => acknowledgedBacklog(run, from)).map(({ title }) => title);
+  return savers.length === 0 ? "" : `${formatList(savers)} also acknowledged writes that clients had sent earlier.`;
+}
+
+/** Describes the faults and losses that the open run already has when a comparison starts at the playhead. */
+export function describeStartingState(frame: Frame): readonly string[] {
+  const [fault] = describeFaults(frame);
+  const past = fault?.replace(" is ", " was ").replace(" are ", " were ").replace(/^The /, "the ");
+  return [
+    ...(past === undefined ? [] : [`The comparison began while ${past}`]),
+    ...(frame.doomedWrites > 0 ? ["Writes lost before then are not counted."] : []),
+  ];
+}
+
+function toComparedCase({ title, run: { settings, voters, inputs, measures } }: NamedRun): ComparedCase {
+  const { acknowledged, answers, lost, lostAfterTimeout, discarded, missing, recall, clients } = measures;
+  const { recovered, stalledWrites, stalledReads } = measures;
+  const { writes, reads, searches } = clients;
+  return {
+    // The name of a branch can contain punctuation, which would blur a list of names.
+    name: /[,;()]/.test(title) ? `“${title}”` : title,
+    ...{ acknowledged, answers, recovered, lostAfterTimeout, discarded, missing },
+    lost: lost - recovered,
+    stalled: stalledWrites + stalledReads,
+    failedWrites: computeShare(countUnsuccessful(writes) + stalledWrites, writes.requests),
+    failedReads: computeShare(
+      countUnsuccessful(reads) + countUnsuccessful(searches) + stalledReads,
+      reads.requests + searches.requests,
+    ),
+    writeOutage: clients.longestWriteOutageSeconds,
+    readOutage: Math.max(clients.longestReadOutageSeconds, clients.longestSearchOutageSeconds),
+    stale: computeShare(measures.stale, answers),
+    missedByReplicas: recall === null ? null : 1 - recall,
+    writeP50: measures.clientWriteP50,
+    writeP99: measures.clientWriteP99,
+    readP50: measures.clientReadP50,
+    readP99: measures.clientReadP99,
+    risk: dataLossRisk(settings, { ...inputs.config.cluster, replicaCount: voters }),
+  };
+}
+
+/** Replaces the verdict if there is no fault, because the least durable mode would then always win. */
+export function describeMissingFailure(order: ComparisonRequest): string | undefined {
+  if (includesFault(order)) return undefined;
+  const subject = order.kind === "runs" ? "Neither branch has a failure" : "Your run has no failure";
+  return `${subject} in this period, so this shows what replication costs, but not what it protects.`;
+}
+
+/** The conclusion about the compared runs, which agrees with the numbers in the table. */
+export function concludeRuns(runs: readonly NamedRun[], order: ComparisonRequest): Conclusion {
+  const differInMode = new Set(runs.map(({ run }) => run.settings.mode)).size === runs.length;
+  const noun = order.kind === "runs" ? "branch" : differInMode ? "mode" : "configuration";
+  const cases = runs.map(toComparedCase);
+  const { verdict, findings } = concludeComparison(cases, { noun, scope: "in this period", isBesideTable: true });
+  return { verdict: describeMissingFailure(order) ?? verdict, findings };
+}
+
+/**
+ * The positions of the best runs on each measure that differs. A run that acknowledged nothing earns no mark for
+ * losing nothing, nor does a run that failed many requests for the latency or freshness of the rest.
+ */
+export function findBestPositions(runs: readonly NamedRun[]): ReadonlyMap<keyof Figures, readonly number[]> {
+  const cases = runs.map(toComparedCase);
+  return new Map(
+    findTradeOffs(cases).differences.map(({ measure, best, flattered }) => [
+      measure.key,
+      best
+        .filter((one) => measure.concern !== "Durability" || !acknowledgedNothing(one))
+        .filter((one) => !flattered.includes(one))
+        .map((one) => cases.indexOf(one)),
+    ]),
+  );
+}
+
+/** Answers "Who loses what?" with the lost writes, and with what a count of zero would hide. */
+export function describeWhoLostWhat(runs: readonly NamedRun[]): string {
+  const cases = runs.map(toComparedCase);
+  const [idle, discarding] = [cases.filter(acknowledgedNothing), cases.filter(({ discarded }) => discarded > 0)];
+  const listNames = (some: readonly ComparedCase[]): string => formatList(some.map(({ name }) => name));
+  const sentences = [summarizeLostWrites(runs)];
+  const recovering = cases.filter(({ recovered }) => recovered > 0);
+  if (recovering.length > 0) sentences.push(`${listNames(recovering)} recovered lost writes from a backup.`);
+  if (discarding.length > 0) sentences.push(`${listNames(discarding)} discarded writes in a restore.`);
+  const outage = findTradeOffs(cases).differences.find(({ measure }) => measure.key === "writeOutage");
+  if (idle.length > 0) sentences.push(`${listNames(idle)} acknowledged no writes at all.`);
+  else if (outage !== undefined) {
+    const { exceeds, format } = outage.measure;
+    const longest = Math.max(...outage.behind.map(({ writeOutage }) => writeOutage));
+    const worst = outage.behind.filter(({ writeOutage }) => !exceeds(longest, writeOutage));
+    sentences.push(`${listNames(worst)} had a write outage of ${worst.length > 1 ? "up to " : ""}${format(longest)}.`);
+  }
+  return sentences.join(" ");
+}

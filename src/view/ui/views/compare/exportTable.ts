@@ -1,0 +1,95 @@
+/** Exports the comparison table as CSV with raw numbers, or as Markdown with formatted values. */
+import { toSeconds } from "../../../../base/units.ts";
+import { formatFindings } from "../../../../data/comparisonSummary.ts";
+import { formatCsv } from "../../../../data/csv.ts";
+import { escapeMarkdown } from "../../../../data/markdown.ts";
+import { NOT_MEASURED } from "../../../../data/metricText.ts";
+import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
+import { COMPARISON_METRICS, EXPORTED_SETTINGS, selectComparisonMetrics } from "./comparisonMetrics.ts";
+import { concludeRuns } from "./comparisonSummary.ts";
+import { buildRunLink } from "./runLinks.ts";
+import type { NamedRun } from "./runNames.ts";
+
+/** The order of the CSV columns never changes, because programs may depend on it. Add a new one to `LAST_KEYS`. */
+const FIRST_KEYS: readonly string[] = [
+  ...["write_latency_p50_ms", "write_latency_p99_ms", "stale_reads", "acknowledged_writes_lost", "unavailable_seconds"],
+  ...["search_recall_at_k_mean", "search_recall_at_k_least", "writes_acknowledged", "writes_unknown", "leader_changes"],
+];
+const MIDDLE_KEYS: readonly string[] = [
+  "client_write_latency_p50_ms",
+  "client_write_latency_p99_ms",
+  "client_read_latency_p50_ms",
+  "client_read_latency_p99_ms",
+];
+const LAST_KEYS: readonly string[] = [
+  ...["writes_failed", "writes_skipped", "acknowledged_writes_missing", "writes_discarded", "writes_requested"],
+  ...["writes_unsuccessful", "writes_acknowledged_after_timeout", "writes_lost_after_timeout"],
+  ...["reads_and_searches_requested", "reads_and_searches_unsuccessful", "reads_and_searches_unanswered"],
+  ...["reads_and_searches_skipped", "longest_write_outage_seconds", "longest_read_outage_seconds"],
+  ...["longest_search_outage_seconds", "writes_recovered", "writes_stalled", "reads_and_searches_stalled"],
+];
+const early = selectComparisonMetrics(FIRST_KEYS);
+const late = selectComparisonMetrics(MIDDLE_KEYS);
+const last = selectComparisonMetrics(LAST_KEYS);
+
+/** The table as CSV, with a line for each run and a column for each measure. A missing value is empty. */
+export function tableAsCsv(runs: readonly NamedRun[], { from, to }: ComparedSpan): string {
+  const keysOf = (columns: readonly { readonly key: string }[]) => columns.map(({ key }) => key);
+  const head = [
+    "run",
+    "from_s",
+    "to_s",
+    ...keysOf(early),
+    "run_hash",
+    ...keysOf(late),
+    ...keysOf(EXPORTED_SETTINGS),
+    ...keysOf(last),
+  ];
+  const lines = runs.map(({ title, run }) => [
+    ...[title, toSeconds(from), toSeconds(to)],
+    ...early.map(({ value }) => value(run.measures)),
+    run.runHash,
+    ...late.map(({ value }) => value(run.measures)),
+    ...EXPORTED_SETTINGS.map(({ value }) => value(run.settings)),
+    ...last.map(({ value }) => value(run.measures)),
+  ]);
+  return formatCsv([head, ...lines]);
+}
+
+function formatRunLinks(runs: readonly NamedRun[], span: ComparedSpan, page: string): string {
+  const links = runs.map(({ title, run }) => {
+    const address = buildRunLink(page, run.inputs, span);
+    return address === undefined
+      ? `${escapeMarkdown(title)} (cannot be shared as a link)`
+      : `[${escapeMarkdown(title)}](<${address}>)`;
+  });
+  return `Open a run in Replicascope: ${links.join(", ")}.`;
+}
+
+/**
+ * The table as Markdown, with a line for each measure and a column for each run. Below it are `notes` on the faults,
+ * the conclusion, and links that open the runs at the address `page`.
+ */
+export function tableAsMarkdown(
+  runs: readonly NamedRun[],
+  order: ComparisonRequest,
+  notes: string,
+  page: string,
+): string {
+  const { from, to } = order;
+  const conclusion = concludeRuns(runs, order);
+  const findings = formatFindings(conclusion).map((finding) => `- ${finding}`);
+  const paragraphs = [notes, conclusion.verdict, findings.join("\n"), formatRunLinks(runs, order, page)];
+  const row = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(" | ")} |\n`;
+  const span = `Virtual seconds ${toSeconds(from)} to ${toSeconds(to)}`;
+  return [
+    row([span, ...runs.map(({ title }) => title)]),
+    row(["---", ...runs.map(() => "---:")]),
+    ...COMPARISON_METRICS.map(({ name, words }) => row([name, ...runs.map(({ run }) => words(run.measures))])),
+    ...EXPORTED_SETTINGS.map(({ name, value }) =>
+      row([name, ...runs.map(({ run }) => String(value(run.settings) ?? NOT_MEASURED))]),
+    ),
+    row(["Run hash", ...runs.map(({ run }) => run.runHash)]),
+    ...paragraphs.filter(Boolean).map((paragraph) => `\n${paragraph}\n`),
+  ].join("");
+}

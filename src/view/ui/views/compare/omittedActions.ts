@@ -1,0 +1,63 @@
+/** Says which of the open run's actions did not happen in the compared runs. */
+import { formatCount, formatList } from "../../../../base/formatText.ts";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { groupBy } from "../../../../base/groupBy.ts";
+import type { Micros } from "../../../../base/units.ts";
+import { electsLeader, hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import { type ComparisonRequest, changesComparedSetting } from "../../../../model/protocol/comparison.ts";
+import { concernsOnlyController } from "../../../../model/protocol/convertClusterType.ts";
+import { describeDuration } from "../../../store/format.ts";
+import { nameAction } from "./ownFaults.ts";
+import type { NamedRun } from "./runNames.ts";
+
+const MAX_LISTED_TIMES = 3;
+
+function listTimes(actions: readonly { readonly at: Micros }[]): string {
+  const times = [...new Set(actions.map(({ at }) => formatClock(at)))];
+  if (times.length <= MAX_LISTED_TIMES) return formatList(times);
+  return `${times[0]} and ${formatCount(times.length - 1)} later times`;
+}
+
+function describeRemovedSettings(order: ComparisonRequest): readonly string[] {
+  if (order.kind !== "settings") return [];
+  const removed = order.inputs.commands.filter(
+    (timed) => timed.at > order.from && timed.at <= order.to && changesComparedSetting(timed),
+  );
+  return removed.length === 0
+    ? []
+    : [`Your run changes its mode, quorums or read policy at ${listTimes(removed)}, but every column keeps its own.`];
+}
+
+/** Apart from their protocol, these columns differ from the open run in ways that would otherwise flatter them. */
+function describeColumnsWithoutController(order: ComparisonRequest): readonly string[] {
+  if (order.kind !== "settings") return [];
+  const { columns, inputs } = order;
+  const { controller, electionTimeout, refreshInterval = 0 } = inputs.config.cluster;
+  const notes: string[] = [];
+  const dropped = inputs.commands.filter((timed) => timed.at <= order.to && concernsOnlyController(timed));
+  if (dropped.length > 0 && !columns.every(hasController))
+    notes.push(`Columns without a controller leave out what happens to it at ${listTimes(dropped)}.`);
+  if (controller !== undefined && columns.some(electsLeader))
+    notes.push(
+      `The controller tolerates ${describeDuration(controller.failoverAfter)} of silence, and an election starts within ${describeDuration(electionTimeout.max)}.`,
+    );
+  if (refreshInterval > 0 && !columns.every(hasLeader)) notes.push("Leaderless has no refresh interval.");
+  return notes;
+}
+
+/** One sentence for each reason, which names the columns that it concerns. */
+export function describeOmittedActions(order: ComparisonRequest, runs: readonly NamedRun[]): readonly string[] {
+  const notes = runs.flatMap(({ title, run }) =>
+    groupBy(run.ignored, ({ command, reason }) => `${nameAction(command)} ${reason}`).map((actions) => ({
+      title,
+      text: `ignored ${nameAction(actions[0].command)} at ${listTimes(actions)}: ${actions[0].reason}`,
+    })),
+  );
+  return [
+    ...describeRemovedSettings(order),
+    ...describeColumnsWithoutController(order),
+    ...groupBy(notes, ({ text }) => text).map(
+      (same) => `${formatList(same.map(({ title }) => title))} ${same[0].text}`,
+    ),
+  ];
+}

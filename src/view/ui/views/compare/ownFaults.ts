@@ -1,0 +1,113 @@
+/** Finds the faults that the open run already has, so that a comparison can repeat them or say that there are none. */
+import { formatCount, formatList } from "../../../../base/formatText.ts";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { groupBy } from "../../../../base/groupBy.ts";
+import { later, type Micros } from "../../../../base/units.ts";
+import type { Command, SelectorCommand, TimedCommand } from "../../../../model/protocol/commands.ts";
+import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
+import type { RunInputs } from "../../../../model/protocol/session.ts";
+
+type CommandKind = (Command | SelectorCommand)["kind"];
+
+/** Includes every membership change, so that the cluster still has its first members before the first fault. */
+const FAULT_NAMES: Readonly<Partial<Record<CommandKind, string>>> = {
+  crash: "a crash",
+  crashController: "a controller crash",
+  pauseController: "a paused controller",
+  wipe: "a wiped disk",
+  pause: "a pause",
+  slow: "a slow replica",
+  refuseWrites: "a replica that rejects writes",
+  clock: "a clock error",
+  disk: "a disk fault",
+  corrupt: "a corrupt record",
+  promote: "a forced promotion",
+  transfer: "a leadership transfer",
+  isolate: "an isolated replica",
+  partition: "a partition",
+  cut: "a disconnected link",
+  setLink: "a changed link",
+  setGameDay: "random faults",
+  restartAll: "a rolling restart",
+  addReplica: "an added replica",
+  removeReplica: "a removed replica",
+  replaceReplica: "a replaced replica",
+  changeMembers: "a membership change",
+  forceNewCluster: "a forced new cluster",
+  deleteCategory: "a bulk delete",
+  restoreBackup: "a restore",
+};
+
+const ACTION_NAMES: typeof FAULT_NAMES = { ...FAULT_NAMES, backup: "a backup", restart: "a restart", write: "a write" };
+
+function kindOf(command: Command | SelectorCommand): CommandKind {
+  return command.kind === "aimed" ? command.verb.kind : command.kind;
+}
+
+/** For example "a crash". */
+export function nameAction(command: Command | SelectorCommand): string {
+  return ACTION_NAMES[kindOf(command)] ?? "an action";
+}
+
+const MAX_NAMED_FAULTS = 3;
+
+function isRepair({ command, ends }: TimedCommand): boolean {
+  if (ends !== undefined) return true;
+  const verb = command.kind === "aimed" ? command.verb : command;
+  switch (verb.kind) {
+    case "slow":
+      return verb.factor === 1;
+    case "clock":
+      return verb.offset === 0 && verb.drift === 0;
+    case "disk":
+      return verb.syncTime === 0 && !verb.lies;
+    case "setLink":
+      return verb.quality === undefined;
+    case "setGameDay":
+      return verb.plan === undefined;
+    default:
+      return ["restart", "resume", "restartController", "resumeController", "acceptWrites", "heal", "restore"].includes(
+        verb.kind,
+      );
+  }
+}
+
+function listFaults({ commands }: RunInputs): readonly { readonly at: Micros; readonly name: string }[] {
+  return commands.flatMap((timed) => {
+    const { at, command } = timed;
+    const name = FAULT_NAMES[kindOf(command)];
+    return name === undefined || isRepair(timed) ? [] : [{ at, name }];
+  });
+}
+
+/** The time from the run's first fault to its last fault or repair, or undefined if it has no fault. */
+export function findFaultPeriod(inputs: RunInputs): ComparedSpan | undefined {
+  const faults = listFaults(inputs);
+  const [first, last] = [faults[0], faults.at(-1)];
+  if (first === undefined || last === undefined) return undefined;
+  return { from: first.at, to: later(last.at, inputs.commands.findLast(isRepair)?.at ?? last.at) };
+}
+
+/** True if a compared run has a fault before the comparison ends. An earlier fault counts, since it may still last. */
+export function includesFault(order: ComparisonRequest): boolean {
+  const runs = order.kind === "runs" ? order.runs : [order];
+  return runs.some(({ inputs }) => listFaults(inputs).some(({ at }) => at <= order.to));
+}
+
+/** Names the faults within the span, and says if the comparison ends before others. */
+export function describeOwnFaults(inputs: RunInputs, { from, to }: ComparedSpan): readonly string[] {
+  const faults = listFaults(inputs);
+  // Both directions of a link, or several replicas, can fail at one instant.
+  const all = groupBy(
+    faults.filter(({ at }) => at >= from && at <= to),
+    ({ at, name }) => `${name} at ${formatClock(at)}`,
+  );
+  const named = all
+    .slice(0, MAX_NAMED_FAULTS)
+    .map(({ 0: { at, name }, length }) => `${name}${length === 1 ? "" : ` (×${length})`} at ${formatClock(at)}`);
+  const more = all.length > named.length ? [`${formatCount(all.length - named.length)} more`] : [];
+  return [
+    ...(all.length === 0 ? [] : [`Each cluster repeats your run, with ${formatList([...named, ...more])}.`]),
+    ...(faults.some(({ at }) => at > to) ? ["Your run has faults after this period, which are not compared."] : []),
+  ];
+}

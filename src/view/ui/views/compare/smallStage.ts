@@ -1,0 +1,114 @@
+/** A small, non-interactive cluster diagram for one compared run. It shares its drawing code with the main stage. */
+
+import { plural } from "../../../../base/formatText.ts";
+import { nameOf } from "../../../../base/ids.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { StageSize } from "../../../layout/stageSizes.ts";
+import { formatList } from "../../../store/format.ts";
+import { withCurrentMembers } from "../../../store/membershipView.ts";
+import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
+import { ClusterFigure, type StageUiState } from "../../drawing/figures/clusterFigure.ts";
+import { describeController } from "../../drawing/figures/controllerText.ts";
+import { LAZY_STAGE_FEATURES } from "../../drawing/figures/ringTransition.ts";
+
+/** A state without selection and focus, because a small stage has only one name for screen readers. */
+const NO_SELECTION: StageUiState = {
+  selection: undefined,
+  hovered: undefined,
+  message: undefined,
+  scope: "plain",
+  focusStops: { replica: 0, link: "", client: 0 },
+  threatened: new Set(),
+  readsLogs: false,
+};
+
+/** Size in CSS pixels of a stage whose element has no size, as in tests. */
+const FALLBACK_SIZE: StageSize = { width: 420, height: 300 };
+
+/**
+ * Width in CSS pixels below which there is no space for clients and texts, as on a phone that shows all runs at once.
+ */
+const TINY_WIDTH_PX = 200;
+
+/** Shortest real time in milliseconds between two changes of the name for screen readers. */
+const ARIA_LABEL_INTERVAL_MS = 500;
+
+/** The state of all replicas in words, such as "r1 leads term 2, r2 follows and r3 is down". */
+function describeReplicas(frame: Frame): string {
+  const words = withCurrentMembers(frame).replicas.map(({ replicaId, alive, status, peer, membership }) => {
+    const who = nameOf(replicaId);
+    if (membership === "removed") return `${who} was removed`;
+    if (!alive) return `${who} is down`;
+    if (peer !== undefined) return `${who} is missing ${peer.lacks === 0 ? "nothing" : plural(peer.lacks, "item")}`;
+    if (status.role === "leader") return `${who} is leader in term ${status.currentTerm}`;
+    return status.role === "follower" ? `${who} is a follower` : `${who} is a candidate`;
+  });
+  return frame.controller ? `${formatList(words)}; ${describeController(frame.controller)}` : formatList(words);
+}
+
+/**
+ * Removes the per-replica counts of lost writes, which would seem to contradict the total that the comparison shows.
+ * Lost entries are still crossed out in the logs.
+ */
+function withoutLossCounts(frame: Frame): Frame {
+  return { ...frame, replicas: frame.replicas.map((replica) => ({ ...replica, doomedCount: 0 })) };
+}
+
+/** Draws a compared run into a container element. */
+export class SmallStage {
+  readonly #container: HTMLElement;
+  readonly #title: string;
+  readonly #figure: ClusterFigure;
+  readonly #stage: HTMLElement;
+  readonly #surface: CanvasSurface;
+  /** Covers the empty stage until its first frame is drawn. */
+  readonly #placeholder = document.createElement("p");
+  #frame: Frame | undefined;
+  #namedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(place: HTMLElement, title: string) {
+    this.#container = place;
+    this.#title = title;
+    const stage = document.createElement("div");
+    stage.className = "stage";
+    // Disable the buttons inherited from the main stage. The container's label describes the whole diagram.
+    stage.toggleAttribute("inert");
+    stage.setAttribute("aria-hidden", "true");
+    const canvas = document.createElement("canvas");
+    canvas.className = "stage-flights";
+    const surface = document.createElement("div");
+    surface.className = "stage-figure";
+    stage.append(surface, canvas);
+    this.#placeholder.className = "compare-placeholder cover note";
+    this.#placeholder.textContent = "Computing this run…";
+    place.replaceChildren(stage, this.#placeholder);
+    this.#figure = new ClusterFigure(surface, canvas, LAZY_STAGE_FEATURES);
+    this.#stage = stage;
+    this.#surface = new CanvasSurface(stage, () => this.#draw(), { usual: FALLBACK_SIZE, mostResolution: 2 });
+  }
+
+  /** Draws a frame, and updates the name for screen readers. */
+  show(frame: Frame): void {
+    this.#frame = withoutLossCounts(frame);
+    this.#draw();
+    this.#placeholder.remove();
+    const now = performance.now();
+    if (frame.playing && now - this.#namedAt < ARIA_LABEL_INTERVAL_MS) return;
+    this.#namedAt = now;
+    this.#container.setAttribute("aria-label", `${this.#title}: ${describeReplicas(frame)}`);
+  }
+
+  destroy(): void {
+    this.#surface.destroy();
+    this.#container.replaceChildren();
+  }
+
+  #draw(): void {
+    if (this.#frame === undefined) return;
+    const { size, palette, resolution, isStill } = this.#surface;
+    const isTiny = size.width < TINY_WIDTH_PX;
+    this.#stage.toggleAttribute("data-tiny", isTiny);
+    const view = { size, palette, resolution, isStill, isTouch: false, realNow: performance.now() };
+    this.#figure.draw(isTiny ? { ...this.#frame, clients: [] } : this.#frame, view, NO_SELECTION);
+  }
+}

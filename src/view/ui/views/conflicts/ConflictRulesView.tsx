@@ -1,0 +1,224 @@
+/**
+ * Compares conflict resolution rules after both sides of a partition wrote the same item. It replaces the stage with
+ * the two versions and one column per rule. Keys 1 to 4 continue the run with that rule.
+ */
+import { selectSupports } from "../../../store/featureSupport.ts";
+import "./conflicts.css";
+import { useEffect, useRef, useState } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { Conflicts, ItemConflict } from "../../../../model/protocol/conflict.ts";
+import { leaderlessConfigOf } from "../../../../model/protocol/effectiveConfig.ts";
+import { writeTwice } from "../../../controllers/conflictDemo.ts";
+import { setConflictRule, upgradeEmbeddingModel } from "../../../controllers/conflictRules.ts";
+import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { CONFLICT_RULE_ORDER, describeConflictKind, describeIndexCaveat } from "../../../narration/conflictRuleText.ts";
+import { findCommonNoun, nameConflictSides } from "../../../narration/conflictText.ts";
+import { formatList } from "../../../store/format.ts";
+import { coordinatorHue } from "../../drawing/figures/coordinatorHues.ts";
+import { VersionIcon } from "../../drawing/productImages/VersionIcon.tsx";
+import { Button } from "../../shared/controls/Button.tsx";
+import { CloseViewButton } from "../../shared/controls/CloseViewButton.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { useDigitKeys } from "../../shared/controls/useDigitKeys.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { CompactCluster } from "../parts/compactCluster/CompactCluster.tsx";
+import { type ConflictContext, RuleColumn } from "./RuleColumn.tsx";
+import { getPayloadText, stripSharedSentences } from "./resultRows.ts";
+import { useConflicts } from "./useConflicts.ts";
+
+/** Moves the focus to the view when it opens, so that the view's keys work. Returns a reference for its element. */
+function useFocusOnMount() {
+  const picture = useRef<HTMLElement>(null);
+  useEffect(() => {
+    picture.current?.focus({ preventScroll: true });
+  }, []);
+  return picture;
+}
+
+function ConflictingVersions({ compared: { conflict, sides, hues } }: { readonly compared: ConflictContext }) {
+  const payloads = conflict.texts.map(({ payload }) => payload);
+  return (
+    <ul className="line gap-4" aria-label="Conflicting versions">
+      {conflict.texts.map(({ payload, writer, version }, at) => {
+        const held = conflict.versions.find(
+          ({ stored }) =>
+            stored.version.stamp?.count === version.stamp?.count && stored.version.stamp?.coordinator === writer,
+        );
+        return (
+          <li key={sides[at]} className="rules-text line gap-3">
+            <VersionIcon payload={payload} hues={[hues[at] ?? 0]} />
+            <div>
+              <p className="small quiet">{sides[at]} wrote</p>
+              <p className="large bold">{payload.name}</p>
+              <p className="rules-words" title={getPayloadText(payload)}>
+                {stripSharedSentences(payload, payloads)}
+              </p>
+              <p className="small quiet">
+                at {formatClock(version.stamp?.at ?? 0)} by {shownName(writer)}’s clock, on{" "}
+                {formatList((held?.heldBy ?? []).map(shownName))}
+              </p>
+            </div>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function buildConflictContext(
+  conflict: ItemConflict,
+  { cluster, workload }: RunConfig,
+  asked: string | undefined,
+): ConflictContext {
+  const writers = conflict.texts.map(({ writer }) => writer);
+  const hues = writers.map((writer) => coordinatorHue(writer, cluster));
+  return { conflict, sides: nameConflictSides(writers, cluster), hues, workload, asked };
+}
+
+/** During a partition, the prompt also offers to heal it, because conflicts are resolved only afterwards. */
+function ChooseRulePrompt({ isCut, hasEnded }: { readonly isCut: boolean; readonly hasEnded: boolean }) {
+  const services = useServices();
+  if (!isCut)
+    return (
+      <p className="pad-y-1 large quiet">
+        {hasEnded ? "The partition has healed. Choose a conflict rule" : "Choose a conflict rule"}, or{" "}
+        <LinkButton onPress={() => services.store.getState().showPicture("stage")}>continue</LinkButton>.
+      </p>
+    );
+  return (
+    <p className="pad-y-1 large quiet">
+      The network is still partitioned. Choose a conflict rule, then{" "}
+      <LinkButton onPress={() => dispatchCommand(services, { kind: "heal" })}>heal it</LinkButton>.
+    </p>
+  );
+}
+
+function Columns({ compared, config }: { readonly compared: ConflictContext; readonly config: RunConfig }) {
+  const services = useServices();
+  const clients = useView((state) => state.clients);
+  const second = useView((state) => state.embedding?.second);
+  const canReembed = useView((state) => selectSupports(state, "reembedding"));
+  const hasBeginning = useView(({ conflict, cuts }) => conflict?.since !== undefined && cuts.length === 0);
+  const { conflict, sides } = compared;
+  const now = leaderlessConfigOf(config.cluster).conflictRule;
+  const [earlier, later] = conflict.texts;
+  const region = config.cluster.regions.find(
+    ({ replicas }) => earlier !== undefined && replicas.includes(earlier.writer),
+  );
+  const shops = clients
+    .filter(({ clientId, home }) => clientId === earlier?.client || region?.replicas.includes(home) === true)
+    .map(({ clientId }) => clientId)
+    .filter((id) => second?.includes(id) !== true && id !== later?.client);
+  const canBeNewer = canReembed && hasBeginning && later !== undefined && earlier?.model === 1 && shops.length > 0;
+  const onNewer = () => void upgradeEmbeddingModel(services, shops, sides[0] ?? "");
+  const columns = CONFLICT_RULE_ORDER.flatMap((rule, at) => {
+    const outcome = conflict.outcomes.find((one) => one.rule === rule);
+    if (outcome === undefined) return [];
+    return (
+      <RuleColumn
+        key={rule}
+        outcome={outcome}
+        number={at + 1}
+        isChosen={rule === now}
+        compared={compared}
+        onChoose={() => void setConflictRule(services, rule)}
+        onNewer={canBeNewer ? onNewer : undefined}
+      />
+    );
+  });
+  return (
+    <div className="rules-columns rows" role="group" aria-label="Conflict rule">
+      <div className="rules-pair rows">{columns.slice(0, 2)}</div>
+      <div className="rules-pair rows">{columns.slice(2)}</div>
+    </div>
+  );
+}
+
+function EmptyState({ conflicts }: { readonly conflicts: Conflicts | undefined }) {
+  const services = useServices();
+  // The demonstration's product may belong to another shard.
+  const canShow = useView(
+    ({ config, cuts, sharded }) =>
+      config?.workload.dataset === "products" && cuts.length === 0 && sharded === undefined,
+  );
+  if (conflicts === undefined) return <p className="pad-y-1 large quiet">Reading the disks…</p>;
+  return (
+    <>
+      <p className="pad-y-1 large quiet">
+        During a partition, both sides can write the same product without hearing from each other.
+      </p>
+      {canShow ? (
+        <Button className="large" kind="main" onClick={() => void writeTwice(services)}>
+          Create a write conflict
+        </Button>
+      ) : null}
+    </>
+  );
+}
+
+function formatTitle(conflicts: Conflicts | undefined): string {
+  if (conflicts === undefined) return "Which version wins?";
+  if (conflicts.shown === undefined) return "There are no conflicts.";
+  return `One ${findCommonNoun(conflicts.shown.texts.map(({ payload }) => payload))}, ${describeConflictKind(conflicts.shown)}.`;
+}
+
+export default function ConflictRulesView() {
+  const services = useServices();
+  const picture = useFocusOnMount();
+  const [item, setItem] = useState<string>();
+  const conflicts = useConflicts(item);
+  const config = useView((state) => state.config);
+  const isCut = useView(({ cuts }) => cuts.length > 0);
+  const endedAt = useView((state) => state.conflict?.at);
+  const { store } = services;
+  useEffect(() => store.setState({ seenConflict: endedAt }), [store, endedAt]);
+  const asked = useView(({ question }) => (question.vector === undefined ? undefined : question.label));
+  useDigitKeys((digit) => {
+    const rule = CONFLICT_RULE_ORDER[digit - 1];
+    if (rule !== undefined) void setConflictRule(services, rule);
+    return rule !== undefined;
+  });
+  const shown = conflicts?.shown;
+  const compared = shown === undefined || config === undefined ? undefined : buildConflictContext(shown, config, asked);
+  return (
+    <section className="rules unringed rows cover scrolls" aria-label="Conflict resolution" ref={picture} tabIndex={-1}>
+      <div className="compact-bar">
+        <CompactCluster />
+        <CloseViewButton />
+      </div>
+      <header className="line wrap gap-4">
+        <div className="rows starts spreads">
+          <h2 className="rules-title bold">
+            {formatTitle(conflicts)}{" "}
+            {shown === undefined ? null : <span className="block">Can customers still find it?</span>}
+          </h2>
+          {compared === undefined ? (
+            <EmptyState conflicts={conflicts} />
+          ) : (
+            <ChooseRulePrompt isCut={isCut} hasEnded={endedAt !== undefined} />
+          )}
+          {compared === undefined || config?.cluster.searchIndex === undefined ? null : (
+            <p className="small quiet">{describeIndexCaveat(config.cluster.searchIndex)}</p>
+          )}
+          {shown === undefined || conflicts === undefined || conflicts.items.length < 2 ? null : (
+            <SelectField
+              row
+              label={`One of ${conflicts.items.length} conflicts`}
+              value={shown.id}
+              choices={conflicts.items.map(({ id, title }) => ({
+                value: id,
+                label: title === id ? id : `${title} (${id})`,
+              }))}
+              onChoose={setItem}
+            />
+          )}
+        </div>
+        {compared === undefined ? null : <ConflictingVersions compared={compared} />}
+      </header>
+      {compared === undefined || config === undefined ? null : <Columns compared={compared} config={config} />}
+    </section>
+  );
+}

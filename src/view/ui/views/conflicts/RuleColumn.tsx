@@ -1,0 +1,157 @@
+/** One column of the conflict view: what each side's searches find under one conflict resolution rule. */
+import { Search, X } from "lucide-react";
+import type { WorkloadConfig } from "../../../../model/protocol/config.ts";
+import type { ItemConflict, RuleOutcome } from "../../../../model/protocol/conflict.ts";
+import {
+  decidesByModel,
+  describeEmbeddingModel,
+  describeRuleOutcome,
+  explainSameAsLastWriteWins,
+  findRankInAnswer,
+  formatConflictRuleTitle,
+} from "../../../narration/conflictRuleText.ts";
+import { VersionIcon } from "../../drawing/productImages/VersionIcon.tsx";
+import { Button } from "../../shared/controls/Button.tsx";
+import { type ConflictResultRow, getPayloadText, selectResultRows, stripSharedSentences } from "./resultRows.ts";
+
+/** The conflict, with the names and colours that all columns use for it. */
+export interface ConflictContext {
+  readonly conflict: ItemConflict;
+  /** A name for the writer of each text; `hues` has the colour numbers. */
+  readonly sides: readonly string[];
+  readonly hues: readonly number[];
+  readonly workload: WorkloadConfig;
+  /** The user's last search query. */
+  readonly asked: string | undefined;
+}
+
+function formatRowSuffix({ text, place }: ConflictResultRow, sides: readonly string[]): string {
+  if (place === undefined) return "not found";
+  return text === "mix" ? "merged" : text === undefined ? "" : (sides[text] ?? "");
+}
+
+function Row({
+  row,
+  compared: { sides, hues },
+}: {
+  readonly row: ConflictResultRow;
+  readonly compared: ConflictContext;
+}) {
+  const { place, payload, text, isByChance } = row;
+  const isGone = place === undefined;
+  const look = isGone ? "marked lost strong" : text === undefined ? "quiet" : "frame raised strong";
+  const Name = isGone ? "del" : "span";
+  return (
+    <li
+      className={`row round pad-x-2 ${look}`}
+      data-mark={isGone ? "lost" : undefined}
+      data-absent={isGone ? "" : undefined}
+    >
+      {place ?? <X size="1em" strokeWidth={3} aria-hidden="true" />}
+      <VersionIcon payload={payload} hues={text === undefined ? [] : text === "mix" ? hues : [hues[text] ?? 0]} />
+      <Name className="one-line grow narrow">{payload.name}</Name>
+      <span className="small plain fixed">
+        {isByChance && text === undefined ? "by chance" : formatRowSuffix(row, sides)}
+      </span>
+    </li>
+  );
+}
+
+function Answers({ outcome, compared }: { readonly outcome: RuleOutcome; readonly compared: ConflictContext }) {
+  const { conflict, sides } = compared;
+  const payloads = conflict.texts.map(({ payload }) => payload);
+  return payloads.map((payload, at) => {
+    const words = stripSharedSentences(payload, payloads);
+    return (
+      <div key={sides[at]} className="rule-search column grow">
+        <p className="row quiet" title={getPayloadText(payload)}>
+          <Search size={15} aria-hidden="true" />
+          <span className="only-read">{sides[at]}’s customers search for </span>
+          <span className="one-line">{words}</span>
+        </p>
+        <ol className="rows one-column gap-1 grow digits">
+          {selectResultRows(conflict, outcome, at).map((row) => (
+            <Row key={row.place ?? "gone"} row={row} compared={compared} />
+          ))}
+        </ol>
+      </div>
+    );
+  });
+}
+
+/** The embedding model of each text. If both have the same one, a button gives the earlier text a newer model. */
+function SameModel({
+  compared,
+  onNewer,
+}: {
+  readonly compared: ConflictContext;
+  readonly onNewer: (() => void) | undefined;
+}) {
+  const { conflict, sides, hues, workload } = compared;
+  return (
+    <div className="gap-4 rows starts">
+      <ul className="rows one-column gap-1 wide">
+        {conflict.texts.map((text, at) => (
+          <li key={sides[at]} className="row frame raised strong pad-x-2">
+            <VersionIcon payload={text.payload} hues={[hues[at] ?? 0]} />
+            <span className="one-line grow narrow">{text.payload.name}</span>
+            <span className="small plain fixed">{describeEmbeddingModel(text, workload)}</span>
+          </li>
+        ))}
+      </ul>
+      <p>{explainSameAsLastWriteWins(conflict)}</p>
+      {onNewer === undefined ? null : (
+        <Button className="relative" onClick={onNewer}>
+          Give {sides[0]} a newer model
+        </Button>
+      )}
+    </div>
+  );
+}
+
+interface RuleColumnProps {
+  readonly outcome: RuleOutcome;
+  /** The digit key that selects this rule. */
+  readonly number: number;
+  readonly isChosen: boolean;
+  readonly compared: ConflictContext;
+  readonly onChoose: () => void;
+  /** Gives the earlier text a newer embedding model; undefined when that is impossible. */
+  readonly onNewer: (() => void) | undefined;
+}
+
+/** Clicking anywhere in the column selects the rule. */
+export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNewer }: RuleColumnProps) {
+  const { conflict, sides, asked } = compared;
+  const { rule, own, isMixed } = outcome;
+  // Mention the user's search only if it finds the item under at least one rule.
+  const isRelated = conflict.outcomes.some((one) => findRankInAnswer(one.own ?? [], conflict.id) !== undefined);
+  const isSame = rule === "newestModel" && !decidesByModel(conflict);
+  const place = own === undefined ? undefined : findRankInAnswer(own, conflict.id);
+  return (
+    <article className="rule ringed box column gap-3 relative pad-y-3 pad-x-3" data-chosen={isChosen ? "" : undefined}>
+      <h3 className="rule-title">
+        <button
+          type="button"
+          className="bare line apart tops wide large bold"
+          aria-pressed={isChosen}
+          onClick={onChoose}
+        >
+          {formatConflictRuleTitle(rule, conflict.versions.length)} <kbd>{number}</kbd>
+        </button>
+      </h3>
+      {isSame ? <SameModel compared={compared} onNewer={onNewer} /> : <Answers outcome={outcome} compared={compared} />}
+      <div className="rule-end">
+        {!isRelated || asked === undefined ? null : (
+          <p className="small quiet">
+            Your search “{asked}”: {place === undefined ? "not found" : `rank ${place}`}
+          </p>
+        )}
+        <p className="large strong balanced">
+          {isSame ? "So the later write wins." : describeRuleOutcome(conflict, outcome, sides)}
+        </p>
+        {isMixed ? <p className="small quiet">Searches match a vector that no client wrote.</p> : null}
+      </div>
+    </article>
+  );
+}

@@ -1,0 +1,54 @@
+/** Loads the write conflicts as they were at the end of the last partition, or the current ones during a partition. */
+import { useEffect, useState } from "react";
+import { errorMessage } from "../../../../base/formatText.ts";
+import type { Conflicts } from "../../../../model/protocol/conflict.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
+
+const POLL_INTERVAL_MS = 500;
+
+/**
+ * The run's conflicts, with details for item `chosen`, or undefined while loading. Fetches once, so that the text does
+ * not change while it is being read. During a partition, it polls until the first conflict appears, and again
+ * after a seek to an earlier time.
+ */
+export function useConflicts(chosen: string | undefined): Conflicts | undefined {
+  const services = useServices();
+  const [conflicts, setConflicts] = useState<Conflicts>();
+  const query = useView((state) => state.question.vector);
+  const at = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.at));
+  const told = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.id));
+  const isCut = useView(({ cuts }) => cuts.length > 0);
+  const [rewinds, setRewinds] = useState(0);
+  const place = useView(({ runId, travelled }) => `${runId} ${travelled.branch} ${rewinds}`);
+  // biome-ignore lint/correctness/useExhaustiveDependencies(place): another branch or an earlier time may have other texts.
+  useEffect(() => {
+    let foundAt = Number.POSITIVE_INFINITY;
+    const getNow = (): number => services.store.getState().virtualNow;
+    const stop = pollOnRunChange(services, {
+      interval: POLL_INTERVAL_MS,
+      ask: () => (getNow() < foundAt ? services.session.ask("conflicts", { at, id: chosen, told, query }) : undefined),
+      onAnswer: (found) => {
+        setConflicts(found);
+        foundAt = found.shown === undefined ? Number.POSITIVE_INFINITY : getNow();
+        if (!isCut) stop();
+      },
+      onProblem: (error) => {
+        stop();
+        services.store.getState().notify(`Could not read the disks: ${errorMessage(error)}`);
+      },
+    });
+    // A conflict must not stay on the screen after a seek to before it was found.
+    const unsubscribe = services.store.subscribe(({ virtualNow }) => {
+      if (!isCut || !Number.isFinite(foundAt) || virtualNow >= foundAt) return;
+      foundAt = Number.POSITIVE_INFINITY;
+      setConflicts(undefined);
+      setRewinds((count) => count + 1);
+    });
+    return () => {
+      stop();
+      unsubscribe();
+    };
+  }, [services, at, chosen, told, query, place, isCut]);
+  return conflicts;
+}

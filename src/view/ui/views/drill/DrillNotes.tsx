@@ -1,0 +1,56 @@
+/** How to read the table, what each cluster assumes, and how its preset differs from the real database. */
+import type { ReactNode } from "react";
+import { groupBy } from "../../../../base/groupBy.ts";
+import { DIFFERENCES_TITLE, describeColumn, describeMethod } from "../../../../data/drill/drillAssumptions.ts";
+import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
+import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
+
+function Points({ lines }: { readonly lines: readonly string[] }): ReactNode {
+  return (
+    <ul className="points">
+      {lines.map((line) => (
+        <li key={line}>{line}</li>
+      ))}
+    </ul>
+  );
+}
+
+export function DrillNotes({ table, isFolded }: { readonly table: DrillTable; readonly isFolded: boolean }): ReactNode {
+  const { columns } = table;
+  const texts = columns.map((column) => ({
+    ...describeColumn(column, [column]),
+    name: column.name,
+    preset: presetOfSetup(column.setup),
+  }));
+  const isShared = (note: string): boolean => texts.every(({ assumptions }) => assumptions.includes(note));
+  const own = texts.flatMap(({ name, assumptions }) => {
+    const notes = assumptions.filter((note) => !isShared(note));
+    return notes.length === 0 ? [] : `${name}: ${notes.join(" ")}`;
+  });
+  const presets = groupBy(
+    texts.filter(({ preset }) => preset !== undefined),
+    ({ preset }) => preset?.name ?? "",
+  );
+  return (
+    <details className="drill-notes quiet" open={!isFolded}>
+      <summary className="strong ink">Assumptions and limits</summary>
+      <div className="rows">
+        <Points lines={[...(texts[0]?.assumptions.filter(isShared) ?? []), ...own, describeMethod(table)]} />
+        {presets.map(([{ preset, calibration, differences }]) => (
+          <div key={preset?.name}>
+            <p>
+              <span className="strong ink">{preset?.title}.</span> {calibration}.
+            </p>
+            <details>
+              <summary>
+                {DIFFERENCES_TITLE.replace(/:$/, "")}
+                <span className="only-read">, {preset?.title}</span>
+              </summary>
+              <Points lines={differences} />
+            </details>
+          </div>
+        ))}
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,127 @@
+/** The drill's page once it has clusters: the summary, the buttons and the table. */
+import { Plus } from "lucide-react";
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { summarizeDrill } from "../../../../data/drill/drillHeadline.ts";
+import { MAX_DRILL_CLUSTERS } from "../../../../data/drill/drillPlan.ts";
+import type { ClusterSetup, DrillCluster, DrillTable } from "../../../../data/drill/drillTypes.ts";
+import { describeSetupSize, nameSetup } from "../../../../data/drill/setupText.ts";
+import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+import { CopyButtons } from "./CopyButtons.tsx";
+import { draftOfColumn, withCluster } from "./clusterList.ts";
+import { DrillNotes } from "./DrillNotes.tsx";
+import { DrillProgress } from "./DrillProgress.tsx";
+import { getDrillSession } from "./drillSession.ts";
+import type { Searches, Work } from "./drillState.ts";
+import { ResultsTable } from "./ResultsTable.tsx";
+
+interface DrillResultsProps {
+  readonly work: Work<DrillTable>;
+  readonly searches: Searches;
+  /** The stage's cluster, if it has changed since the user last saw the table. */
+  readonly offered: ClusterSetup | undefined;
+  readonly onOfferAnswered: () => void;
+}
+
+export function DrillResults({ work, searches, offered, onOfferAnswered }: DrillResultsProps): ReactNode {
+  const drill = getDrillSession(useServices());
+  const { value: table, status } = work;
+  const { columns } = table;
+  const selected = useStore(drill.store, (state) => state.selected);
+  const isPhone = useMediaQuery(PHONE_VIEWPORT);
+  const { headline, detail } = summarizeDrill(table);
+  /** The column in the form. An index past the end is a new column. */
+  const [edited, setEdited] = useState<number>();
+  const page = useRef<HTMLDivElement>(null);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    // The form that has just closed first returns the focus to the toolbar.
+    const timer = setTimeout(() => {
+      (document.getElementById(drill.watchedId ?? "") ?? heading.current)?.focus();
+      drill.watchedId = undefined;
+    });
+    return () => clearTimeout(timer);
+  }, [drill]);
+  // Buttons such as Cancel and Remove disappear while they have the focus.
+  const hadFocus = page.current?.contains(document.activeElement) === true;
+  useLayoutEffect(() => {
+    if (hadFocus && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+  });
+  const place = (index: number, cluster: DrillCluster): void => drill.setClusters(withCluster(columns, index, cluster));
+  const isAdding = edited === columns.length;
+  const canAdd = columns.length < MAX_DRILL_CLUSTERS;
+  const takeOffer = (index: number, setup: ClusterSetup): void => {
+    place(index, { name: "", setup });
+    onOfferAnswered();
+  };
+  const buttons = (
+    <div className="drill-buttons buttons">
+      {canAdd ? (
+        <Button aria-haspopup="dialog" onClick={() => setEdited(columns.length)}>
+          <Plus size={16} aria-hidden="true" />
+          Add a cluster
+        </Button>
+      ) : null}
+      <CopyButtons table={table} />
+    </div>
+  );
+  return (
+    <div ref={page} className="drill-page">
+      <div className="drill-top">
+        <h2 ref={heading} className="drill-headline bold" tabIndex={-1}>
+          {headline}
+        </h2>
+        <p className="drill-summary quiet">{detail}</p>
+        {isPhone ? null : buttons}
+        <DrillProgress work={work} />
+      </div>
+      <p className="only-read" role="status">
+        {status === "complete" ? `The drill is complete. ${headline}` : ""}
+      </p>
+      {offered === undefined ? null : (
+        <div className="buttons frame pad-y-2 pad-x-3">
+          <p className="spreads">
+            The stage has a different cluster: {nameSetup(offered)}, {describeSetupSize(offered)}.
+          </p>
+          {canAdd ? <Button onClick={() => takeOffer(columns.length, offered)}>Add it</Button> : null}
+          <Button onClick={() => takeOffer(0, offered)}>
+            {columns.length > 1 ? "Put it in the first column" : "Test it instead"}
+          </Button>
+          <Button kind="quiet" onClick={onOfferAnswered}>
+            Dismiss
+          </Button>
+        </div>
+      )}
+      <div className="drill-body" data-columns={columns.length} data-selected={selected === undefined ? undefined : ""}>
+        <ResultsTable
+          table={table}
+          searches={searches}
+          selected={selected}
+          isRunning={status === "running"}
+          isPhone={isPhone}
+          onEdit={setEdited}
+          onRemove={(index) => drill.setClusters(columns.toSpliced(index, 1))}
+        />
+        {isPhone ? buttons : null}
+        <DrillNotes table={table} isFolded={isPhone} />
+      </div>
+      {edited === undefined ? null : (
+        <ClusterFormDialog
+          title={isAdding ? "Add a cluster" : "Edit the cluster"}
+          initial={draftOfColumn(columns, edited)}
+          purpose="drill"
+          submitLabel="Run the drill"
+          onSubmit={(cluster) => {
+            place(edited, cluster);
+            setEdited(undefined);
+          }}
+          onClose={() => setEdited(undefined)}
+        />
+      )}
+    </div>
+  );
+}

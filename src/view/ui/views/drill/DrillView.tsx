@@ -1,0 +1,91 @@
+/** The failover drill as a main view. It asks for the first cluster, or reads a link, and then shows the table. */
+import { type ReactNode, useEffect, useState } from "react";
+import { useStore } from "zustand";
+import { readDrillLink } from "../../../../data/drill/drillLink.ts";
+import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { readOpenSetup } from "../../../controllers/openCluster.ts";
+import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
+import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useHiddenRun } from "../../shared/hooks/useHiddenRun.ts";
+import { withCluster } from "./clusterList.ts";
+import { DrillResults } from "./DrillResults.tsx";
+import { getDrillSession } from "./drillSession.ts";
+import "./drill.css";
+
+function openLink(services: AppServices, fragment: string): void {
+  const read = readDrillLink(fragment);
+  if (read.ok) getDrillSession(services).openLinked(read.value);
+  else {
+    services.store.getState().closeView();
+    services.store.getState().notifyToStay(read.problem);
+  }
+  services.store.setState({ drillLink: undefined });
+}
+
+/** The stage's cluster when the view opened. Undefined while it is read, and if a link or one of the table's runs led here. */
+function useStageSetup(services: AppServices): ClusterSetup | undefined {
+  const [setup, setSetup] = useState<ClusterSetup>();
+  useEffect(() => {
+    const { drillLink, lesson } = services.store.getState();
+    if (drillLink !== undefined || lesson?.drillResult !== undefined) return;
+    // If the stage's settings cannot be used, the form starts from the default cluster.
+    const hasTable = getDrillSession(services).store.getState().table !== undefined;
+    void notifyOnError(services, () => readOpenSetup(services)).then((read) =>
+      setSetup(hasTable ? read : (read ?? {})),
+    );
+  }, [services]);
+  return setup;
+}
+
+export default function DrillView(): ReactNode {
+  const services = useServices();
+  const drill = getDrillSession(services);
+  const { table, searches, answeredStageSetup } = useStore(drill.store);
+  const link = useView((state) => state.drillLink);
+  const stageSetup = useStageSetup(services);
+  useHiddenRun(services);
+  useEffect(() => {
+    // Closing a presented view can lead here, and a presentation has no room for the table.
+    if (services.store.getState().presents) stopPresenting(services);
+  }, [services]);
+  useEffect(() => {
+    drill.resume();
+    return () => drill.suspend();
+  }, [drill]);
+  useEffect(() => {
+    if (link !== undefined) void notifyOnError(services, () => openLink(services, link));
+  }, [services, link]);
+  const stageKey = JSON.stringify(stageSetup);
+  const noteAnswer = (): void => drill.store.setState({ answeredStageSetup: stageKey });
+  const isKnown =
+    stageKey === answeredStageSetup || table?.value.columns.some(({ setup }) => JSON.stringify(setup) === stageKey);
+  return (
+    <div className="drill">
+      {table === undefined ? (
+        <h2 className="drill-headline bold">What happens to your cluster when something fails?</h2>
+      ) : (
+        <DrillResults
+          work={table}
+          searches={searches}
+          offered={isKnown ? undefined : stageSetup}
+          onOfferAnswered={noteAnswer}
+        />
+      )}
+      {table === undefined && stageSetup !== undefined ? (
+        <ClusterFormDialog
+          title="Test my cluster"
+          initial={{ name: "", setup: stageSetup }}
+          purpose="drill"
+          submitLabel="Run the drill"
+          onSubmit={(cluster) => {
+            noteAnswer();
+            drill.setClusters(withCluster([], 0, cluster));
+          }}
+          onClose={services.store.getState().closeView}
+        />
+      ) : null}
+    </div>
+  );
+}

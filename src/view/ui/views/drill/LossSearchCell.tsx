@@ -1,0 +1,115 @@
+/** One cluster's search for the shortest sequence of faults that loses a write. */
+import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import type { DrillColumn, LossSearch } from "../../../../data/drill/drillTypes.ts";
+import { describeCancelledSearch, describeLossSearch } from "../../../../data/drill/lossSearchText.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { getDrillSession } from "./drillSession.ts";
+import type { Work } from "./drillState.ts";
+import { WatchLabel } from "./WatchLabel.tsx";
+import { watchTrial } from "./watchTrial.ts";
+
+interface LossSearchCellProps {
+  readonly id: string;
+  readonly column: DrillColumn;
+  readonly work: Work<LossSearch> | undefined;
+  readonly isWatchable: boolean;
+}
+
+function describeWork(work: Work<LossSearch>): string {
+  if (work.status === "failed") return `The search failed: ${work.error}`;
+  if (work.status === "cancelled" && work.value.status === "searching") return describeCancelledSearch(work.value);
+  return describeLossSearch(work.value);
+}
+
+/** Emphasises the number of steps, which starts the description of a found sequence. */
+function SearchText({ work }: { readonly work: Work<LossSearch> }): ReactNode {
+  const text = describeWork(work);
+  if (work.value.status !== "found") return <span className="quiet">{text}</span>;
+  const split = text.indexOf(":") + 1;
+  return (
+    <>
+      <strong className="lost">{text.slice(0, split)}</strong>
+      {text.slice(split)}
+    </>
+  );
+}
+
+function SearchControls({ id, column, work, isWatchable }: LossSearchCellProps): ReactNode {
+  const services = useServices();
+  const drill = getDrillSession(services);
+  const ofColumn = <span className="only-read">, {column.name}</span>;
+  if (work === undefined) return <Button onClick={() => drill.search(column, false)}>Find it{ofColumn}</Button>;
+  const { status, value: search } = work;
+  if (status === "running") {
+    return (
+      <LinkButton onPress={() => drill.cancelSearch(column)}>
+        Cancel<span className="only-read"> the search, {column.name}</span>
+      </LinkButton>
+    );
+  }
+  if (status !== "complete") {
+    return (
+      <LinkButton onPress={() => drill.search(column, search.includesDiskLoss)}>
+        {status === "failed" ? "Try again" : "Continue"}
+        {ofColumn}
+      </LinkButton>
+    );
+  }
+  const trial = search.status === "found" ? search.trial : undefined;
+  return (
+    <>
+      {trial === undefined ? null : (
+        <button
+          type="button"
+          id={id}
+          className="link-button"
+          onClick={() => {
+            const result = `This run loses ${plural(trial.lostWrites, "acknowledged write")}.`;
+            void watchTrial(services, { id, scenario: trial.scenario, result });
+          }}
+        >
+          <WatchLabel isWatchable={isWatchable} />
+          <span className="only-read"> the lost write, {column.name}</span>
+        </button>
+      )}
+      <LinkButton onPress={() => drill.search(column, !search.includesDiskLoss)}>
+        {search.includesDiskLoss ? "Exclude disk loss" : "Include disk loss"}
+        {ofColumn}
+      </LinkButton>
+    </>
+  );
+}
+
+export function LossSearchCell(props: LossSearchCellProps): ReactNode {
+  const { work, column } = props;
+  const cell = useRef<HTMLTableCellElement>(null);
+  // Each status has its own buttons, so the focus must move on when the focused one is replaced.
+  const hadFocus = cell.current?.contains(document.activeElement) === true;
+  useLayoutEffect(() => {
+    if (hadFocus && document.activeElement === document.body) cell.current?.querySelector("button")?.focus();
+  });
+  const isOver = work !== undefined && work.status !== "running";
+  return (
+    <td ref={cell} className="drill-plain">
+      {work?.status === "running" ? (
+        <p>
+          <SearchText work={work} />
+        </p>
+      ) : null}
+      <p role="status">
+        {isOver ? (
+          <>
+            <span className="only-read">{column.name}: </span>
+            <SearchText work={work} />
+          </>
+        ) : null}
+      </p>
+      <div className="drill-links">
+        <SearchControls {...props} />
+      </div>
+    </td>
+  );
+}

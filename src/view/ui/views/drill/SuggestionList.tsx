@@ -1,0 +1,137 @@
+/** The changes that help in the selected cell, each with its gain, its price and a button that compares it. */
+import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { flushSync } from "react-dom";
+import { useStore } from "zustand";
+import { deepEqual } from "../../../../base/equality.ts";
+import { plural } from "../../../../base/formatText.ts";
+import { hasManyShards, MAX_DRILL_CLUSTERS } from "../../../../data/drill/drillPlan.ts";
+import type { DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
+import {
+  describeGain,
+  describeNoSuggestion,
+  describePrice,
+  PRICE_CAVEAT,
+} from "../../../../data/drill/suggestions/suggestionText.ts";
+import type { Suggestion, SuggestionSearch } from "../../../../data/drill/suggestions/suggestionTypes.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { identifyCell } from "./cellSelection.ts";
+import { withCluster } from "./clusterList.ts";
+import { getDrillSession } from "./drillSession.ts";
+import { type SelectedCell, suggestionKey, type Work } from "./drillState.ts";
+
+const VERDICTS = { pending: "not tried yet", helps: "helps", noGain: "does not help here" } as const;
+
+interface SuggestionListProps {
+  readonly table: DrillTable;
+  readonly column: DrillColumn;
+  readonly selected: SelectedCell;
+}
+
+interface SuggestionItemProps extends Omit<SuggestionListProps, "column"> {
+  readonly suggestion: Suggestion;
+}
+
+function SuggestionItem({ table: { columns }, selected, suggestion }: SuggestionItemProps): ReactNode {
+  const drill = getDrillSession(useServices());
+  const { title, detail, plan } = suggestion.change;
+  const [gain, ...others] = describeGain(suggestion, selected.failure);
+  const price = describePrice(suggestion);
+  const existing = columns.findIndex(({ setup }) => deepEqual(setup, plan.setup));
+  const isFull = columns.length === MAX_DRILL_CLUSTERS;
+  const target = { ...selected, column: existing >= 0 ? existing : Math.min(columns.length, MAX_DRILL_CLUSTERS - 1) };
+  const compare = (): void => {
+    flushSync(() => {
+      if (existing < 0) drill.setClusters(withCluster(columns, target.column, { name: "", setup: plan.setup }));
+      drill.select(target);
+    });
+    document.getElementById(identifyCell(target))?.focus();
+  };
+  return (
+    <li className="drill-suggestion">
+      <h5 className="strong breaks">
+        {title} {detail === undefined ? null : <span className="plain quiet">{detail}</span>}
+      </h5>
+      <dl>
+        <dt>Gain</dt>
+        <dd>
+          <strong>{gain}</strong> {others.join(" ")}
+          {price === undefined ? <span className="faint"> (provisional)</span> : null}
+        </dd>
+        <dt>Price</dt>
+        <dd className="quiet">{price?.join(" ") ?? "Not known until the other failures have run."}</dd>
+      </dl>
+      <Button onClick={compare}>
+        {existing >= 0 ? "Show its column" : isFull ? "Replace the last column" : "Add as a column"}
+        <span className="only-read">: {title}</span>
+      </Button>
+    </li>
+  );
+}
+
+function describeStatus(work: Work<SuggestionSearch>): string {
+  const { suggestions, tried } = work.value;
+  if (work.status === "failed") return `The search failed: ${work.error}`;
+  if (work.status === "cancelled") return "The search was cancelled.";
+  if (work.status === "running")
+    return tried.length === 0 ? "Trying changes…" : `Trying ${plural(tried.length, "change")}…`;
+  return suggestions.length === 0 ? describeNoSuggestion(work.value) : "";
+}
+
+export function SuggestionList({ table, column, selected }: SuggestionListProps): ReactNode {
+  const drill = getDrillSession(useServices());
+  const work = useStore(drill.store, ({ suggestions }) => suggestions.get(suggestionKey(column, selected.failure)));
+  const heading = useRef<HTMLHeadingElement>(null);
+  // A provisional suggestion, or the button that cancels, can disappear while it has the focus.
+  const hadFocus = heading.current?.parentElement?.contains(document.activeElement) === true;
+  useLayoutEffect(() => {
+    if (hadFocus && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+  });
+  if (work === undefined) return null;
+  const { status, value } = work;
+  const { suggestions, tried } = value;
+  return (
+    <div className="drill-suggestions">
+      <h4 ref={heading} className="small quiet" tabIndex={-1}>
+        Changes that help
+      </h4>
+      {suggestions.length === 0 ? null : (
+        <ul>
+          {suggestions.map((suggestion) => (
+            <SuggestionItem key={suggestion.change.title} table={table} selected={selected} suggestion={suggestion} />
+          ))}
+        </ul>
+      )}
+      <p className="small">
+        <span role="status">
+          {describeStatus(work)}
+          {status === "running" && hasManyShards(column) ? " With this many shards, that takes many minutes." : null}
+          {status === "complete" && suggestions.length > 0 ? (
+            <span className="only-read">Found {plural(suggestions.length, "change")}.</span>
+          ) : null}
+        </span>{" "}
+        {status === "complete" ? null : (
+          <LinkButton onPress={() => (status === "running" ? drill.cancelSuggestions() : drill.suggest())}>
+            {status === "running" ? "Stop trying" : "Continue trying"}
+          </LinkButton>
+        )}
+      </p>
+      {status !== "complete" || tried.length === 0 ? null : (
+        <details className="small quiet">
+          <summary>
+            {tried.length === 1 ? "The one change that was tried" : `All ${tried.length} changes that were tried`}
+          </summary>
+          <ul className="points">
+            {tried.map(({ title, verdict }) => (
+              <li key={title}>
+                {title}: {VERDICTS[verdict]}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+      {suggestions.length === 0 ? null : <p className="small faint">{PRICE_CAVEAT}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+/** Keeps the selected cell valid while the table's columns change. */
+import type { DrillColumn } from "../../../../data/drill/drillTypes.ts";
+import type { SelectedCell } from "./drillState.ts";
+
+/** The cell, or undefined if the table lacks its column or the failure does not apply there. */
+export function validateSelection(
+  cell: SelectedCell | undefined,
+  columns: readonly DrillColumn[],
+): SelectedCell | undefined {
+  const applies = columns[cell?.column ?? -1]?.cells.some(
+    ({ id, status }) => id === cell?.failure && status !== "notApplicable",
+  );
+  return applies === true ? cell : undefined;
+}
+
+function identifyColumn({ name, setup }: DrillColumn): string {
+  return JSON.stringify([name, setup]);
+}
+
+/** Follows the cell's column to its new place. A new cluster in the same place counts as an edit of that column. */
+export function followSelection(
+  cell: SelectedCell | undefined,
+  before: readonly DrillColumn[],
+  after: readonly DrillColumn[],
+): SelectedCell | undefined {
+  if (cell === undefined) return undefined;
+  const [old, now] = [before.map(identifyColumn), after.map(identifyColumn)];
+  const [own, successor] = [old[cell.column], now[cell.column]];
+  if (own === undefined) return undefined;
+  if (own === successor) return cell;
+  if (now.includes(own)) return { ...cell, column: now.indexOf(own) };
+  return successor === undefined || old.includes(successor) ? undefined : validateSelection(cell, after);
+}
+
+/** The element with the selected cell's details. */
+export const DETAIL_ID = "drill-detail";
+
+/** The id of a cell's button. It is also the name of the cell's run as a download. */
+export function identifyCell({ column, failure }: SelectedCell): string {
+  return `drill-${column + 1}-${failure}`;
+}

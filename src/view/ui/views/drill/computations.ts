@@ -1,0 +1,113 @@
+/** Starts, cancels and suspends the drill's computations, and publishes their progress. */
+import { errorMessage } from "../../../../base/formatText.ts";
+import type { TrialRunner } from "../../../../data/drill/drillTypes.ts";
+import type { CachedTrials } from "./cachedTrials.ts";
+import type { Work } from "./drillState.ts";
+
+/** The shortest time between two renders of a computation's progress. */
+const PROGRESS_INTERVAL_MS = 200;
+
+export interface Computation<Value> {
+  readonly initial: Value;
+  /** Called again after a suspension, when the finished trials come from the cache. */
+  readonly compute: (runner: TrialRunner, onProgress: (value: Value) => void) => Promise<Value>;
+  readonly publish: (work: Work<Value>) => void;
+}
+
+interface Unfinished {
+  /** Rejects the computation's trials, and ignores whatever it reports later. */
+  readonly abort: () => void;
+  readonly publish: (status: "running" | "cancelled") => void;
+  readonly restart: () => void;
+}
+
+/** The pool takes turns among signals, so all tasks with one signal get the same combined signal. */
+function bindRunner(trials: CachedTrials, ending: AbortSignal): TrialRunner {
+  const combined = new Map<AbortSignal, AbortController>();
+  const forwardAborts = (): void => {
+    for (const [signal, both] of combined) if (ending.aborted || signal.aborted) both.abort(signal.reason);
+  };
+  ending.addEventListener("abort", forwardAborts);
+  return {
+    run: (task, signal = ending) => {
+      const both = combined.get(signal) ?? new AbortController();
+      combined.set(signal, both);
+      signal.addEventListener("abort", forwardAborts);
+      if (ending.aborted || signal.aborted) forwardAborts();
+      return trials.run(task, both.signal);
+    },
+  };
+}
+
+export class Computations {
+  readonly #trials: CachedTrials;
+  readonly #unfinished = new Map<string, Unfinished>();
+  #isSuspended = false;
+
+  constructor(trials: CachedTrials) {
+    this.#trials = trials;
+  }
+
+  /** Replaces the unfinished computation with the same id. While suspended, the computation waits for `resume`. */
+  start<Value>(id: string, { initial, compute, publish }: Computation<Value>): void {
+    const ending = new AbortController();
+    let value = initial;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    this.#unfinished.get(id)?.abort();
+    this.#unfinished.set(id, {
+      abort: () => {
+        clearTimeout(timer);
+        ending.abort();
+      },
+      publish: (status) => publish({ status, value }),
+      restart: () => this.start(id, { initial: value, compute, publish }),
+    });
+    publish({ status: "running", value });
+    if (this.#isSuspended) return;
+    const onProgress = (latest: Value): void => {
+      if (ending.signal.aborted) return;
+      value = latest;
+      timer ??= setTimeout(() => {
+        timer = undefined;
+        publish({ status: "running", value });
+      }, PROGRESS_INTERVAL_MS);
+    };
+    const finish = (work: Work<Value>): void => {
+      if (ending.signal.aborted) return;
+      this.#remove(id);
+      publish(work);
+    };
+    compute(bindRunner(this.#trials, ending.signal), onProgress).then(
+      (result) => finish({ status: "complete", value: result }),
+      (error: unknown) => finish({ status: "failed", value, error: errorMessage(error) }),
+    );
+  }
+
+  /** Does nothing if the computation has ended. */
+  cancel(id: string): void {
+    this.#remove(id)?.publish("cancelled");
+  }
+
+  suspend(): void {
+    this.#isSuspended = true;
+    for (const { abort, publish } of [...this.#unfinished.values()]) {
+      abort();
+      publish("running");
+    }
+    this.#trials.endWorkers();
+  }
+
+  resume(): void {
+    if (!this.#isSuspended) return;
+    this.#isSuspended = false;
+    for (const { restart } of [...this.#unfinished.values()]) restart();
+  }
+
+  #remove(id: string): Unfinished | undefined {
+    const removed = this.#unfinished.get(id);
+    removed?.abort();
+    this.#unfinished.delete(id);
+    if (this.#unfinished.size === 0) this.#trials.endWorkers();
+    return removed;
+  }
+}

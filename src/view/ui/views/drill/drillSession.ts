@@ -1,0 +1,158 @@
+/** The page's drill: its table and searches, and the work on them. It outlives the view, so returning computes nothing. */
+import { createStore } from "zustand/vanilla";
+import type { LinkedCluster } from "../../../../data/drill/drillLink.ts";
+import { planDrill } from "../../../../data/drill/drillPlan.ts";
+import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../../../data/drill/drillTypes.ts";
+import { createLossSearch, findShortestLoss } from "../../../../data/drill/lossSearch.ts";
+import { runDrill } from "../../../../data/drill/runDrill.ts";
+import { isBadCell } from "../../../../data/drill/suggestions/compareCells.ts";
+import { findSuggestions, NO_SUGGESTIONS_YET } from "../../../../data/drill/suggestions/findSuggestions.ts";
+import { createTrialStorage } from "../../../storage/trialStorage.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { CachedTrials } from "./cachedTrials.ts";
+import { followSelection, validateSelection } from "./cellSelection.ts";
+import { Computations } from "./computations.ts";
+import { type DrillState, type SelectedCell, searchKey, suggestionKey } from "./drillState.ts";
+import { trackShownDrill } from "./trackShownDrill.ts";
+
+/** The ids of computations. A search for a lost write has its `searchKey` instead. */
+const TABLE_ID = "table";
+const SUGGESTIONS_ID = "suggestions";
+
+export class DrillSession {
+  readonly store = createStore<DrillState>(() => ({
+    table: undefined,
+    searches: new Map(),
+    suggestions: new Map(),
+    selected: undefined,
+  }));
+  /** The id of the button whose run the user is watching. It gets the focus when the table returns. */
+  watchedId: string | undefined;
+  readonly #computations: Computations;
+  /** The key of the selected cell, if it is a bad one. */
+  #suggestingFor: string | undefined;
+
+  constructor({ openTrialPool }: Pick<AppServices, "openTrialPool">) {
+    this.#computations = new Computations(new CachedTrials(openTrialPool, createTrialStorage()));
+    this.store.subscribe(() => this.#followSelection());
+  }
+
+  /** Replaces the columns. Clusters that stay keep their results and searches. */
+  setClusters(clusters: readonly DrillCluster[]): void {
+    const plan = planDrill(clusters.map(({ name, setup }) => ({ name, setup })));
+    const keys = plan.columns.map(searchKey);
+    this.#runTable(plan, plan);
+    for (const key of this.store.getState().searches.keys()) if (!keys.includes(key)) this.#dropSearch(key);
+    const kept = plan.columns.flatMap((column) => column.cells.map(({ id }) => suggestionKey(column, id)));
+    this.store.setState(({ suggestions }) => ({
+      suggestions: new Map([...suggestions].filter(([key]) => kept.includes(key))),
+    }));
+  }
+
+  openLinked(clusters: readonly LinkedCluster[]): void {
+    this.select(undefined);
+    this.setClusters(clusters);
+    for (const [index, column] of (this.store.getState().table?.value.columns ?? []).entries()) {
+      const { search, selected } = clusters[index] ?? {};
+      if (selected !== undefined) this.select({ column: index, failure: selected });
+      if (search !== undefined) this.search(column, search.includesDiskLoss);
+    }
+  }
+
+  /** A cell that the table lacks, or whose failure does not apply, clears the selection. */
+  select(cell: SelectedCell | undefined): void {
+    this.store.setState(({ table }) => ({ selected: validateSelection(cell, table?.value.columns ?? []) }));
+  }
+
+  cancelTable(): void {
+    this.#computations.cancel(TABLE_ID);
+  }
+
+  continueTable(): void {
+    const shown = this.store.getState().table?.value;
+    if (shown !== undefined)
+      this.#runTable(planDrill(shown.columns.map(({ name, setup }) => ({ name, setup }))), shown);
+  }
+
+  search(column: DrillColumn, includesDiskLoss: boolean): void {
+    const key = searchKey(column);
+    this.#computations.start<LossSearch>(key, {
+      initial: createLossSearch(includesDiskLoss),
+      compute: (runner, onProgress) => findShortestLoss(column, includesDiskLoss, runner, onProgress),
+      publish: (work) => this.store.setState(({ searches }) => ({ searches: new Map(searches).set(key, work) })),
+    });
+  }
+
+  cancelSearch(column: DrillColumn): void {
+    this.#computations.cancel(searchKey(column));
+  }
+
+  /** Tries changes for the selected cell. Selecting a bad cell does that by itself, so this is for continuing. */
+  suggest(): void {
+    const { table, selected, suggestions } = this.store.getState();
+    const column = selected && table?.value.columns[selected.column];
+    if (table === undefined || selected === undefined || column === undefined) return;
+    const key = suggestionKey(column, selected.failure);
+    this.#computations.start(SUGGESTIONS_ID, {
+      initial: suggestions.get(key)?.value ?? NO_SUGGESTIONS_YET,
+      compute: (runner, onProgress) => findSuggestions(column, selected.failure, table.value.seeds, runner, onProgress),
+      publish: (work) => this.store.setState((state) => ({ suggestions: new Map(state.suggestions).set(key, work) })),
+    });
+  }
+
+  cancelSuggestions(): void {
+    this.#computations.cancel(SUGGESTIONS_ID);
+  }
+
+  /** Ends the workers while the table is hidden, because they would take every core from the stage. */
+  suspend(): void {
+    this.#computations.suspend();
+  }
+
+  /** Continues what `suspend` has stopped. The finished runs come from the cache. */
+  resume(): void {
+    this.#computations.resume();
+  }
+
+  /** A selected cell may turn out to be bad only when its results arrive. */
+  #followSelection(): void {
+    const { table, selected, suggestions } = this.store.getState();
+    const column = selected && table?.value.columns[selected.column];
+    const key = column && isBadCell(column, selected.failure) ? suggestionKey(column, selected.failure) : undefined;
+    if (key === this.#suggestingFor) return;
+    this.#suggestingFor = key;
+    // A search that replaces another keeps its workers.
+    if (key !== undefined && suggestions.get(key)?.status !== "complete") this.suggest();
+    else this.cancelSuggestions();
+  }
+
+  #dropSearch(key: string): void {
+    this.#computations.cancel(key);
+    this.store.setState(({ searches }) => ({ searches: new Map([...searches].filter(([other]) => other !== key)) }));
+  }
+
+  #runTable(plan: DrillTable, initial: DrillTable): void {
+    this.#computations.start(TABLE_ID, {
+      initial,
+      compute: (runner, onProgress) => runDrill(plan, runner, onProgress),
+      publish: (table) =>
+        this.store.setState(({ table: before, selected }) => ({
+          table,
+          selected: followSelection(selected, before?.value.columns ?? [], table.value.columns),
+        })),
+    });
+  }
+}
+
+const sessions = new WeakMap<AppServices, DrillSession>();
+
+/** Returns the page's single session, creating it on the first call. */
+export function getDrillSession(services: AppServices): DrillSession {
+  let session = sessions.get(services);
+  if (session === undefined) {
+    session = new DrillSession(services);
+    sessions.set(services, session);
+    trackShownDrill(services.store, session.store);
+  }
+  return session;
+}

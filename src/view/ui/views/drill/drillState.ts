@@ -1,0 +1,42 @@
+/** What the page knows about its drill: the table and the searches, each with the status of its computation. */
+import type { DrillColumn, DrillTable, LossSearch } from "../../../../data/drill/drillTypes.ts";
+import type { FailureId } from "../../../../data/drill/failures.ts";
+import type { SuggestionSearch } from "../../../../data/drill/suggestions/suggestionTypes.ts";
+
+/** A computation and its result so far. */
+export type Work<Value> = { readonly value: Value } & (
+  | { readonly status: "running" | "cancelled" | "complete" }
+  | { readonly status: "failed"; readonly error: string }
+);
+
+/** By `searchKey`, so that a search stays with its cluster when other columns change. */
+export type Searches = ReadonlyMap<string, Work<LossSearch>>;
+
+/** By `suggestionKey`. Only the selected cell's search runs, and finished ones stay with their cluster. */
+export type Suggestions = ReadonlyMap<string, Work<SuggestionSearch>>;
+
+export interface SelectedCell {
+  /** An index into the table's columns. */
+  readonly column: number;
+  readonly failure: FailureId;
+}
+
+export interface DrillState {
+  /** Undefined until the user has described a cluster. */
+  readonly table: Work<DrillTable> | undefined;
+  readonly searches: Searches;
+  readonly suggestions: Suggestions;
+  /** Always a cell of `table` whose failure applies. The cell may have no result yet. */
+  readonly selected: SelectedCell | undefined;
+  /** The stage's setup as JSON, when the user last accepted or declined to test it. */
+  readonly answeredStageSetup?: string;
+}
+
+export function searchKey({ tested }: DrillColumn): string {
+  return JSON.stringify(tested);
+}
+
+/** A suggestion is phrased in the terms of the setup, so two setups with the same runs do not share one. */
+export function suggestionKey({ setup }: DrillColumn, failure: FailureId): string {
+  return JSON.stringify([setup, failure]);
+}

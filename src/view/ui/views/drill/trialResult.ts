@@ -1,0 +1,81 @@
+/** Turns one of the drill's trials into what the stage needs to agree with the table. */
+import { present } from "../../../../base/assert.ts";
+import { formatCount, plural } from "../../../../base/formatText.ts";
+import { clientIds, nameOf } from "../../../../base/ids.ts";
+import type { Micros } from "../../../../base/units.ts";
+import { explainTrial, type TrialExplanation } from "../../../../data/drill/causeText.ts";
+import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
+import { describeTrial, formatOutage } from "../../../../data/drill/drillText.ts";
+import type { DrillColumn, FailureTrial } from "../../../../data/drill/drillTypes.ts";
+import { parseDuration } from "../../../../data/scenarios/duration.ts";
+import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { formatDuration } from "../../../layout/timeFormat.ts";
+import type { CellOutage, DrillResult } from "../../../store/drillResult.ts";
+import { listMoments } from "./drillMoments.ts";
+
+type Phases = TrialExplanation["phases"];
+
+function findEnd({ until }: ScenarioFile): Micros {
+  return parseDuration(present(until, "the end of a drill's run"));
+}
+
+function describeOutage({ recovery, hasOutage, isFinished, figures }: FailureTrial): string {
+  if (recovery === "never") return "Writes did not resume";
+  if (recovery === "afterRepair") return "Writes stopped until the repair";
+  if (hasOutage) return `Writes stopped for up to ${formatOutage(figures.writeOutageSeconds)} s`;
+  return isFinished ? "There was no outage" : "The test did not finish";
+}
+
+function describeFigures(trial: FailureTrial): string {
+  const { lostInTime, lostAfterTimeout } = trial.figures;
+  const outage = describeOutage(trial);
+  if (lostInTime + lostAfterTimeout === 0) return `${outage}. Nothing was lost.`;
+  if (lostInTime === 0) return `${outage}. Late writes lost: ${formatCount(lostAfterTimeout)}.`;
+  return trial.hasOutage
+    ? `${outage}, and ${plural(lostInTime, "was", "were")} lost.`
+    : `${outage}, but ${plural(lostInTime, "write was", "writes were")} lost.`;
+}
+
+function findCellOutage(trial: FailureTrial, phases: Phases): CellOutage | undefined {
+  const { outage, figures, scenario } = trial;
+  const [first, last] = [phases[0], phases.at(-1)];
+  const { workload, shards } = configOfSetup(scenario);
+  const client = clientIds(workload.clients).find((id) => nameOf(id) === outage?.client);
+  if (outage === undefined || client === undefined || first === undefined || last === undefined) return undefined;
+  const figure = `${formatOutage(figures.writeOutageSeconds)} s`;
+  const subject = `${outage.client}’s ${figure} outage${shards === undefined ? "" : ` in shard ${shardName(outage.shard)}`}`;
+  return {
+    client,
+    shard: outage.shard,
+    from: first.from,
+    to: last.to,
+    figure,
+    phases: phases.map(({ from, to, seconds, label }) => ({
+      to,
+      text: `Current phase of ${subject}: ${seconds < 0.1 ? formatDuration(to - from) : `${formatOutage(seconds)} s`} ${label}.`,
+    })),
+  };
+}
+
+export function createCellResult(trial: FailureTrial, column: DrillColumn): DrillResult {
+  const { scenario, isolatedClients, recovery } = trial;
+  const { cause, phases } = explainTrial(trial, column);
+  const endsAt = findEnd(scenario);
+  return {
+    summary: describeTrial(trial),
+    cause,
+    headline: describeFigures(trial),
+    outage: findCellOutage(trial, phases),
+    isolatedClients,
+    moments: listMoments(scenario, endsAt, phases, recovery === "never"),
+    endsAt,
+  };
+}
+
+/** For a run of which only the script and one sentence are known. */
+export function createScenarioResult(scenario: ScenarioFile, summary: string): DrillResult {
+  const endsAt = findEnd(scenario);
+  const moments = listMoments(scenario, endsAt);
+  return { summary, cause: undefined, headline: summary, outage: undefined, isolatedClients: [], moments, endsAt };
+}

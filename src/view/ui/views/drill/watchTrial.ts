@@ -1,0 +1,82 @@
+/** Opens one of the drill's runs on the stage, or downloads it if the stage cannot show its cluster. */
+
+import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
+import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../../data/drill/drillTypes.ts";
+import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
+import { findOwnRun, isDrillShown } from "../../../controllers/drillNavigation.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { queueRunChange } from "../../../controllers/runChangeQueue.ts";
+import { replaceRun } from "../../../controllers/runLifecycle.ts";
+import type { DrillResult } from "../../../store/drillResult.ts";
+import { checkDisplayLimits, loadWordVectorsIfNeeded, parseScenarioRun } from "../../files/scenarios/scenarioFiles.ts";
+import { download } from "../../shared/controls/download.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { getDrillSession } from "./drillSession.ts";
+import { createCellResult, createScenarioResult } from "./trialResult.ts";
+
+export interface WatchRequest {
+  /** The id of the pressed button. */
+  readonly id: string;
+  readonly scenario: ScenarioFile;
+  /** The run's figures as a sentence. */
+  readonly result: string;
+}
+
+export interface CellWatchRequest {
+  /** The id of the pressed button, which gets the focus on return. */
+  readonly id: string;
+  readonly column: DrillColumn;
+  readonly trial: FailureTrial;
+}
+
+export function fitsStage(setup: ClusterSetup): boolean {
+  return checkDisplayLimits({ config: configOfSetup(setup) }) === undefined;
+}
+
+async function openOnStage(services: AppServices, text: string, id: string, drillResult: DrillResult): Promise<void> {
+  const { store } = services;
+  const drill = getDrillSession(services);
+  await loadWordVectorsIfNeeded(text);
+  const run = parseScenarioRun(text, "Failover drill");
+  if ("problem" in run) return store.getState().notify(run.problem);
+  // The user's own run may still be opening behind the table, and replacing it now would cancel and lose it.
+  if (drill.watchedId === undefined) await queueRunChange(services, async () => undefined);
+  if (!isDrillShown(store.getState())) return;
+  // A double click must not open the run twice.
+  if (drill.watchedId === id) return;
+  drill.watchedId = id;
+  const lesson = { ...run, drillResult };
+  await replaceRun(services, { inputs: run.inputs, at: run.at, lesson, picture: "stage" }, "");
+  const state = store.getState();
+  if (state.lesson === lesson) {
+    // The run's card already says what was opened and how to return.
+    store.setState({ notice: undefined, selection: undefined, shard: undefined, runBeforeDrill: findOwnRun(state) });
+  } else if (drill.watchedId === id) drill.watchedId = undefined;
+}
+
+async function openOrDownload(
+  services: AppServices,
+  id: string,
+  scenario: ScenarioFile,
+  result: DrillResult,
+): Promise<void> {
+  const text = `${JSON.stringify(scenario, undefined, 2)}\n`;
+  if (fitsStage(scenario)) return await notifyOnError(services, () => openOnStage(services, text, id, result));
+  const name = `${id}.json`;
+  download(name, new Blob([text], { type: "application/json" }));
+  services.store
+    .getState()
+    .notifyToStay(
+      `This cluster is too large for the stage, so its run was downloaded. Run it with: replicascope sim ${name}`,
+    );
+}
+
+/** Opens a run that belongs to no cell, such as the shortest way to lose a write. */
+export async function watchTrial(services: AppServices, { id, scenario, result }: WatchRequest): Promise<void> {
+  await openOrDownload(services, id, scenario, createScenarioResult(scenario, result));
+}
+
+/** Opens one run of a cell of the table. */
+export async function watchCell(services: AppServices, { id, column, trial }: CellWatchRequest): Promise<void> {
+  await openOrDownload(services, id, trial.scenario, createCellResult(trial, column));
+}

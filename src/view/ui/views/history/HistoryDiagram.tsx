@@ -1,0 +1,91 @@
+/** The history of one product, in a lesson or in the free run. It shows what linearizability means. */
+
+import { useCallback } from "react";
+import type { Item } from "../../../../model/protocol/item.ts";
+import { canTakeEffect } from "../../../../model/protocol/itemHistory.ts";
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
+import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
+import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
+import { HistoryControls } from "./HistoryControls.tsx";
+import { HistoryExercise } from "./HistoryExercise.tsx";
+import { hidesDots, PlainHistory } from "./PlainHistory.tsx";
+import { PriceDetail } from "./PriceDetail.tsx";
+import { useHistoryItem } from "./useHistoryItem.ts";
+import "./history.css";
+
+const NAME = "History of a product";
+
+function Message({ text }: { readonly text: string }) {
+  return (
+    <DiagramFrame name={NAME} title={NAME}>
+      <p role="status">{text}</p>
+    </DiagramFrame>
+  );
+}
+
+/** `items` are the products to choose from. Without them, the diagram has no controls that change the run. */
+function ProductHistory({ id, items }: { readonly id: string; readonly items?: readonly Item[] }) {
+  const { answer, problem } = useRunQuery(
+    useCallback((session: ClusterSession) => session.ask("itemHistory", id), [id]),
+  );
+  const { answer: held } = useRunQuery(
+    useCallback(async (session: ClusterSession) => ({ id, copies: await session.ask("itemCopies", id) }), [id]),
+  );
+  const copies = held?.id === id ? held.copies : [];
+  // The lesson has already shown the instructions, and its panel leaves little space for the controls.
+  const isSandbox = useView(isExploringLesson);
+  const isPlain = useView(hidesDots);
+  const Chart = isPlain ? PlainHistory : HistoryExercise;
+  const history = answer?.id === id ? answer : undefined;
+  const operations = history?.operations ?? [];
+  const hasDots = !isPlain && operations.some(canTakeEffect);
+  const help = (
+    <p className="history-help quiet">
+      A bar spans request to reply.{hasDots ? " Drag its dot to when it took effect." : ""}
+    </p>
+  );
+  return (
+    <DiagramFrame
+      name={NAME}
+      title={history?.values.find((value) => value !== undefined)?.name ?? NAME}
+      note={isSandbox || operations.length === 0 ? null : help}
+      detail={(replica) => (
+        <PriceDetail copy={copies.find(({ replicaId }) => replicaId === replica)} history={history} />
+      )}
+    >
+      {history === undefined ? (
+        <p className="rows centre grow quiet" role="status">
+          {problem ?? "Replaying the run…"}
+        </p>
+      ) : (
+        <Chart history={history} />
+      )}
+      {items === undefined ? null : <HistoryControls id={id} items={items} history={history} />}
+    </DiagramFrame>
+  );
+}
+
+function FreeHistory() {
+  const { id, items, problem } = useHistoryItem();
+  if (items === undefined) return <Message text={problem ?? "Loading the products…"} />;
+  return id === undefined ? (
+    <Message text="The cluster holds no products." />
+  ) : (
+    <ProductHistory id={id} items={items} />
+  );
+}
+
+export default function HistoryDiagram() {
+  const unavailable = useUnsupportedReason("history");
+  const dataset = useView(({ config }) => JSON.stringify(config?.workload.dataset));
+  const sceneItem = useView((state) => {
+    const lesson = selectLessonProgress(state);
+    const scene = lesson && getCurrentScene(lesson);
+    return scene?.picture === "history" ? scene.item : undefined;
+  });
+  if (unavailable !== undefined) return <Message text={unavailable} />;
+  return sceneItem === undefined ? <FreeHistory key={dataset} /> : <ProductHistory id={sceneItem} />;
+}

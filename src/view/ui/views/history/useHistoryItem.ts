@@ -1,0 +1,74 @@
+/** Chooses the product whose history is shown outside a lesson's scene. */
+
+import { useEffect, useState } from "react";
+import { errorMessage } from "../../../../base/formatText.ts";
+import type { Micros } from "../../../../base/units.ts";
+import { compareVersions, type Item, isInitialVersion } from "../../../../model/protocol/item.ts";
+import { selectStoryHistory } from "../../../narration/storyHistory.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { getShownShard } from "../../../store/shardSelection.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
+
+/** The answer holds every item, so it is not asked for often. */
+const POLL_INTERVAL_MS = 1_000;
+
+/** The item of the current scene, or else of the next scene with a history, or else of the last one. */
+function selectLessonItem(state: ViewState): string | undefined {
+  const lesson = selectLessonProgress(state) ?? state.lesson?.within?.left;
+  const items = lesson?.chapter.scenes.map(({ picture, item }) => (picture === "history" ? item : undefined)) ?? [];
+  return items.slice(lesson?.at).find(Boolean) ?? items.findLast(Boolean);
+}
+
+const selectChosenItem = (state: ViewState): string | undefined => state.historyItem ?? selectLessonItem(state);
+
+/** For each item that has lost an acknowledged write before the playhead, the time of its last loss. */
+export function findLossTimes(state: Pick<ViewState, "feed" | "travelled">): ReadonlyMap<string, Micros> {
+  return new Map(
+    selectStoryHistory(state).events.flatMap(({ at, fact }) =>
+      fact.kind === "writeLost" ? [[fact.id, at] as const] : [],
+    ),
+  );
+}
+
+/** The item with the oldest write keeps its history for longest when the user seeks back. */
+function findWrittenItem(items: readonly Item[]): Item | undefined {
+  return items
+    .filter(({ version }) => !isInitialVersion(version))
+    .sort((a, b) => compareVersions(a.version, b.version))[0];
+}
+
+interface HistoryItem {
+  readonly id: string | undefined;
+  /** The products to choose from; undefined while they load. */
+  readonly items: readonly Item[] | undefined;
+  readonly problem: string | undefined;
+}
+
+/** Without a choice, stores a product that has lost a write or, failing that, has been written. Until there is one, the first product stands in. */
+export function useHistoryItem(): HistoryItem {
+  const services = useServices();
+  const chosen = useView(selectChosenItem);
+  const [items, setItems] = useState<readonly Item[]>();
+  const [problem, setProblem] = useState<string>();
+  const isSettled = chosen !== undefined && items !== undefined;
+  useEffect(() => {
+    if (isSettled) return undefined;
+    const { session, store } = services;
+    const shard = getShownShard(store.getState());
+    return pollOnRunChange(services, {
+      interval: POLL_INTERVAL_MS,
+      ask: () => session.ask("items"),
+      onAnswer: (answer) => {
+        setItems(answer);
+        const state = store.getState();
+        if (selectChosenItem(state) !== undefined || (state.shard ?? 0) !== shard) return;
+        const lost = findLossTimes(state);
+        store.setState({ historyItem: (answer.find(({ id }) => lost.has(id)) ?? findWrittenItem(answer))?.id });
+      },
+      onProblem: (error) => setProblem(errorMessage(error)),
+    });
+  }, [services, isSettled]);
+  return { id: chosen ?? items?.[0]?.id, items, problem };
+}

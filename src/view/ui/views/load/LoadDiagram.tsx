@@ -1,0 +1,65 @@
+/** The replicas' queues and the chart of the load. It shows how retries keep a cluster overloaded. */
+
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { describeClientLimit } from "../../../narration/overloadStories.ts";
+import { hasDiagramStory } from "../../../store/diagramStory.ts";
+import { isExploringLesson } from "../../../store/lessonProgress.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
+import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
+import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
+import { LoadChart } from "./LoadChart.tsx";
+import { OverloadSandboxStory, OverloadStory, UnsupportedStory } from "./OverloadStory.tsx";
+import { QueueCounts, QueueLegend, QueueMarks } from "./QueueDetail.tsx";
+import "./overload.css";
+
+const NAME = "Queues and load";
+
+const askLoad = (session: ClusterSession) => session.ask("load");
+
+function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
+  const { answer, problem } = useRunQuery(askLoad);
+  const isExploring = useView(isExploringLesson);
+  const limit = useView(({ config }) => answer && config && describeClientLimit(answer, config.workload));
+  return (
+    <>
+      <DiagramFrame
+        name={NAME}
+        title="Requests per second"
+        note={answer && <QueueLegend queues={answer.queues} />}
+        detail={(id) => answer && <QueueCounts queues={answer.queues} id={id} />}
+        figure={(id) => answer && <QueueMarks queues={answer.queues} id={id} />}
+      >
+        {answer === undefined ? (
+          <p className="rows centre grow quiet" role="status">
+            {problem ?? "Replaying the run…"}
+          </p>
+        ) : (
+          <>
+            <LoadChart samples={answer.samples} />
+            <p className={limit === undefined ? "only-read" : "warning"} role="status">
+              {limit}
+            </p>
+            {isExploring ? <OverloadSandboxStory load={answer} /> : null}
+          </>
+        )}
+      </DiagramFrame>
+      {hasStory ? <OverloadStory load={answer} /> : null}
+    </>
+  );
+}
+
+export default function LoadDiagram() {
+  const unsupported = useUnsupportedReason("overload");
+  const hasStory = useView(hasDiagramStory) && !isEmbedded();
+  if (unsupported === undefined) return <MeasuredLoad hasStory={hasStory} />;
+  return (
+    <>
+      <DiagramFrame name={NAME} title={NAME}>
+        <p role="status">{unsupported}</p>
+      </DiagramFrame>
+      {hasStory ? <UnsupportedStory /> : null}
+    </>
+  );
+}

@@ -1,0 +1,164 @@
+/** The replicas' logs, one above the other, as in Figures 7 and 8 of the Raft paper. */
+
+import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
+import { keepIfEqual } from "../../../../base/equality.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { whyViewUnavailable } from "../../../store/featureSupport.ts";
+import { selectSceneDiagram } from "../../../store/lessonProgress.ts";
+import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
+import { useHighlightedMember } from "../../teaching/lessons/LessonMarkers.tsx";
+import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
+import { buildLogTable, describeLogRow, type LogRow, type LogTable, type LogTableCell } from "./logTable.ts";
+import "./logsDiagram.css";
+
+type Style = CSSProperties & Readonly<Record<`--${string}`, string | number>>;
+
+/** A steady number of columns keeps the table still while writes arrive. A long run has indices of four digits. */
+const FREE_PLAY_COLUMNS = { phone: 6, wide: 10 } as const;
+
+/** Follows the frames, but renders again only when the table changes. */
+function useLogTable(): LogTable | undefined {
+  const { frames } = useServices();
+  const columns = FREE_PLAY_COLUMNS[useMediaQuery(PHONE_VIEWPORT) ? "phone" : "wide"];
+  // A lesson's text refers to whole ranges of entries.
+  const minColumns = useView((state) => (selectSceneDiagram(state) === undefined ? columns : 0));
+  const [table, setTable] = useState<LogTable>();
+  useEffect(() => {
+    let shown: LogTable | undefined;
+    return frames.subscribe((frame) => {
+      const next = buildLogTable(frame, minColumns);
+      shown = shown === undefined ? next : keepIfEqual(shown, next);
+      setTable(shown);
+    });
+  }, [frames, minColumns]);
+  return table;
+}
+
+function Entry({ cell }: { readonly cell: LogTableCell }) {
+  if (cell.kind === "empty" || cell.kind === "omitted")
+    return (
+      <span className="logs-entry" data-kind={cell.kind}>
+        {cell.kind === "omitted" ? "…" : null}
+      </span>
+    );
+  const hue = `--term-${cell.hue}`;
+  const style: Style = { "--fill": `var(${hue})`, "--edge": `var(${hue}-edge)`, "--on": `var(${hue}-on)` };
+  return (
+    <span className="logs-entry bold" data-kind={cell.kind} style={style}>
+      {cell.term}
+    </span>
+  );
+}
+
+function hasDeletedEntries({ cells }: LogRow): boolean {
+  return cells.some(({ deletedTerm }) => deletedTerm !== undefined);
+}
+
+function Row({ row }: { readonly row: LogRow }) {
+  const isHighlighted = useHighlightedMember() === row.replicaId;
+  return (
+    <div
+      className="logs-row"
+      role="img"
+      aria-label={describeLogRow(row)}
+      data-role={row.role}
+      data-deleted={hasDeletedEntries(row) ? "" : undefined}
+      data-looked={isHighlighted ? "" : undefined}
+    >
+      <p className="logs-replica">
+        <span>
+          <b className="bold">{shownName(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
+        </span>
+        <span className="quiet">term {row.term}</span>
+        {row.note === undefined ? null : (
+          <span className="logs-note" data-calm={row.note === "not waited for" ? "" : undefined}>
+            {row.note}
+          </span>
+        )}
+      </p>
+      {row.cells.map((cell) => (
+        <span key={cell.from} className="logs-cell" data-wide={cell.to > cell.from ? "" : undefined}>
+          <Entry cell={cell} />
+          <span className="logs-marks">
+            {cell.from === row.nextIndex ? <span className="logs-next" /> : null}
+            {cell.deletedTerm === undefined ? null : <span className="logs-deleted bold">{cell.deletedTerm}</span>}
+          </span>
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function Legend({ table }: { readonly table: LogTable | undefined }): ReactNode {
+  const hasDeleted = table?.rows.some(hasDeletedEntries);
+  return (
+    <p className="logs-legend quiet" aria-hidden="true">
+      <span>number = term</span>
+      <span>
+        <span className="logs-entry" data-kind="committed" /> committed
+      </span>
+      <span>
+        <span className="logs-entry" data-kind="uncommitted" /> uncommitted
+      </span>
+      <span>
+        <span className="logs-next" /> nextIndex
+      </span>
+      {hasDeleted ? (
+        <span>
+          <span className="logs-deleted" /> deleted
+        </span>
+      ) : null}
+    </p>
+  );
+}
+
+function Logs({ table }: { readonly table: LogTable | undefined }): ReactNode {
+  if (table === undefined) return null;
+  const { columns, rows } = table;
+  const widths = columns.map(({ from, to }) => `minmax(min-content, ${from === to ? 2.1 : 6}em)`);
+  const style: Style = { "--rows": rows.length, "--columns": widths.join(" ") };
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table must be scrollable by keyboard
+    <div className="logs" style={style} role="group" aria-label="Log entries" tabIndex={0}>
+      <div className="logs-table">
+        <div className="logs-indices quiet" aria-hidden="true">
+          <span>log index</span>
+          {columns.map(({ from, to }) => (
+            <span key={from}>
+              {from}
+              {from === to ? null : (
+                <>
+                  –<wbr />
+                  {to}
+                </>
+              )}
+            </span>
+          ))}
+        </div>
+        {rows.map((row) => (
+          <Row key={row.replicaId} row={row} />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+export default function LogsDiagram(): ReactNode {
+  const table = useLogTable();
+  const unavailable = useView((state) => whyViewUnavailable(state, "logs"));
+  const title = useView(({ sharded, shard }) =>
+    sharded && shard !== undefined ? `Logs of shard ${shardName(shard)}` : "Logs",
+  );
+  return (
+    <DiagramFrame
+      name="The replicas’ logs"
+      title={title}
+      note={unavailable === undefined ? <Legend table={table} /> : null}
+    >
+      {unavailable === undefined ? <Logs table={table} /> : <p role="status">{unavailable}</p>}
+    </DiagramFrame>
+  );
+}

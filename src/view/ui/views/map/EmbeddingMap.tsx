@@ -1,0 +1,120 @@
+/**
+ * The embedding map view: similar items are close together, and an item that a replica lacks is a hole in its map.
+ * React renders only the containers and text. {@link InteractiveMap} and the minimaps paint the canvases.
+ */
+
+import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import { findDisagreeingReplicas } from "../../../store/searchPair.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
+import { SearchPair } from "./SearchPair.tsx";
+import "./map.css";
+import { Columns2 } from "lucide-react";
+import { type ReactNode, useMemo, useState } from "react";
+import { useStore } from "zustand";
+import { selectLessonProgress, selectScenePair } from "../../../store/lessonProgress.ts";
+import { ClockedSection } from "../../shared/controls/ClockedSection.tsx";
+import { CloseViewButton } from "../../shared/controls/CloseViewButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
+import { CompactCluster } from "../parts/compactCluster/CompactCluster.tsx";
+import type { InteractiveMap } from "./interactiveMap.ts";
+import { MapFooter } from "./MapFooter.tsx";
+import { ClusterMapHeader, LessonMapHeader } from "./MapHeader.tsx";
+import { MapList } from "./MapList.tsx";
+import { MapSurface } from "./MapSurface.tsx";
+import { MapToolbar } from "./MapToolbar.tsx";
+import { createReplicaMapRenderer } from "./mapRenderer.ts";
+import type { MapScene } from "./mapScene.ts";
+import { NearestNames } from "./NearestNames.tsx";
+import { ReplicaMinimaps } from "./ReplicaMinimaps.tsx";
+import { searchFromMap } from "./searchFromMap.ts";
+import { useMapScene } from "./useMapScene.ts";
+
+interface MapProps {
+  readonly scene: MapScene;
+  /** True in a lesson, which has its own explanation of the map. */
+  readonly isTold: boolean;
+}
+
+function SingleMap({ scene, isTold }: MapProps): ReactNode {
+  const [map, setMap] = useState<InteractiveMap>();
+  const look = useMemo(() => createReplicaMapRenderer(scene), [scene]);
+  useReportViewReady(true);
+  const ask = (position: number) => {
+    searchFromMap(scene, { kind: "item", position });
+    scene.services.store.getState().setPanel("search");
+  };
+  return (
+    <div className="map-body" data-overlaid={isTold ? "" : undefined}>
+      {isTold ? <LessonMapHeader scene={scene} /> : <ClusterMapHeader scene={scene} />}
+      <MapSurface
+        scene={scene}
+        look={look}
+        map={map}
+        onMap={setMap}
+        digits="Keys 1 to 9 select a replica."
+        key={String(isTold)}
+      />
+      <NearestNames scene={scene} isTold={isTold} asked={look.asked} isOwn />
+      {isTold ? null : (
+        <>
+          <MapToolbar scene={scene} map={map} />
+          <MapFooter scene={scene} />
+        </>
+      )}
+      <MapList scene={scene} onAsk={ask} />
+    </div>
+  );
+}
+
+/** Switches between one map and the searches of two replicas. It starts with two that disagree, if there are any. */
+function PairButton({ isPressed }: { readonly isPressed: boolean }): ReactNode {
+  const { store } = useServices();
+  const [first, second] = useReplicaIds();
+  if (first === undefined || second === undefined) return null;
+  const toggle = (): void =>
+    store.setState(({ comparison, mapReplica }) => {
+      const chosen: ReplicaPair = [first, mapReplica === undefined || mapReplica === first ? second : mapReplica];
+      return { mapPair: isPressed ? undefined : ((comparison && findDisagreeingReplicas(comparison)) ?? chosen) };
+    });
+  return (
+    <Button className="map-pair-button inverts" title="Compare replicas" aria-pressed={isPressed} onClick={toggle}>
+      <Columns2 size={18} aria-hidden="true" />
+      <span>Compare replicas</span>
+    </Button>
+  );
+}
+
+function MapScreen({ scene }: { readonly scene: MapScene }): ReactNode {
+  const showsList = useStore(scene.store, (state) => state.showsList);
+  const isTold = useView((state) => selectLessonProgress(state) !== undefined);
+  const wanted = useView((state) => (isTold ? selectScenePair(state) : state.mapPair));
+  const ids = useReplicaIds();
+  const pair = wanted?.every((id) => ids.includes(id)) ? wanted : undefined;
+  return (
+    <ClockedSection className="map cover" aria-label="Embedding map" data-listed={showsList ? "" : undefined}>
+      {isTold && pair !== undefined ? null : (
+        <div className="compact-bar">
+          {isTold || pair !== undefined ? <CompactCluster /> : <ReplicaMinimaps scene={scene} />}
+          {isTold ? null : (
+            <>
+              <PairButton isPressed={pair !== undefined} />
+              <CloseViewButton />
+            </>
+          )}
+        </div>
+      )}
+      {pair === undefined ? (
+        <SingleMap scene={scene} isTold={isTold} />
+      ) : (
+        <SearchPair scene={scene} pair={pair} isTold={isTold} />
+      )}
+    </ClockedSection>
+  );
+}
+
+export default function EmbeddingMap(): ReactNode {
+  const scene = useMapScene();
+  return scene === undefined ? null : <MapScreen scene={scene} />;
+}

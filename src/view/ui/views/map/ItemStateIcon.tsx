@@ -1,0 +1,26 @@
+/** The icon for an item's replication state, used in the map's legend and list. */
+import { useEffect, useRef } from "react";
+import { present } from "../../../../base/assert.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import { CanvasSurface, prepareCanvas } from "../../drawing/figures/canvasSurface.ts";
+import { paintStateIcon } from "./itemStateIcons.ts";
+
+const SIDE = 18;
+
+/** Has no accessible name, because it always accompanies a text label. */
+export function ItemStateIcon({ holding }: { readonly holding: ReplicaItemState }) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  useEffect(() => {
+    const element = present(canvas.current, "a sign's canvas");
+    const paint = () => {
+      const context = prepareCanvas(element, surface);
+      if (context === null) return;
+      context.translate(SIDE / 2, SIDE / 2);
+      paintStateIcon(context, holding, 6, surface.palette);
+    };
+    const surface = new CanvasSurface(element, paint, { usual: { width: SIDE, height: SIDE } });
+    paint();
+    return () => surface.destroy();
+  }, [holding]);
+  return <canvas className="fixed" style={{ width: SIDE, height: SIDE }} ref={canvas} />;
+}

@@ -1,0 +1,98 @@
+/** The embedding map's footer: the legend, layout progress, and how well the map preserves neighbours. */
+
+import type { ReactNode } from "react";
+import { useStore } from "zustand";
+import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import { formatCount, formatPercent } from "../../../store/format.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { ItemStateIcon } from "./ItemStateIcon.tsx";
+import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
+import type { MapModel } from "./mapModel.ts";
+import type { MapScene } from "./mapScene.ts";
+import type { ArrangementStatus } from "./mapStore.ts";
+import { describeSpaces } from "./paintSpaces.ts";
+
+function describeAccuracy(
+  { isOfColours, isArranged, plane, spaces }: MapModel,
+  arrangement: ArrangementStatus,
+): string {
+  if (spaces !== undefined) return "Each model has its own space. A query is similar only to items in the same space.";
+  if (isOfColours) return "Left to right: hue, with greys on the left. Top to bottom: light to dark.";
+  if (isArranged && arrangement.kind === "there")
+    return `On average, ${formatPercent(Math.round(arrangement.kept * 100) / 100)} of an item’s five nearest neighbours are among its ten nearest on the map.`;
+  if (plane === undefined) return "";
+  const [first, second] = plane.shares;
+  const seen = Math.round((first + second) * 1_000) / 1_000;
+  return `These two principal components explain ${formatPercent(seen)} of the variance.`;
+}
+
+/** The states that the simple view explains. The others come and go with every write. */
+const PERSISTENT_STATES: readonly ReplicaItemState[] = ["unsearchable", "missing", "outdated", "ghost", "lost"];
+
+function Legend({ scene }: { readonly scene: MapScene }) {
+  const showsAll = useView((state) => state.showsAll);
+  const replicas = scene.model.holdings?.replicas ?? [];
+  const used = STATES_WITH_ICONS.filter(
+    (holding) =>
+      (showsAll || PERSISTENT_STATES.includes(holding)) &&
+      replicas.some(({ replicaId }) => scene.model.countOf(replicaId, holding) > 0),
+  );
+  // If there are only normal items, no legend is needed.
+  if (used.every((holding) => holding === "held")) return null;
+  return (
+    <ul className="gap-4 line wrap" aria-label="Map legend">
+      {used.map((holding) => (
+        <li key={holding} className="row">
+          <ItemStateIcon holding={holding} />
+          {ITEM_STATE_LABELS[holding]}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Says in words what the frames of the two embedding spaces show. */
+export function SpacesNote({ scene }: { readonly scene: MapScene }): ReactNode {
+  useStore(scene.store, (state) => state.version);
+  if (scene.model.spaces === undefined) return null;
+  return (
+    <p className="only-read">The map draws two embedding spaces apart. {describeSpaces(scene.model).join(". ")}.</p>
+  );
+}
+
+/** Shows the progress of the neighbour-preserving layout, with a cancel button. */
+export function ArrangementProgress({ scene }: { readonly scene: MapScene }) {
+  const arrangement = useStore(scene.store, (state) => state.arrangement);
+  if (arrangement.kind === "failed") return <p role="status">Could not refine the layout: {arrangement.problem}</p>;
+  if (arrangement.kind === "cancelled") return <p role="status">The map is unchanged.</p>;
+  if (arrangement.kind !== "working") return null;
+  return (
+    <div className="row gap-3" role="status">
+      Refining the layout…
+      <progress max={1} aria-label="Progress" {...(arrangement.share === 0 ? {} : { value: arrangement.share })} />
+      <Button onClick={scene.cancelArranging}>Cancel</Button>
+    </div>
+  );
+}
+
+export function MapFooter({ scene }: { readonly scene: MapScene }) {
+  useStore(scene.store, (state) => state.version);
+  const arrangement = useStore(scene.store, (state) => state.arrangement);
+  const showsAll = useView((state) => state.showsAll);
+  const { model } = scene;
+  return (
+    <div className="map-foot quiet" data-over="">
+      <p>Each replica has its own map. Select one above to enlarge it.</p>
+      <Legend scene={scene} />
+      <SpacesNote scene={scene} />
+      <ArrangementProgress scene={scene} />
+      <p>
+        {showsAll && model.dimension > 2 && !model.isOfColours
+          ? `An embedding has ${formatCount(model.dimension)} dimensions. The map shows two. `
+          : ""}
+        {describeAccuracy(model, arrangement).replace(" %", "\u00a0%")}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,114 @@
+/** The embedding map's header: a short explanation, and a search field whose query is plotted on the map. */
+import { X } from "lucide-react";
+import type { ReactNode } from "react";
+import { useStore } from "zustand";
+import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { getExampleQueries, selectDataset } from "../../../controllers/searchQueries.ts";
+import { EMPTY_QUERY } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { SearchField } from "../parts/search/SearchField.tsx";
+import { SpacesNote } from "./MapFooter.tsx";
+import type { MapScene } from "./mapScene.ts";
+import { activeDroppedMarker, MAP_HINT_ID } from "./queryOverlay.ts";
+
+/** Whether the run uses imported vectors, for which a text query cannot be embedded. */
+function hasOwnData({ config }: ViewState): boolean {
+  return config !== undefined && isImportedDataset(config.workload.dataset);
+}
+
+/** The search field above the map. Its text is searched after a pause in typing, or immediately with Enter. */
+function MapSearchField() {
+  const dataset = useView(selectDataset);
+  const field = dataset === "colours" ? "Colour to place on the map" : "Text to place on the map";
+  const example = getExampleQueries(dataset)[1];
+  // Without the prefix, the placeholder would look like the current query.
+  const names = { form: "Search the map", field, placeholder: example && `Try: ${example}` };
+  return <SearchField className="map-field large" names={names} describedBy={MAP_HINT_ID} />;
+}
+
+interface MapHeaderProps {
+  readonly title: readonly [string, string];
+  /** The text beside the search field. */
+  readonly hint: ReactNode;
+}
+
+/** The upper part of a map: a title of two sentences, and the search field with a hint beside it. */
+export function MapHeader({ title: [first, second], hint }: MapHeaderProps) {
+  const isOwn = useView(hasOwnData);
+  return (
+    <div className="map-narration" data-over="">
+      <h2 className="map-title bold">
+        {first} <span className="block">{second}</span>
+      </h2>
+      <div className="row gap-3 wrap pad-y-3">
+        {isOwn ? null : <MapSearchField />}
+        {hint}
+      </div>
+    </div>
+  );
+}
+
+interface MapHintProps {
+  readonly scene: MapScene;
+  readonly words: string;
+  /** Whether the user placed the query marker, and can therefore remove it. */
+  readonly hasCross: boolean;
+}
+
+/** The text beside the search field: what the cross on the map stands for, and a button that removes it. */
+export function MapHint({ scene, words, hasCross }: MapHintProps) {
+  const { store } = scene.services;
+  const clear = () => {
+    scene.store.setState({ dropped: undefined });
+    store.getState().ask(EMPTY_QUERY);
+    store.setState({ storeSearch: undefined });
+  };
+  return (
+    <p className="map-hint large" id={MAP_HINT_ID}>
+      {/* The dotted line to the cross begins at the end of this element. */}
+      <span className="row gap-1">
+        {words}
+        {hasCross ? <IconButton name="Clear the query" Icon={X} onClick={clear} /> : null}
+      </span>
+    </p>
+  );
+}
+
+/** The explanation above the map of a cluster, with the search field. */
+export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
+  const question = useView((state) => state.question);
+  const dropped = useStore(scene.store, (state) => state.dropped);
+  const isOwn = useView(hasOwnData);
+  useStore(scene.store, (state) => state.version);
+  const { model } = scene;
+  const { itemId, problem } = question;
+  const own = itemId === undefined ? undefined : model.positions.get(itemId);
+  const isPlace = activeDroppedMarker({ question, dropped }) !== undefined;
+  const calm = isOwn ? "Select a point to see its neighbours." : "Your query is placed on the map too.";
+  const item = own === undefined ? "this item" : model.nameAt(own);
+  const words = isPlace
+    ? "The point you picked and its five nearest items."
+    : (problem ?? (itemId === undefined ? calm : `The embedding of ${item}.`));
+  const isPlane = model.isLaidOut && !model.isArranged && !model.isOfColours;
+  return (
+    <MapHeader
+      title={["An embedding is a point.", isPlane ? "Distant points differ." : "Nearby points are similar."]}
+      hint={<MapHint scene={scene} words={words} hasCross={isPlace || itemId !== undefined} />}
+    />
+  );
+}
+
+/** Shows a lesson's search query. Its space is reserved from the start so that the map does not shift. */
+export function LessonMapHeader({ scene }: { readonly scene: MapScene }) {
+  const text = useView((state) => state.question.text);
+  return (
+    <div className="map-narration" data-told="" data-over="">
+      <p className="map-hint large strong" id={MAP_HINT_ID}>
+        <span>{text === "" ? "" : `“${text}”`}</span>
+      </p>
+      <SpacesNote scene={scene} />
+    </div>
+  );
+}

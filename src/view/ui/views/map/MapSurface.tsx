@@ -1,0 +1,109 @@
+/** Hosts the main map's canvas and keyboard controls, and shows a status message while there is nothing to draw. */
+
+import { useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { present } from "../../../../base/assert.ts";
+import { plural } from "../../../../base/formatText.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { InteractiveMap } from "./interactiveMap.ts";
+import type { MapRenderer } from "./mapRenderer.ts";
+import type { MapScene } from "./mapScene.ts";
+import type { MapLoadStatus } from "./mapStore.ts";
+
+const PAN_KEYS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-0.15, 0],
+  ArrowRight: [0.15, 0],
+  ArrowUp: [0, -0.15],
+  ArrowDown: [0, 0.15],
+};
+
+function handleKey(map: InteractiveMap, key: string): boolean {
+  const pan = PAN_KEYS[key];
+  if (pan !== undefined) map.panBy(...pan);
+  else if (key === "+" || key === "=") map.zoomBy(1.5);
+  else if (key === "-") map.zoomBy(1 / 1.5);
+  else if (key === "0" || key === "Home") map.home();
+  else if (key === "Enter") map.chooseMiddle();
+  else return false;
+  return true;
+}
+
+export function describeMapStatus(stage: MapLoadStatus, isEmpty: boolean): string | undefined {
+  switch (stage.kind) {
+    case "asking":
+      return "Loading items…";
+    case "laying":
+      return `Laying out ${plural(stage.items, "item")}…`;
+    case "failed":
+      return `The map cannot be drawn: ${stage.problem}`;
+    case "shown":
+      return isEmpty ? "Nothing is stored, so there is nothing to map." : undefined;
+  }
+}
+
+interface MapSurfaceProps {
+  readonly scene: MapScene;
+  readonly look: MapRenderer;
+  readonly onMap: (map: InteractiveMap | undefined) => void;
+  readonly map: InteractiveMap | undefined;
+  /** A sentence about the effect of the keys 1 to 9, for screen readers. */
+  readonly digits: string;
+}
+
+export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps) {
+  const surface = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const stage = useStore(scene.store, (state) => state.stage);
+  const zoom = useStore(scene.store, (state) => state.zoom);
+  const large = useStore(scene.store, (state) => state.large);
+  const isDown = useView(({ replicas }) => replicas.some((known) => known.replicaId === large && !known.alive));
+  useEffect(() => {
+    const made = new InteractiveMap({
+      scene,
+      look,
+      surface: present(surface.current, "the map's surface"),
+      canvas: present(canvas.current, "the map's canvas"),
+    });
+    onMap(made);
+    return () => {
+      made.destroy();
+      onMap(undefined);
+    };
+  }, [scene, look, onMap]);
+  const words =
+    isDown && large !== "all"
+      ? `${shownName(large)} is down, so it has nothing in memory.`
+      : describeMapStatus(stage, scene.model.size === 0);
+  const onKey = (event: React.KeyboardEvent) => {
+    if (map === undefined || event.ctrlKey || event.metaKey || event.altKey || !handleKey(map, event.key)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div className="map-large cover">
+      <div
+        className="map-surface cover"
+        ref={surface}
+        role="application"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: an application takes every key itself
+        tabIndex={0}
+        aria-label="Main map"
+        aria-description={`Arrow keys pan, plus and minus zoom, 0 fits the map to the view, and Enter searches from the item in the centre. ${digits} The items are listed after the map.`}
+        onKeyDown={onKey}
+      >
+        <canvas className="block wide tall" ref={canvas} />
+        <span className="map-middle" aria-hidden="true" />
+      </div>
+      {words === undefined ? null : (
+        <div className="map-state cover quiet rows gap-0 to-middle pad-y-4 pad-x-4">
+          <p role="status">{words}</p>
+          {stage.kind === "laying" ? <progress max={1} value={stage.share} aria-label="Layout progress" /> : null}
+        </div>
+      )}
+      <p className="only-read" role="status">
+        {zoom === 1 ? "" : `Zoomed in ${Math.round(zoom * 10) / 10} times`}
+      </p>
+    </div>
+  );
+}

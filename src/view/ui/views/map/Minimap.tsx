@@ -1,0 +1,108 @@
+/** One replica's minimap. Missing items are holes large enough to see from the back of a classroom. */
+
+import { type ReactNode, useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { present } from "../../../../base/assert.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import { fitExtent } from "../../../layout/mapLayout.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatCount } from "../../../store/format.ts";
+import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
+import { describeReplicaGaps } from "./itemStateText.ts";
+import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
+import type { MapModel } from "./mapModel.ts";
+import type { MapScene } from "./mapScene.ts";
+
+const ICON_RADIUS = 3;
+const MARGIN = 6;
+
+/** Repaints the minimap on every change until the returned function is called. */
+function keepPainted(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElement): () => void {
+  let map: MapCanvas;
+  let painted = "";
+  const resize = () => {
+    const { size, resolution, palette } = surface;
+    // Normal items are pale on a small map, so that missing and wrong items stand out.
+    map = new MapCanvas(
+      canvas,
+      { size, resolution, palette: { ...palette, lineStrong: palette.settled } },
+      ICON_RADIUS,
+    );
+    painted = "";
+    scene.repaint();
+  };
+  const paint = (model: MapModel) => {
+    const { width, height } = map;
+    if (!model.isLaidOut) return false;
+    // When the large map moves, the small one stays the same and need not be drawn again.
+    const look = model.keyOf(replica);
+    if (look === painted) return false;
+    painted = look;
+    map.paint(model.pointsOf(replica), fitExtent(model.extent, width, height, MARGIN, model.isOfColours), false);
+    return false;
+  };
+  const surface = new CanvasSurface(canvas, resize, { mostResolution: MAP_RESOLUTION });
+  resize();
+  const stop = scene.listen(paint);
+  return () => {
+    surface.destroy();
+    stop();
+  };
+}
+
+function describeMinimap(model: MapModel, replicaId: ReplicaId, alive: boolean): string {
+  if (!alive) return `Map of ${shownName(replicaId)}: down`;
+  const told = STATES_WITH_ICONS.flatMap((holding) => {
+    const found = model.countOf(replicaId, holding);
+    return found === 0 ? [] : [`${formatCount(found)} ${ITEM_STATE_LABELS[holding]}`];
+  });
+  return `Map of ${shownName(replicaId)}: ${told.length === 0 ? "nothing" : told.join(", ")}`;
+}
+
+interface MinimapProps {
+  readonly scene: MapScene;
+  readonly replicaId: ReplicaId;
+}
+
+function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: boolean; readonly isLarge: boolean } {
+  const alive = useView(({ replicas }) => replicas.some((one) => one.replicaId === replicaId && one.alive));
+  const isLarge = useStore(scene.store, ({ large }) => large === replicaId);
+  // Makes React render again for each version of the model, from which the numbers of missing items are read.
+  useStore(scene.store, (state) => state.version);
+  return { alive, isLarge };
+}
+
+export function Minimap({ scene, replicaId }: MinimapProps): ReactNode {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const { alive, isLarge } = useMinimapState({ scene, replicaId });
+  useEffect(() => keepPainted(scene, replicaId, present(canvas.current, "a small map's canvas")), [scene, replicaId]);
+  return (
+    <canvas
+      className="map-small block box"
+      ref={canvas}
+      role="img"
+      aria-label={describeMinimap(scene.model, replicaId, alive)}
+      data-alive={alive}
+      data-large={isLarge ? "" : undefined}
+    />
+  );
+}
+
+export function MinimapButton({ scene, replicaId }: MinimapProps): ReactNode {
+  const { alive, isLarge } = useMinimapState({ scene, replicaId });
+  const lacks = describeReplicaGaps(scene.model, { replicaId, alive });
+  return (
+    <button
+      type="button"
+      className="map-small-name ink"
+      aria-pressed={isLarge}
+      title="Show this replica on the main map"
+      onClick={() => scene.choose(replicaId)}
+    >
+      <span className="only-read">{shownName(replicaId)}’s map:</span>{" "}
+      <span className={lacks.includes("lost") ? "lost strong" : undefined}>{lacks}</span>
+    </button>
+  );
+}

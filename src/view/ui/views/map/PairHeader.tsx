@@ -1,0 +1,100 @@
+/** The query above the two replicas' searches, with the settings of their index. */
+
+import type { ReactNode } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import type { SearchIndexConfig } from "../../../../model/protocol/config.ts";
+import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
+import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { selectDataset } from "../../../controllers/searchQueries.ts";
+import { formatNames } from "../../../store/format.ts";
+import { compareResults } from "../../../store/searchPair.ts";
+import type { SearchQuery } from "../../../store/uiState.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { SearchField } from "../parts/search/SearchField.tsx";
+import type { MapModel } from "./mapModel.ts";
+import { askForPairedSearch, listExampleQueries } from "./usePairedSearch.ts";
+
+/** An index counts as weakened if a setting is below these values, which are far below the defaults. */
+const WEAK_BELOW = { m: 8, ef: 10 } as const;
+
+function describeIndex({ m, ef }: SearchIndexConfig): string {
+  return `${m < WEAK_BELOW.m || ef < WEAK_BELOW.ef ? "Weakened" : "HNSW"} index: m ${m}, ef ${ef}`;
+}
+
+/**
+ * Searches for the neighbours of some items, and makes the search whose answers differ most the user's query. With
+ * `reportsAgreement`, a notice says if there is no difference.
+ */
+export async function askForExample(
+  services: AppServices,
+  model: MapModel,
+  pair: ReplicaPair,
+  reportsAgreement = false,
+): Promise<void> {
+  const { session, store } = services;
+  const { searchK, config, question, ask, notify } = store.getState();
+  const k = searchK ?? config?.workload.k ?? 1;
+  const examples = listExampleQueries(model);
+  const found = await notifyOnError(services, () => askForPairedSearch(session, pair, examples, k));
+  if (found === undefined || store.getState().question !== question) return;
+  ask(found.question);
+  if (reportsAgreement && compareResults(found.comparison, pair) === "same") {
+    notify(
+      `${formatNames(pair)} return the same items for all ${plural(examples.length, "sample search", "sample searches")}.`,
+    );
+  }
+}
+
+function IndexNote(): ReactNode {
+  const index = useView(({ config }) => config?.cluster.searchIndex);
+  return index === undefined ? null : <p className="quiet">{describeIndex(index)}</p>;
+}
+
+interface LessonPairHeaderProps {
+  readonly question: SearchQuery | undefined;
+  /** True if the script has several queries, and the replicas visibly disagree about this one. */
+  readonly differsMost: boolean;
+}
+
+export function LessonPairHeader({ question, differsMost }: LessonPairHeaderProps): ReactNode {
+  return (
+    <div className="target-header row wrap apart">
+      <p>
+        <b>{question === undefined ? "" : `Search for “${question.label}”`}</b>
+        {differsMost ? <span className="target-detail quiet"> (the biggest disagreement)</span> : null}
+      </p>
+      <IndexNote />
+    </div>
+  );
+}
+
+interface PairHeaderProps {
+  readonly onExample: () => void;
+  /** Undefined if there is no path to play. */
+  readonly onReplay: (() => void) | undefined;
+}
+
+const FIELD_NAMES = { form: "Search both replicas", field: "Query for both replicas", placeholder: "Type a query" };
+
+export function PairHeader({ onExample, onReplay }: PairHeaderProps): ReactNode {
+  const { store } = useServices();
+  const isImported = useView((state) => isImportedDataset(selectDataset(state)));
+  const label = useView(({ question }) => question.label);
+  return (
+    <div className="target-header row wrap">
+      {isImported ? (
+        <p className="row spreads wrap">
+          <b>{label}</b>
+          <Button onClick={() => store.getState().focusSearch()}>Choose an item</Button>
+        </p>
+      ) : (
+        <SearchField className="spreads" showsLabel names={FIELD_NAMES} />
+      )}
+      <Button onClick={onExample}>Look for a difference</Button>
+      {onReplay === undefined ? null : <Button onClick={onReplay}>Replay</Button>}
+      <IndexNote />
+    </div>
+  );
+}

@@ -1,0 +1,155 @@
+/** One replica's half of the comparison: its name, its index, the picture of its search, and the result in words. */
+import type { ReactNode } from "react";
+import type { PathNode } from "../../../../model/protocol/indexReports.ts";
+import type { SearchRoute, Target } from "../../../layout/searchTarget.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import type { ReplicaSearch } from "../../../store/searchPair.ts";
+import { summarizeSearchFaults } from "../../../store/searchTable.ts";
+import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { listReplicaMembers } from "../parts/compactCluster/clusterMembers.ts";
+import { MemberGlyph } from "../parts/compactCluster/MemberGlyph.tsx";
+import { explainMissingPath, PathSteps, summarizePath } from "../parts/search/PathSteps.tsx";
+import { IndexIndicator } from "./IndexIndicator.tsx";
+import { formatSimilarity, TargetFigure } from "./TargetFigure.tsx";
+import { describeItemMark } from "./TargetMarks.tsx";
+import type { Playback } from "./useHops.ts";
+
+export interface Side {
+  readonly search: ReplicaSearch;
+  readonly route: SearchRoute | undefined;
+  readonly points: readonly PathNode[];
+  /** The name of the item at the entry point. Empty if the map does not know the item. */
+  readonly startName: string;
+}
+
+export function describeRecall({ replicaId, alive, recall, outOf }: ReplicaSearch): string {
+  const name = shownName(replicaId);
+  if (!alive) return explainMissingPath(name, false);
+  if (outOf === 0) return `${name} has no acknowledged items to find`;
+  if (outOf === 1) return `${name} ${recall === 1 ? "finds" : "misses"} the best match`;
+  return `${name} finds ${recall} of the ${outOf} best matches`;
+}
+
+/** True if the index has a better match than its top result, but no link from that result leads to one. */
+function isDeadEnd({ path, items }: ReplicaSearch): boolean {
+  const [top] = items;
+  return path !== undefined && items.some(({ mark, score }) => mark === "skipped" && score > (top?.score ?? score));
+}
+
+function describeRoute({ stops }: SearchRoute, target: Target): string {
+  const [start, end] = [stops[0], stops.at(-1)].map((stop) => formatSimilarity(stop?.score ?? 0, target));
+  return stops.length === 1 ? `Similarity ${end} at the start.` : `Similarity goes from ${start} to ${end}.`;
+}
+
+interface OutcomeProps extends Pick<Side, "search" | "route"> {
+  readonly target: Target;
+  readonly isStuck: boolean;
+  readonly hasTwoModels: boolean;
+}
+
+function Outcome({ search, route, target, isStuck, hasTwoModels }: OutcomeProps): ReactNode {
+  const { replicaId, alive, recall, outOf, items, faults } = search;
+  const top = items.find(({ isReturned }) => isReturned);
+  // The picture and the headline already say what the index missed.
+  const others = summarizeSearchFaults({ alive, faults: { ...faults, skipped: 0, moved: 0 } });
+  return (
+    <>
+      <p className={`target-recall bold ${recall < outOf ? "warning" : ""}`}>{describeRecall(search)}</p>
+      {alive && others !== "correct" ? <p className="target-detail">{others}</p> : null}
+      {top === undefined ? null : (
+        <p>
+          Top result: <b>{top.name}</b>
+        </p>
+      )}
+      {top === undefined ? null : (
+        <p className="quiet target-detail">
+          {route === undefined ? explainMissingPath(shownName(replicaId), true) : describeRoute(route, target)}
+          {isStuck ? " No link leads closer." : ""}
+          {hasTwoModels && faults.skipped > 0 ? " Items with the other model’s embeddings cannot be found." : ""}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Everything that the picture shows, for screen readers. */
+function Transcript({ search: { items, path } }: Pick<Side, "search">): ReactNode {
+  return (
+    <div className="only-read">
+      <ul aria-label="Results and missed matches">
+        {items.map((item) => (
+          <li key={item.id}>
+            {item.name}: {describeItemMark(item)}
+          </li>
+        ))}
+      </ul>
+      {path === undefined ? null : (
+        <>
+          <p>{summarizePath(path)}</p>
+          <PathSteps steps={path.steps} />
+        </>
+      )}
+    </div>
+  );
+}
+
+interface ReplicaSideProps extends Side {
+  readonly target: Target;
+  readonly playback: Playback;
+  /** Replaces the replica's role, where the user can choose another replica. */
+  readonly chooser: ReactNode;
+}
+
+export function ReplicaSide({
+  search,
+  route,
+  points,
+  startName,
+  target,
+  playback,
+  chooser,
+}: ReplicaSideProps): ReactNode {
+  const { replicaId, alive } = search;
+  const { frames } = useServices();
+  const member = useEqualView(
+    () => frames.latest && listReplicaMembers(frames.latest).find(({ id }) => id === replicaId),
+  );
+  // While two models are in use, even a perfect index misses matches.
+  const hasTwoModels = useView(({ embedding }) => embedding !== undefined && embedding.left > 0);
+  const isStuck = isDeadEnd(search) && !hasTwoModels;
+  const isOver = playback.hops === Number.POSITIVE_INFINITY;
+  const name = shownName(replicaId);
+  const start = route?.stops[0];
+  return (
+    <section className="target-side" aria-label={`Search on ${name}`}>
+      <div className="target-head">
+        <div className="row">
+          {member === undefined ? null : <MemberGlyph member={member} />}
+          {chooser ?? <span className="strong">{member?.role}</span>}
+        </div>
+        <IndexIndicator replicaId={replicaId} />
+      </div>
+      <TargetFigure
+        label={`${name}’s items around the query. The more similar an item is, the closer it is to the centre.`}
+        target={target}
+        points={points}
+        route={route}
+        items={search.items}
+        playback={playback}
+        isDeadEnd={isStuck}
+      />
+      <div className="target-text">
+        {isOver || !alive ? (
+          <Outcome search={search} route={route} target={target} isStuck={isStuck} hasTwoModels={hasTwoModels} />
+        ) : null}
+        {isOver ? <Transcript search={search} /> : null}
+        {isOver || start === undefined ? null : (
+          <p className="quiet">
+            {name}’s search starts at {startName === "" ? "an item" : <b className="ink">{startName}</b>}, with
+            similarity {formatSimilarity(start.score, target)}.
+          </p>
+        )}
+      </div>
+    </section>
+  );
+}

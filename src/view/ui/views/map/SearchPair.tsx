@@ -1,0 +1,167 @@
+/** One search on two replicas, side by side. Each picture has the query in its centre. */
+import "./searchPair.css";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { formatCount } from "../../../../base/formatText.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import { createTarget, findRoute, type Target } from "../../../layout/searchTarget.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { countVisibleSearches, listScriptedSearches } from "../../../store/lessonSearches.ts";
+import { compareResults, judgeReplicaSearch } from "../../../store/searchPair.ts";
+import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
+import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
+import { describeMapStatus } from "./MapSurface.tsx";
+import type { MapModel } from "./mapModel.ts";
+import type { MapScene } from "./mapScene.ts";
+import { askForExample, LessonPairHeader, PairHeader } from "./PairHeader.tsx";
+import { describeRecall, ReplicaSide, type Side } from "./ReplicaSide.tsx";
+import { TargetLegend } from "./TargetMarks.tsx";
+import { isStoredOn, samplePositions, scoreItems } from "./targetPoints.ts";
+import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
+import { useHops } from "./useHops.ts";
+import { type ShownSearch, usePairedSearch } from "./usePairedSearch.ts";
+
+interface Picture {
+  readonly target: Target;
+  readonly sides: readonly Side[];
+  /** The number of items that are not drawn. */
+  readonly omitted: number;
+}
+
+function buildPicture(model: MapModel, shown: ShownSearch, pair: ReplicaPair): Picture {
+  const items = scoreItems(model, shown.query);
+  const drawn = samplePositions(items);
+  const sides = pair.flatMap((id) => {
+    const search = judgeReplicaSearch(shown, id);
+    const points = drawn.flatMap((position) => (isStoredOn(model, id, position) ? (items[position] ?? []) : []));
+    const route = search?.path && findRoute(search.path);
+    const startName = model.nameAt(model.positions.get(route?.stops[0]?.id ?? "") ?? -1);
+    return search === undefined ? [] : { search, points, route, startName };
+  });
+  return { target: createTarget(items, shown.comparison.truth), sides, omitted: items.length - drawn.length };
+}
+
+/** The space that a replica's text takes beside its picture, or above and below it, in em. */
+const TEXT_SPACE = { width: 11, height: 9 } as const;
+
+/** The height of everything above and below the two replicas, in em. */
+const FRAME_HEIGHT = { inLesson: 4.5, otherwise: 9 } as const;
+
+/** Chooses the arrangement that gives the largest pictures in a view of this size. */
+function chooseArrangement({ width, height: whole, em }: BoxSize, isTold: boolean): "columns" | "wide" | "stacked" {
+  const height = whole - FRAME_HEIGHT[isTold ? "inLesson" : "otherwise"] * em;
+  const [beside, below] = [TEXT_SPACE.width * em, TEXT_SPACE.height * em];
+  const columns = width < 3 * beside ? Number.NEGATIVE_INFINITY : Math.min(width / 2, height - below);
+  const wide = Math.min(width / 2 - beside, height);
+  const stacked = Math.min(width - beside, height / 2);
+  if (columns >= Math.max(wide, stacked)) return "columns";
+  return wide >= stacked ? "wide" : "stacked";
+}
+
+/** Choosing the replica of the other side swaps the two. */
+function ReplicaChooser({ pair, id }: { readonly pair: ReplicaPair; readonly id: ReplicaId }): ReactNode {
+  const { store } = useServices();
+  const ids = useReplicaIds();
+  const [first, second] = pair;
+  const choose = (name: string): void => {
+    const chosen = ids.find((known) => shownName(known) === name) ?? id;
+    const other = chosen === first || chosen === second ? id : undefined;
+    if (chosen !== id) store.setState({ mapPair: id === first ? [chosen, other ?? second] : [other ?? first, chosen] });
+  };
+  const label = id === first ? "First replica" : "Second replica";
+  return <SelectField label={label} row value={shownName(id)} choices={ids.map(shownName)} onChoose={choose} />;
+}
+
+interface SearchPairProps {
+  readonly scene: MapScene;
+  readonly pair: ReplicaPair;
+  readonly isTold: boolean;
+}
+
+export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode {
+  const { services, model } = scene;
+  const stage = useStore(scene.store, (state) => state.stage);
+  const version = useStore(scene.store, (state) => state.version);
+  const isRevealed = useView((state) => !isTold || countVisibleSearches(state) > 0);
+  const hasSeveralQueries = useView((state) => new Set(listScriptedSearches(state).map(({ text }) => text)).size > 1);
+  const { answer: shown, problem } = usePairedSearch(pair);
+  const isLoaded = stage.kind === "shown" && model.size > 0;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the model changes in place, and `version` tells when.
+  const picture = useMemo(
+    () => (shown && isLoaded ? buildPicture(model, shown, pair) : undefined),
+    [model, version, isLoaded, shown, pair],
+  );
+  useReportViewReady(picture !== undefined || problem !== undefined);
+  useEffect(() => {
+    if (isLoaded && !isTold && services.store.getState().question.label === "")
+      void askForExample(services, model, pair);
+  }, [services, model, pair, isLoaded, isTold]);
+
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // On a small screen, the panel that opened this picture has closed.
+    if (!isTold && document.activeElement?.closest(".map, .panel") === null)
+      root.current?.focus({ preventScroll: true });
+  }, [isTold]);
+
+  const [replays, setReplays] = useState(0);
+  const sides = picture?.sides ?? [];
+  const hopCount = Math.max(0, ...sides.map(({ route }) => (route?.stops.length ?? 1) - 1));
+  const playback = useHops(isRevealed && picture ? `${replays} ${shown?.question.label}` : undefined, hopCount);
+  const [size, observe] = useBoxSize();
+  const status =
+    problem === undefined
+      ? (describeMapStatus(stage, model.size === 0) ??
+        (isTold ? "Searching…" : "Enter a query to send to both replicas."))
+      : `Could not search the replicas: ${problem}`;
+  return (
+    <div className="target-pair column unringed" ref={root} tabIndex={-1} data-told={isTold ? "" : undefined}>
+      {isTold ? (
+        <LessonPairHeader
+          question={shown?.question}
+          differsMost={
+            isRevealed &&
+            hasSeveralQueries &&
+            shown !== undefined &&
+            compareResults(shown.comparison, pair) === "different"
+          }
+        />
+      ) : (
+        <PairHeader
+          onExample={() => void askForExample(services, model, pair, true)}
+          onReplay={hopCount === 0 ? undefined : () => setReplays(replays + 1)}
+        />
+      )}
+      <div className="target-ruler cover" ref={observe} />
+      <div className="target-sides" data-arrangement={chooseArrangement(size, isTold)}>
+        {picture === undefined ? (
+          <p className="quiet whole-row at-middle to-middle" role="status">
+            {status}
+          </p>
+        ) : (
+          sides.map((side, position) => (
+            <ReplicaSide
+              key={position}
+              {...side}
+              target={picture.target}
+              playback={playback}
+              chooser={isTold ? undefined : <ReplicaChooser pair={pair} id={side.search.replicaId} />}
+            />
+          ))
+        )}
+      </div>
+      <TargetLegend searches={sides.map(({ search }) => search)} isRevealed={isRevealed} hasHops={hopCount > 0} />
+      {picture?.omitted ? (
+        <p className="note">Of the items far from the query, {formatCount(picture.omitted)} are not drawn.</p>
+      ) : null}
+      <p className="only-read" role="status">
+        {isTold || playback.hops < Number.POSITIVE_INFINITY
+          ? ""
+          : sides.map(({ search }) => describeRecall(search)).join(". ")}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,210 @@
+/** Draws one replica's search on a target: its items, its path, the links that it checked, and its results. */
+import { line, pairs } from "d3";
+import { type ReactNode, useMemo } from "react";
+import type { PathNode } from "../../../../model/protocol/indexReports.ts";
+import { type Box, boxCentredAt, centreOf, distance, type Point } from "../../../layout/geometry.ts";
+import {
+  placeLabelBeside,
+  type SearchRoute,
+  type Target,
+  toPixels,
+  traceSpiral,
+} from "../../../layout/searchTarget.ts";
+import type { MarkedItem } from "../../../store/searchPair.ts";
+import { describeItemMark, getItemShape, Mark } from "./TargetMarks.tsx";
+import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
+import type { Playback } from "./useHops.ts";
+
+/** The mean width of a bold letter, in em. */
+const CHARACTER_WIDTH = 0.55;
+
+/** A smaller target needs its space for the labels of the path. */
+const MIN_EMS_FOR_SCALE = 15;
+const FAINT_ABOVE_LINKS = 80;
+const SMALL_ABOVE_POINTS = 600;
+
+const drawCurve = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+).digits(1);
+
+export function formatSimilarity(score: number, { decimals }: Target): string {
+  return score
+    .toFixed(decimals)
+    .replace(/^-(?=0\.0+$)/, "")
+    .replace("-", "−");
+}
+
+interface HopProps {
+  readonly curve: readonly Point[];
+  readonly size: number;
+  readonly durationMs: number;
+}
+
+/** One hop of the path. Its arrowhead is in the middle, where no mark hides it. */
+function Hop({ curve, size, durationMs }: HopProps): ReactNode {
+  const middle = Math.floor(curve.length / 2);
+  const [first, before, at] = [curve[0], curve[middle - 1], curve[middle]];
+  if (first === undefined || before === undefined || at === undefined) return null;
+  const degrees = (Math.atan2(at.y - before.y, at.x - before.x) * 180) / Math.PI;
+  return (
+    <g className="target-hop" style={{ animationDuration: `${durationMs}ms` }}>
+      <path className="target-route" d={drawCurve(curve) ?? ""} pathLength={1} strokeWidth={size * 0.5} />
+      {distance(first, at) < 3 * size ? null : (
+        <path
+          className="target-arrow"
+          d="M-1-.9L1.2 0L-1 .9Z"
+          transform={`translate(${at.x} ${at.y}) rotate(${degrees}) scale(${size})`}
+        />
+      )}
+    </g>
+  );
+}
+
+interface Label {
+  readonly at: Point;
+  readonly text: string;
+}
+
+interface LabelsProps {
+  readonly labels: readonly Label[];
+  readonly taken: readonly Box[];
+  readonly size: BoxSize;
+}
+
+function Labels({ labels, taken, size: { width, height, em } }: LabelsProps): ReactNode {
+  const placed: Box[] = [];
+  return labels.map(({ at, text }) => {
+    const size = { width: text.length * CHARACTER_WIDTH * em, height: em };
+    const box = placeLabelBeside(at, size, 0.5 * em, { x: 0, y: 0, width, height }, [...taken, ...placed]);
+    placed.push(box);
+    return (
+      <text key={text} className="bold" {...centreOf(box)}>
+        {text}
+      </text>
+    );
+  });
+}
+
+interface TargetFigureProps {
+  readonly label: string;
+  readonly target: Target;
+  /** The items that the replica stores. */
+  readonly points: readonly PathNode[];
+  readonly route: SearchRoute | undefined;
+  readonly items: readonly MarkedItem[];
+  readonly playback: Playback;
+  readonly isDeadEnd: boolean;
+}
+
+export function TargetFigure({
+  label,
+  target,
+  points,
+  route,
+  items,
+  playback,
+  isDeadEnd,
+}: TargetFigureProps): ReactNode {
+  const [size, observe] = useBoxSize();
+  const { width, height, em } = size;
+  const diameter = Math.min(width, height);
+  const markSize = Math.max(3.5, Math.min(0.42 * em, diameter / 48));
+  const scale = diameter / 2 - 1.6 * markSize;
+  const centre = { x: width / 2, y: height / 2 };
+  const { locate, trace } = useMemo(() => {
+    const shift = ({ x, y }: Point): Point => ({ x: x + width / 2, y: y + height / 2 });
+    return {
+      locate: (node: PathNode): Point => shift(toPixels(target.place(node), scale)),
+      trace: (from: PathNode, to: PathNode): readonly Point[] =>
+        traceSpiral(target.place(from), target.place(to)).map((point) => shift(toPixels(point, scale))),
+    };
+  }, [target, scale, width, height]);
+  const dots = useMemo(
+    () =>
+      points
+        .map(locate)
+        .map(({ x, y }) => `M${x.toFixed(1)} ${y.toFixed(1)}h0`)
+        .join(""),
+    [points, locate],
+  );
+
+  const { hops, hopMs } = playback;
+  const isOver = hops === Number.POSITIVE_INFINITY;
+  const stops = route?.stops.slice(0, hops + 1) ?? [];
+  const curves = pairs(stops, trace);
+  const links = route?.links.filter(({ hop }) => hop < hops) ?? [];
+  const marked = isOver ? items : [];
+  const [start, end] = [stops[0], isOver && isDeadEnd ? stops.at(-1) : undefined];
+  const bestMissed = marked.find(({ mark }) => mark === "skipped");
+  const labels = [
+    ...(start ? [{ at: locate(start), text: "start" }] : []),
+    ...(end ? [{ at: locate(end), text: "dead end" }] : []),
+    ...(end && bestMissed ? [{ at: locate(bestMissed), text: "missed" }] : []),
+    ...(hops === 0 ? [{ at: centre, text: "query" }] : []),
+  ];
+  const ringLabels: Label[] = [];
+  for (const { score, radius } of diameter < MIN_EMS_FOR_SCALE * em ? [] : target.rings) {
+    const at = { x: centre.x, y: centre.y - radius * scale };
+    // On a small target, the labels of neighbouring rings would overlap.
+    const hasRoom = at.y > 0.6 * em && (ringLabels.at(-1)?.at.y ?? centre.y) - at.y > 1.2 * em;
+    if (hasRoom) ringLabels.push({ at, text: String(score).replace("-", "−") });
+  }
+  const outermost = ringLabels.pop();
+  if (outermost !== undefined) ringLabels.push({ ...outermost, text: `similarity ${outermost.text}` });
+  const taken = [
+    boxCentredAt(centre, { width: 2 * em, height: end ? 4 * em : em }),
+    ...curves.flat().map((point) => boxCentredAt(point, { width: markSize, height: markSize })),
+    ...ringLabels.map(({ at, text }) => boxCentredAt(at, { width: text.length * CHARACTER_WIDTH * em, height: em })),
+    ...[...marked, ...stops].map((node) => boxCentredAt(locate(node), { width: 3 * markSize, height: 3 * markSize })),
+  ];
+  return (
+    <div className="target-figure" ref={observe}>
+      <svg className="cover" width={width} height={height} role="img" aria-label={label} strokeWidth={markSize / 3.2}>
+        <circle className="target-disc" cx={centre.x} cy={centre.y} r={scale + markSize} />
+        {target.rings.map(({ score, radius }) => (
+          <circle key={score} className="target-ring" cx={centre.x} cy={centre.y} r={radius * scale} />
+        ))}
+        <path
+          className="target-link"
+          opacity={links.length > FAINT_ABOVE_LINKS ? 0.35 : 0.8}
+          d={links.map(({ from, to }) => drawCurve(trace(from, to))).join("")}
+        />
+        <path
+          className="target-points"
+          d={dots}
+          strokeWidth={markSize * (points.length > SMALL_ABOVE_POINTS ? 0.4 : 0.7)}
+        />
+        {ringLabels.map(({ text, at }) => (
+          <text key={text} className="target-scale" {...at}>
+            {text}
+          </text>
+        ))}
+        <Mark shape="query" {...centre} size={markSize} />
+        {curves.map((curve, hop) => (
+          <Hop key={hop} curve={curve} size={markSize} durationMs={isOver ? 0 : hopMs} />
+        ))}
+        <Labels labels={labels} taken={taken} size={size} />
+        {stops.map((stop, hop) => (
+          <Mark
+            key={hop}
+            shape={hop === 0 ? "start" : stop.isDead ? "deleted" : "stop"}
+            item={stop.id}
+            {...locate(stop)}
+            size={markSize}
+          />
+        ))}
+        {marked.map((item) => (
+          <Mark
+            key={item.id}
+            shape={getItemShape(item)}
+            item={item.id}
+            title={`${item.name}: ${describeItemMark(item)}, similarity ${formatSimilarity(item.score, target)}`}
+            {...locate(item)}
+            size={markSize}
+          />
+        ))}
+      </svg>
+    </div>
+  );
+}

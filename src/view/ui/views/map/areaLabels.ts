@@ -1,0 +1,154 @@
+/**
+ * Labels the main map's islands, the shaded areas around groups of points. Positions are cached per layout and
+ * viewport.
+ */
+import {
+  type Box,
+  centreOf,
+  centroid,
+  clampBetween,
+  distance,
+  distanceToBox,
+  overlapArea,
+  type Point,
+} from "../../../layout/geometry.ts";
+import { keepLabelVisible, type PlacedMapLabel, placeCategoryLabels } from "../../../layout/mapLabels.ts";
+import { itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";
+import type { MapModel } from "./mapModel.ts";
+import { type MapPaintContext, measureTextWidth, paintText } from "./paintQuery.ts";
+
+/** Type size as a share of the side of a square with the map's area, and its limits in CSS pixels. */
+const FONT_SIZE = { share: 1 / 42, least: 15, most: 21 } as const;
+/** Distance of a name's baseline from the top of its box, as a share of the height. */
+export const BASELINE_RATIO = 0.77;
+
+export interface AreaLabelStyle {
+  /**
+   * Returns each point's label, or an empty string. `reach` is the radius of the shading around a point, in CSS pixels.
+   */
+  readonly islandsOf: (model: MapModel, points: readonly AreaPoint[], reach: number) => readonly string[];
+  readonly sizeOf: (context: MapPaintContext, island: string) => { readonly width: number; readonly height: number };
+  /** Draws the name of an island. `left` is the left end of its baseline. */
+  readonly paint: (context: MapPaintContext, island: string, left: Point) => void;
+  /** True if every island needs its name, even where it covers points. */
+  readonly isNeeded: boolean;
+  /** Returns a cache key for labels that can change while the viewport and layout stay the same. */
+  readonly keyOf?: () => string;
+}
+
+export interface AreaPoint extends Point {
+  readonly position: number;
+}
+
+function sizeOn({ width, height, unit }: MapPaintContext): number {
+  return clampBetween(FONT_SIZE.least, (FONT_SIZE.share * Math.sqrt(width * height)) / unit, FONT_SIZE.most);
+}
+
+/** The category of an item with its first letter in lower case, because it is a label and not a sentence. */
+export function categoryLabelAt(model: MapModel, position: number): string {
+  const payload = model.payloads[position];
+  const kind = payload?.kind === "product" ? payload.category : "";
+  return kind.charAt(0).toLowerCase() + kind.slice(1);
+}
+
+export const CATEGORY_LABEL_STYLE: AreaLabelStyle = {
+  // With two embedding spaces, every category is in two places, and the spaces have titles instead.
+  islandsOf: (model, points) => points.map(({ position }) => (model.spaces ? "" : categoryLabelAt(model, position))),
+  sizeOf: (context, kind) => {
+    const size = sizeOn(context);
+    return { width: measureTextWidth(context, kind, { size }), height: size * 1.2 * context.unit };
+  },
+  paint: (context, kind, left) =>
+    paintText(context, kind, left, { size: sizeOn(context), colour: context.colours.ink }),
+  isNeeded: false,
+};
+
+interface NamedMap {
+  /** The position of the whole map in its window, without zoom. */
+  readonly home: MapTransform;
+  readonly reach: number;
+  readonly taken: readonly Box[];
+  readonly standings: Uint8Array;
+}
+
+/** A name on the whole map, with the nearest point and the middle of its island. */
+interface AnchoredName extends PlacedMapLabel {
+  readonly anchor: Point;
+  readonly island: Point;
+}
+
+export class AreaLabels {
+  readonly #style: AreaLabelStyle;
+  #home: MapTransform | undefined;
+  #key: string | undefined;
+  #names: readonly AnchoredName[] = [];
+
+  constructor(style: AreaLabelStyle) {
+    this.#style = style;
+  }
+
+  /** The names of the islands, with their boxes for the current zoom and position of the map, and its `reach`. */
+  at(
+    context: MapPaintContext,
+    model: MapModel,
+    map: NamedMap,
+    fit: MapTransform,
+    reach: number,
+  ): readonly PlacedMapLabel[] {
+    const { home } = map;
+    const key = this.#style.keyOf?.();
+    // The positions are computed again for another window, layout or theme.
+    if (this.#home !== home || this.#key !== key) {
+      this.#home = home;
+      this.#key = key;
+      this.#names = this.#placed(context, model, map);
+    }
+    const zoomed = ({ x, y }: Point) => ({
+      x: ((x - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX,
+      y: ((y - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY,
+    });
+    // Move each label with its anchor point, and outwards as the shading grows, so that it stays at its area's edge.
+    return this.#names.flatMap(({ anchor, island, ...name }) => {
+      const middle = centreOf(name);
+      const stretch = (reach - map.reach) / Math.max(1, distance(anchor, middle));
+      const { x, y } = zoomed(anchor);
+      const moved = {
+        ...name,
+        x: x + name.x - anchor.x + (middle.x - anchor.x) * stretch,
+        y: y + name.y - anchor.y + (middle.y - anchor.y) * stretch,
+      };
+      const box = keepLabelVisible(moved, zoomed(island), context);
+      return box === undefined ? [] : { ...name, ...box };
+    });
+  }
+
+  /** Draws the names that do not overlap the boxes in `covered`, or all if needed. With `isQuiet` they are fainter. */
+  paint(context: MapPaintContext, names: readonly PlacedMapLabel[], covered: readonly Box[], isQuiet: boolean): void {
+    const { paint, isNeeded } = this.#style;
+    context.canvas.globalAlpha = isQuiet && !isNeeded ? 0.66 : 1;
+    for (const { name, ...box } of names) {
+      if (!isNeeded && covered.some((other) => overlapArea(box, other) > 0)) continue;
+      paint(context, name, { x: box.x, y: box.y + box.height * BASELINE_RATIO });
+    }
+    context.canvas.globalAlpha = 1;
+  }
+
+  #placed(
+    context: MapPaintContext,
+    model: MapModel,
+    { home, reach, taken, standings }: NamedMap,
+  ): readonly AnchoredName[] {
+    const shown = Array.from({ length: model.size }, (_, position) => position)
+      .filter((position) => (standings[position] ?? 0) > 0)
+      .map((position) => ({ ...itemPixel(model.places, position, home), position }));
+    const islands = this.#style.islandsOf(model, shown, reach);
+    const points = shown.map(({ x, y }, at) => ({ x, y, kind: islands[at] ?? "" }));
+    const { width, height } = context;
+    const room = { width, height, reach, taken, isNeeded: this.#style.isNeeded };
+    return placeCategoryLabels(points, room, (island) => this.#style.sizeOf(context, island)).map((name) => {
+      const own = points.filter(({ kind }) => kind === name.name);
+      const [anchor = centreOf(name)] = own.sort((a, b) => distanceToBox(a, name) - distanceToBox(b, name));
+      return { ...name, anchor, island: centroid(own) };
+    });
+  }
+}

@@ -1,0 +1,166 @@
+/**
+ * Polls the session for items and lays them out. Built-in products have precomputed positions. Other vectors are shown
+ * in a PCA projection until a worker finds a layout that preserves neighbours better.
+ */
+
+import { errorMessage } from "../../../../base/formatText.ts";
+import { getProductPositions } from "../../../../data/projection/productPositions.ts";
+import type { Holdings, ShardedItems } from "../../../../model/protocol/replicaContents.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { reportOutdated } from "../../shared/hooks/diagramLag.ts";
+import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
+import { MapModel, type PositionLookup } from "./mapModel.ts";
+import type { ArrangementStatus, MapStore } from "./mapStore.ts";
+import type { ArrangementResult } from "./placesWorker.ts";
+import { runPca } from "./runPca.ts";
+import { runWorkerTask } from "./workerTask.ts";
+
+/** Numbers of items for which an arrangement is computed. Fewer items do not need it; more would take minutes. */
+const ARRANGEMENT_ITEM_RANGE = { fewest: 24, most: 10_000 } as const;
+
+const POLL_INTERVAL_MS = 250;
+/** Slows polling for a large sharded cluster, because 50,000 items take a long time to draw. */
+const DELAY_PER_ITEM_MS = 0.04;
+
+export class MapLoader {
+  readonly #services: AppServices;
+  readonly #store: MapStore;
+  readonly #onChange: (model: MapModel) => void;
+  readonly #stopPolling: () => void;
+  #model: MapModel;
+  #isLayingOut = false;
+  /** No items are requested until this real time in milliseconds, as long as the same run is open. */
+  #rest = { until: 0, runId: -1 };
+  readonly #end = new AbortController();
+  #arranging: AbortController | undefined;
+
+  constructor(services: AppServices, store: MapStore, onChange: (model: MapModel) => void) {
+    this.#services = services;
+    this.#store = store;
+    this.#onChange = onChange;
+    this.#model = this.#newModel();
+    this.#stopPolling = pollOnRunChange(services, {
+      interval: POLL_INTERVAL_MS,
+      ask: () => (this.#canAsk() ? this.#ask() : undefined),
+      onAnswer: (holdings) => void this.#take(holdings),
+      onProblem: (error) => this.#fail(error),
+      onOutdated: reportOutdated,
+    });
+  }
+
+  get model(): MapModel {
+    return this.#model;
+  }
+
+  close(): void {
+    this.#end.abort();
+    this.#arranging?.abort();
+    this.#stopPolling();
+  }
+
+  cancelArranging(): void {
+    this.#arranging?.abort();
+  }
+
+  get #isClosed(): boolean {
+    return this.#end.signal.aborted;
+  }
+
+  #newModel(): MapModel {
+    return new MapModel(this.#services.store.getState().config?.workload.dataset === "colours");
+  }
+
+  #canAsk(): boolean {
+    const { runId, config, failure } = this.#services.store.getState();
+    const isResting = runId === this.#rest.runId && performance.now() < this.#rest.until;
+    return !isResting && !this.#isLayingOut && config !== undefined && failure === undefined;
+  }
+
+  #ask(): Promise<Holdings | ShardedItems> {
+    const { session, store } = this.#services;
+    const state = store.getState();
+    if (this.#model.isOfColours !== (state.config?.workload.dataset === "colours")) this.#model = this.#newModel();
+    const { known } = this.#model;
+    return isShardOverview(state) ? session.ask("storeItems", known) : session.ask("holdings", known);
+  }
+
+  async #take(holdings: Holdings | ShardedItems): Promise<void> {
+    const { runId } = this.#services.store.getState();
+    if ("shards" in holdings) this.#rest = { until: performance.now() + DELAY_PER_ITEM_MS * holdings.size, runId };
+    this.#isLayingOut = true;
+    try {
+      this.#model.take(holdings);
+      await this.#layOut();
+      this.#show();
+    } catch (error) {
+      this.#fail(error);
+    } finally {
+      this.#isLayingOut = false;
+    }
+  }
+
+  #fail(error: unknown): void {
+    // The error of an aborted computation also ends here, after the map was closed.
+    if (!this.#isClosed) this.#store.setState({ stage: { kind: "failed", problem: errorMessage(error) } });
+  }
+
+  /** Computes positions for a new run. If that fails, the next answer of the session tries again. */
+  async #layOut(): Promise<void> {
+    const model = this.#model;
+    if (model.isLaidOut || model.size === 0) return;
+    this.#arranging?.abort();
+    // The result of an arrangement for the former run is no longer needed.
+    this.#arranging = undefined;
+    this.#store.setState({ arrangement: { kind: "none" } });
+    const embedding = this.#services.store.getState().config?.workload.embedding;
+    const { placeOf, kept, all } = getProductPositions(embedding === "meaning" ? "meaning" : "letters");
+    const ofShop: PositionLookup = (_, { name }) => placeOf(name);
+    if (2 * model.knownIn(ofShop) > model.size) {
+      model.arrange(ofShop, all);
+      this.#store.setState({ arrangement: { kind: "there", kept } });
+      return;
+    }
+    const tell = (share: number) => {
+      if (!this.#isClosed) this.#store.setState({ stage: { kind: "laying", share, items: model.size } });
+    };
+    tell(0);
+    const plane = await runPca(model.rows, model.dimension, tell, this.#end.signal);
+    model.layOut(plane);
+    if (model.size >= ARRANGEMENT_ITEM_RANGE.fewest && model.size <= ARRANGEMENT_ITEM_RANGE.most)
+      void this.#arrange(model);
+  }
+
+  /** Computes an arrangement in which similar items are near each other, while the map shows the first positions. */
+  async #arrange(model: MapModel): Promise<void> {
+    const control = new AbortController();
+    this.#arranging = control;
+    const ids = [...model.ids];
+    const { signal } = control;
+    const tell = (arrangement: ArrangementStatus) => {
+      if (!this.#isClosed && this.#arranging === control) this.#store.setState({ arrangement });
+    };
+    tell({ kind: "working", share: 0 });
+    try {
+      const onProgress = (share: number) => tell({ kind: "working", share });
+      const worker = new Worker(new URL("./placesWorker.ts", import.meta.url), { type: "module", name: "places" });
+      const order = { rows: model.rows.slice(), dimension: model.dimension };
+      const { places, kept } = await runWorkerTask<ArrangementResult>(worker, order, onProgress, signal);
+      const at = new Map(ids.map((id, position) => [id, position]));
+      model.arrange((id) => {
+        const position = at.get(id);
+        return position === undefined ? undefined : [places[2 * position] ?? 0, places[2 * position + 1] ?? 0];
+      }, places);
+      tell({ kind: "there", kept });
+      if (this.#model === model) this.#show();
+    } catch (error) {
+      tell(signal.aborted ? { kind: "cancelled" } : { kind: "failed", problem: errorMessage(error) });
+    }
+  }
+
+  #show(): void {
+    if (this.#isClosed) return;
+    this.#store.setState({ stage: { kind: "shown" }, version: this.#model.version });
+    this.#onChange(this.#model);
+  }
+}

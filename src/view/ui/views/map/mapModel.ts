@@ -1,0 +1,378 @@
+/** The map's items, with their coordinates and their state on every replica. Mutated in place. */
+
+import type { Quadtree } from "d3";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import { colourOfEmbedding } from "../../../../data/colours.ts";
+import { toFirstModelVector } from "../../../../data/firstModelVector.ts";
+import type { ItemPayload } from "../../../../model/protocol/item.ts";
+import {
+  type Holdings,
+  type HoldingsCursor,
+  INITIAL_HOLDINGS_CURSOR,
+  REPLICA_ITEM_STATES,
+  type ReplicaItemState,
+  type ShardedItems,
+} from "../../../../model/protocol/replicaContents.ts";
+import { type EmbeddingSpaces, extentOfSpaces, separateSpaces, toOtherSpace } from "../../../layout/embeddingSpaces.ts";
+import type { Point } from "../../../layout/geometry.ts";
+import { buildQuadtree, type Extent, extentOf, worstItemStates } from "../../../layout/mapLayout.ts";
+import { geometricMedian, nearestRows } from "../../../layout/mapNeighbours.ts";
+import { applyRotation, type MapRotation, NO_ROTATION } from "../../../layout/mapOrientation.ts";
+import { type PcaPlane, projectOntoPlane } from "../../../layout/pca.ts";
+import type { Palette } from "../../drawing/figures/palette.ts";
+import { areSame, countByModel, markLostItems, shardedItemStates, tallyOf } from "./itemStates.ts";
+
+export interface MapPoints {
+  readonly places: Float64Array;
+  readonly standings: Uint8Array;
+  readonly size: number;
+  /** A cache key that changes with the positions or states. */
+  readonly key: string;
+  /** Overrides the fill of colour items and re-embedded items. Others are coloured by state. */
+  readonly fillOf?: (position: number) => string | undefined;
+  /** Draws the items in their normal state, and the coloured areas below them, in place of the usual grey points. */
+  readonly paintHeld?: (layer: BasePointLayer) => void;
+}
+
+/** The items in their normal state, with their positions on a canvas in CSS pixels. */
+export interface BasePointLayer {
+  readonly context: CanvasRenderingContext2D;
+  readonly colours: Palette;
+  readonly items: readonly (Point & { readonly position: number })[];
+  /** Radii in CSS pixels: `reach` of the coloured area around an item, `radius` of the item's point. */
+  readonly reach: number;
+  readonly radius: number;
+}
+
+/** Returns the position of an item in an arrangement; undefined for an item that is newer than the arrangement. */
+export type PositionLookup = (id: string, payload: ItemPayload) => readonly [number, number] | undefined;
+
+/** The colour of a product with an embedding of the second model, in both themes. Its point is also larger. */
+export const REEMBEDDED_COLOUR = "#2f7bee";
+
+/** Number of similar items between which an item is placed if the arrangement has no position for it. */
+const NEIGHBOURS = 5;
+
+/** The data that a map shows: one replica's items, or for "all" the worst state of each item on any replica. */
+export type MapReplicaFilter = "all" | ReplicaId;
+
+/** Limit of colourfulness below which a colour counts as grey. Greys are in a column to the left of all hues. */
+const GREY_CHROMA = 0.03;
+const GREYS_AT = -0.06;
+
+/** The position of a colour on the map: its hue from 0 to 1 to the right, and its lightness downwards. */
+function hueAndLightness(values: Float32Array): readonly [number, number] {
+  const { lightness, a, b } = colourOfEmbedding(values);
+  const hue = (Math.atan2(b, a) / (2 * Math.PI) + 1) % 1;
+  return [a * a + b * b < GREY_CHROMA * GREY_CHROMA ? GREYS_AT : hue, 1 - lightness];
+}
+
+function ensureCapacity<T extends Float32Array | Float64Array>(
+  array: T,
+  length: number,
+  make: (length: number) => T,
+): T {
+  if (array.length >= length) return array;
+  const larger = make(Math.ceil(length * 1.25));
+  larger.set(array);
+  return larger;
+}
+
+export class MapModel {
+  /** Incremented on every visible change. */
+  version = 0;
+  known: HoldingsCursor = INITIAL_HOLDINGS_CURSOR;
+  size = 0;
+  dimension = 0;
+  readonly ids: string[] = [];
+  readonly payloads: ItemPayload[] = [];
+  readonly positions = new Map<string, number>();
+  /** Indices of the items re-embedded with the second model. */
+  readonly reembedded = new Set<number>();
+  /** The numbers of existing items with embeddings of the first model, and of the second. */
+  itemsByModel: readonly [number, number] = [0, 0];
+  /** Defined while items of both models exist, except for colours and shards. The map then draws them apart. */
+  spaces: EmbeddingSpaces | undefined;
+  #areSpacesStacked = false;
+  /** The positions of all items in map units, with two numbers for each. */
+  places = new Float64Array(0);
+  extent: Extent = { left: 0, top: 0, right: 1, bottom: 1 };
+  /** True for a dataset of colours. Its map shows hue and lightness. */
+  readonly isOfColours: boolean;
+  holdings: Holdings | undefined;
+  /** Each item's shard, by item index. Only defined for a sharded cluster. */
+  shards: Uint8Array | undefined;
+  #tallies = new Map<ReplicaId, Uint32Array>();
+  /** For each replica, a counter for changes in the states of its items. */
+  readonly #revisions = new Map<ReplicaId, number>();
+  /** A counter of changes of positions. */
+  layouts = 0;
+  #rows = new Float32Array(0);
+  plane: PcaPlane | undefined;
+  #spots: PositionLookup | undefined;
+  /** Indices of the items that the arrangement positions. Other items are placed between them. */
+  readonly #hasSpot = new Set<number>();
+  /** The positions of all items before the map was rotated. */
+  #laid = new Float64Array(0);
+  turn = NO_ROTATION;
+  #frame: Float64Array | undefined;
+  #arrangements = 0;
+  #worst: Uint8Array | undefined;
+  #tree: Quadtree<number> | undefined;
+
+  constructor(isOfColours: boolean) {
+    this.isOfColours = isOfColours;
+  }
+
+  get isArranged(): boolean {
+    return this.#spots !== undefined;
+  }
+
+  get isLaidOut(): boolean {
+    return this.isOfColours || this.plane !== undefined || this.#spots !== undefined;
+  }
+
+  get #hasTwoSpaces(): boolean {
+    return !this.isOfColours && !this.itemsByModel.includes(0);
+  }
+
+  get rows(): Float32Array {
+    return this.#rows.subarray(0, this.size * this.dimension);
+  }
+
+  /** The embedding of one item. It shares memory with the model, and must be copied before it is stored. */
+  rowOf(position: number): Float32Array {
+    return this.#rows.subarray(position * this.dimension, (position + 1) * this.dimension);
+  }
+
+  /** A query for an item's neighbours. */
+  queryFor(position: number): Float32Array {
+    const values = this.rowOf(position).slice();
+    return this.reembedded.has(position) ? toFirstModelVector(values) : values;
+  }
+
+  nameAt(position: number): string {
+    return this.payloads[position]?.name ?? "";
+  }
+
+  take(holdings: Holdings | ShardedItems): void {
+    const { news, size } = holdings;
+    if (holdings.known.epoch !== this.known.epoch) this.#forget();
+    const [before, sizeBefore] = [this.holdings, this.size];
+    this.known = holdings.known;
+    this.size = size;
+    if (news.ids.length > 0) {
+      this.dimension = news.dimension;
+      this.#rows = ensureCapacity(this.#rows, size * news.dimension, (length) => new Float32Array(length));
+      this.places = ensureCapacity(this.places, 2 * size, (length) => new Float64Array(length));
+      this.#laid = ensureCapacity(this.#laid, 2 * size, (length) => new Float64Array(length));
+    }
+    for (const [at, id] of news.ids.entries()) {
+      const position = news.positions[at];
+      const payload = news.payloads[at];
+      if (position === undefined || payload === undefined) continue;
+      this.ids[position] = id;
+      this.payloads[position] = payload;
+      this.positions.set(id, position);
+      if (news.areReembedded[at] === true) this.reembedded.add(position);
+      else this.reembedded.delete(position);
+      this.#rows.set(
+        news.embeddings.subarray(at * news.dimension, (at + 1) * news.dimension),
+        position * news.dimension,
+      );
+      if (this.isLaidOut) this.#place(position);
+    }
+    this.itemsByModel = "shards" in holdings ? [0, 0] : countByModel(holdings.truth, this.reembedded);
+    const hasMoved = news.ids.length > 0 || this.#hasTwoSpaces !== (this.spaces !== undefined);
+    if (hasMoved && this.isLaidOut) this.#updateBounds();
+    let isNew = hasMoved || sizeBefore !== size;
+    if ("shards" in holdings) {
+      const standings = shardedItemStates(holdings.truth);
+      isNew ||= this.#worst === undefined || !areSame(this.#worst, standings);
+      this.#worst = standings;
+      this.shards = holdings.shards;
+      if (isNew) this.version += 1;
+      return;
+    }
+    this.holdings = holdings;
+    for (const { replicaId, alive, standings } of holdings.replicas) {
+      markLostItems(standings, holdings.truth);
+      const known = before?.replicas.find((other) => other.replicaId === replicaId);
+      if (known?.alive === alive && areSame(known.standings, standings)) continue;
+      isNew = true;
+      this.#revisions.set(replicaId, (this.#revisions.get(replicaId) ?? 0) + 1);
+      this.#tallies.set(replicaId, tallyOf(standings));
+    }
+    if (!isNew) return;
+    this.#worst = undefined;
+    this.version += 1;
+  }
+
+  /** A cache key that changes with the points and with the run. */
+  keyOf(shown: MapReplicaFilter): string {
+    if (this.shards !== undefined) return `store ${this.known.epoch} ${this.layouts} ${this.version}`;
+    const revisions = shown === "all" ? [...this.#revisions.values()] : [this.#revisions.get(shown)];
+    return `${shown} ${this.known.epoch} ${this.layouts} ${revisions.join(" ")}`;
+  }
+
+  pointsOf(shown: MapReplicaFilter): MapPoints {
+    const { places, size, payloads } = this;
+    const fillOf = (position: number) => {
+      const payload = payloads[position];
+      if (payload?.kind === "colour") return payload.hex;
+      return this.reembedded.has(position) ? REEMBEDDED_COLOUR : undefined;
+    };
+    const points = { places, standings: this.standingsOf(shown), size, key: this.keyOf(shown) };
+    return this.isOfColours || this.reembedded.size > 0 ? { ...points, fillOf } : points;
+  }
+
+  countOf(replicaId: ReplicaId, holding: ReplicaItemState): number {
+    return this.#tallies.get(replicaId)?.[REPLICA_ITEM_STATES.indexOf(holding)] ?? 0;
+  }
+
+  layOut(plane: PcaPlane): void {
+    this.plane = plane;
+    this.#placeAll();
+  }
+
+  /**
+   * Gives every item its position in an arrangement. An item that is newer than the arrangement gets a position between
+   * similar items. `frame` has all positions of the arrangement. They alone decide how the map fits into its window, so
+   * that it does not move with each new item.
+   */
+  arrange(spots: PositionLookup, frame: Float64Array): void {
+    this.#spots = spots;
+    this.#frame = frame;
+    this.#arrangements += 1;
+    this.#placeAll();
+  }
+
+  /** The positions that decide how the map fits into its window, before its rotation. `key` changes with them. */
+  get frame(): { readonly places: Float64Array; readonly count: number; readonly key: string } {
+    const prefix = `${this.known.epoch} ${this.spaces !== undefined}`;
+    return this.#frame === undefined
+      ? { places: this.#laid, count: this.size, key: `${prefix} ${this.layouts}` }
+      : { places: this.#frame, count: this.#frame.length / 2, key: `${prefix} arranged ${this.#arrangements}` };
+  }
+
+  knownIn(spots: PositionLookup): number {
+    return this.payloads.filter((payload, position) => spots(this.ids[position] ?? "", payload) !== undefined).length;
+  }
+
+  /** Rotates the whole map. Distances do not change. */
+  turnTo(turn: MapRotation): void {
+    const { cosine, sine, mirror } = this.turn;
+    if (turn.cosine === cosine && turn.sine === sine && turn.mirror === mirror) return;
+    this.turn = turn;
+    for (let position = 0; position < this.size; position += 1) this.#show(position);
+    this.#updateBounds();
+    this.version += 1;
+  }
+
+  /** Puts the second model's space below the first one, or beside it. */
+  stackSpaces(isStacked: boolean): void {
+    if (isStacked === this.#areSpacesStacked) return;
+    this.#areSpacesStacked = isStacked;
+    this.#updateBounds();
+    this.version += 1;
+  }
+
+  #placeAll(): void {
+    this.#hasSpot.clear();
+    const late: number[] = [];
+    for (let position = 0; position < this.size; position += 1) if (!this.#place(position)) late.push(position);
+    // Items without a position in the arrangement come last, because they are placed between those that have one.
+    for (const position of late) this.#place(position);
+    this.#updateBounds();
+    this.version += 1;
+  }
+
+  /** The position of a vector on the map; undefined before items have positions. */
+  placeOf(values: Float32Array): readonly [number, number] | undefined {
+    const laid = values.length === this.dimension ? this.#layVector(values) : undefined;
+    return laid && applyRotation(this.turn, ...laid);
+  }
+
+  #layVector(values: Float32Array): readonly [number, number] | undefined {
+    if (this.isOfColours) return hueAndLightness(values);
+    if (this.#spots === undefined) return this.plane && projectOntoPlane(this.plane, values);
+    const near = nearestRows(this.rows, values, NEIGHBOURS, (row) => this.#hasSpot.has(row));
+    const { x, y } = geometricMedian(
+      near.map((row) => ({ x: this.#laid[2 * row] ?? 0, y: this.#laid[2 * row + 1] ?? 0 })),
+    );
+    return [x, y];
+  }
+
+  /** The state of every item in the displayed data, as one byte for each. */
+  standingsOf(shown: MapReplicaFilter): Uint8Array {
+    const replicas = this.holdings?.replicas ?? [];
+    if (shown !== "all")
+      return replicas.find(({ replicaId }) => replicaId === shown)?.standings ?? new Uint8Array(this.size);
+    this.#worst ??= worstItemStates(
+      replicas.filter(({ alive }) => alive).map(({ standings }) => standings),
+      this.size,
+    );
+    return this.#worst;
+  }
+
+  standingAt(shown: MapReplicaFilter, position: number): ReplicaItemState {
+    return REPLICA_ITEM_STATES[this.standingsOf(shown)[position] ?? 0] ?? "absent";
+  }
+
+  get tree(): Quadtree<number> {
+    if (this.#tree === undefined) {
+      const positions = Array.from({ length: this.size }, (_, position) => position);
+      this.#tree = buildQuadtree(this.places, positions);
+    }
+    return this.#tree;
+  }
+
+  /** False if the item is placed between similar ones, for lack of a position in the arrangement. */
+  #place(position: number): boolean {
+    const payload = this.payloads[position];
+    const spot = payload && this.#spots?.(this.ids[position] ?? "", payload);
+    if (spot === undefined) this.#hasSpot.delete(position);
+    else this.#hasSpot.add(position);
+    this.#laid.set(spot ?? this.#layVector(this.rowOf(position)) ?? [0, 0], 2 * position);
+    this.#show(position);
+    return this.#spots === undefined || spot !== undefined;
+  }
+
+  #show(position: number): void {
+    const [x, y] = applyRotation(this.turn, this.#laid[2 * position] ?? 0, this.#laid[2 * position + 1] ?? 0);
+    const place = this.spaces && this.reembedded.has(position) ? toOtherSpace(this.spaces, { x, y }) : { x, y };
+    this.places[2 * position] = place.x;
+    this.places[2 * position + 1] = place.y;
+  }
+
+  /** Updates everything that depends on the positions. */
+  #updateBounds(): void {
+    this.layouts += 1;
+    const { places, count } = this.frame;
+    const turned = new Float64Array(2 * count);
+    for (let at = 0; at < count; at += 1)
+      turned.set(applyRotation(this.turn, places[2 * at] ?? 0, places[2 * at + 1] ?? 0), 2 * at);
+    const extent = extentOf(turned, count);
+    const spaces = this.#hasTwoSpaces ? separateSpaces(extent, this.#areSpacesStacked) : undefined;
+    this.spaces = spaces;
+    this.extent = spaces === undefined ? extent : extentOfSpaces(spaces);
+    for (const position of this.reembedded) this.#show(position);
+    this.#tree = undefined;
+  }
+
+  #forget(): void {
+    this.shards = undefined;
+    this.#worst = undefined;
+    this.ids.length = 0;
+    this.payloads.length = 0;
+    this.positions.clear();
+    this.reembedded.clear();
+    this.spaces = undefined;
+    this.size = 0;
+    this.plane = undefined;
+    this.#spots = undefined;
+    this.#frame = undefined;
+    this.#hasSpot.clear();
+    this.#tree = undefined;
+  }
+}

@@ -1,0 +1,42 @@
+/** Animates the map's query marker between positions, so that the eye can follow it. */
+import { interpolatePoint, type Point } from "../../../layout/geometry.ts";
+
+const DURATION_MS = 320;
+
+export class MarkerAnimation {
+  #from: Point | undefined;
+  #to: Point | undefined;
+  #began = 0;
+  #layout = -1;
+  /** The position in map units at which the cross was last drawn; undefined when there was no cross. */
+  at: Point | undefined;
+
+  get isMoving(): boolean {
+    return this.at !== undefined && this.at !== this.#to;
+  }
+
+  /**
+   * Returns the marker's current position on its way to `to`. Skips the animation if `jumps` is set or `layout`
+   * changed.
+   */
+  towards(to: Point | undefined, jumps: boolean, layout: number): Point | undefined {
+    const now = performance.now();
+    const isSame = to !== undefined && this.#to !== undefined && to.x === this.#to.x && to.y === this.#to.y;
+    if (!isSame) {
+      this.#from = this.at;
+      this.#to = to;
+      this.#began = now;
+    }
+    const share = (now - this.#began) / DURATION_MS;
+    const isThere = share >= 1 || jumps || this.#layout !== layout;
+    this.#layout = layout;
+    const [from, end] = [this.#from, this.#to];
+    if (from === undefined || end === undefined || isThere) {
+      this.#from = undefined;
+      this.at = end;
+      return end;
+    }
+    this.at = interpolatePoint(from, end, 1 - (1 - share) ** 3);
+    return this.at;
+  }
+}

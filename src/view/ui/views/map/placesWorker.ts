@@ -1,0 +1,14 @@
+/** A worker that arranges the items of a map, so that similar items are near each other. */
+import { measureNeighbourPreservation, projectTo2d } from "../../../../data/projection/umap.ts";
+import { serveWorkerTask } from "./workerTask.ts";
+
+/** Two coordinates for each vector, and the share of nearest neighbours that are still neighbours on the map. */
+export interface ArrangementResult {
+  readonly places: Float64Array;
+  readonly kept: number;
+}
+
+serveWorkerTask(function* ({ rows, dimension }): Generator<number, ArrangementResult> {
+  const places = yield* projectTo2d(rows, dimension);
+  return { places, kept: measureNeighbourPreservation(rows, dimension, places) };
+});

@@ -1,0 +1,126 @@
+/**
+ * Derives how the map shows the current search: a cross for the query, and its nearest neighbours in the full vector
+ * space. If the user has dragged the cross, the neighbours are instead the nearest items on the 2D map.
+ */
+
+import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
+import { toOtherSpace } from "../../../layout/embeddingSpaces.ts";
+import type { Point } from "../../../layout/geometry.ts";
+import { findNearestOnMap } from "../../../layout/mapLayout.ts";
+import { placeNearestToFirst } from "../../../layout/mapNeighbours.ts";
+import type { SearchQuery } from "../../../store/uiState.ts";
+import { describeItemState } from "./itemStateText.ts";
+import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
+import type { DroppedMarker } from "./mapStore.ts";
+
+/** Number of nearest items that the map highlights. */
+export const HIGHLIGHT_COUNT = 5;
+
+/** Id of the hint next to the search field, where the line to the query marker starts. */
+export const MAP_HINT_ID = "map-hint";
+
+export interface HighlightedItem {
+  readonly position: number;
+  readonly name: string;
+  /** Describes the item's problem on the displayed replicas. Empty if there is none. */
+  readonly note: string;
+  readonly tone: "ink" | "amberText";
+  /** True if the map marks the item without printing its name. */
+  readonly isUnlabelled?: boolean;
+}
+
+/** The cross of a search and its nearest items. Positions are in map units. */
+export interface QueryOverlay {
+  readonly cross: Point;
+  readonly lit: readonly HighlightedItem[];
+  /** True if the search is a text. A dotted line then connects the text with the cross. */
+  readonly isOfWords: boolean;
+}
+
+export interface MapQuery {
+  readonly question: SearchQuery;
+  readonly comparison: SearchComparison | undefined;
+  readonly dropped: DroppedMarker | undefined;
+}
+
+/** Where the user dragged the query marker. Undefined once another search has replaced it. */
+export function activeDroppedMarker({ question, dropped }: Omit<MapQuery, "comparison">): DroppedMarker | undefined {
+  return dropped?.vector === undefined || dropped.vector === question.vector ? dropped : undefined;
+}
+
+/** The position of an item on the map, in map units. */
+export function itemCoordinates({ places }: MapModel, position: number): Point {
+  return { x: places[2 * position] ?? 0, y: places[2 * position + 1] ?? 0 };
+}
+
+/**
+ * Positions in the dataset of the `count` items nearest to a point on the map, at most `reach` map units away. Items
+ * that the displayed replicas (`shown`) neither have nor should have are omitted.
+ */
+export function nearestShownItems(
+  model: MapModel,
+  shown: MapReplicaFilter,
+  { x, y }: Point,
+  count: number,
+  reach?: number,
+): readonly number[] {
+  const standings = model.standingsOf(shown);
+  // More items are requested, because those that no replica has or should have are removed afterwards.
+  const found = findNearestOnMap(model.tree, model.places, [x, y], count + 20, reach);
+  return found.filter((position) => (standings[position] ?? 0) > 0).slice(0, count);
+}
+
+/** True when the approximate index of the displayed replica did not find an item that the replica has. */
+function isMissedByIndex(comparison: SearchComparison, shown: MapReplicaFilter, id: string): boolean {
+  const answer = comparison.answers.find(({ replicaId }) => replicaId === shown);
+  return answer?.alive === true && answer.neighbours.every((neighbour) => neighbour.id !== id);
+}
+
+/** Returns undefined if there is no search to show. */
+export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, asked: MapQuery): QueryOverlay | undefined {
+  if (!model.isLaidOut || model.size === 0) return undefined;
+  const { question, comparison } = asked;
+  const dropped = activeDroppedMarker(asked);
+  // The correct results are embedded by the same model as the query.
+  const isNewQuery = comparison?.truth[0]?.item.embedding.model === 2;
+  const isInOtherSpace = (position: number): boolean =>
+    dropped === undefined && model.reembedded.has(position) !== isNewQuery;
+  const placeInQuerySpace = (position: number): Point => {
+    const place = itemCoordinates(model, position);
+    return model.spaces && isInOtherSpace(position) ? toOtherSpace(model.spaces, place) : place;
+  };
+  const litAt = (position: number): HighlightedItem => {
+    const note = describeItemState(model, shown, position);
+    const id = model.ids[position] ?? "";
+    const passedOver = dropped === undefined && comparison !== undefined && isMissedByIndex(comparison, shown, id);
+    const otherModel = isInOtherSpace(position)
+      ? isNewQuery
+        ? "still has its old embedding"
+        : "already has its new embedding"
+      : "";
+    const told = note || otherModel || (passedOver ? "was missed by its search" : "");
+    return { position, name: model.nameAt(position), note: told, tone: told === "" ? "ink" : "amberText" };
+  };
+  if (dropped !== undefined) {
+    return {
+      cross: dropped,
+      lit: nearestShownItems(model, shown, dropped, HIGHLIGHT_COUNT).map(litAt),
+      isOfWords: false,
+    };
+  }
+  if (question.vector === undefined || comparison === undefined) return undefined;
+  const near = comparison.truth.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.positions.get(id) ?? []);
+  const own = question.itemId === undefined ? undefined : model.positions.get(question.itemId);
+  const exact = model.isOfColours ? model.placeOf(question.vector) : undefined;
+  if (exact === undefined && own === undefined && near.length === 0) return undefined;
+  const cross =
+    own !== undefined
+      ? placeInQuerySpace(own)
+      : exact !== undefined
+        ? { x: exact[0], y: exact[1] }
+        : placeNearestToFirst(near.map(placeInQuerySpace));
+  // Names would reach across the frames, as if their items were in the other space too.
+  const isSplit = model.spaces !== undefined && near.some(isInOtherSpace);
+  const lit = near.map((position) => ({ ...litAt(position), isUnlabelled: isSplit && !isInOtherSpace(position) }));
+  return { cross, lit, isOfWords: question.text !== "" };
+}

@@ -1,0 +1,49 @@
+/** Searches that start on the map: from an item, or from a point between items. */
+import type { Point } from "../../../layout/geometry.ts";
+import { formatList } from "../../../store/format.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
+import type { SearchQuery } from "../../../store/uiState.ts";
+import type { MapModel } from "./mapModel.ts";
+import type { MapScene } from "./mapScene.ts";
+
+/** What the user picked: an item, or a point between items. */
+export type MapSelection =
+  | { readonly kind: "item"; readonly position: number }
+  | { readonly kind: "place"; readonly around: readonly number[]; readonly at: Point };
+
+function buildQuery(model: MapModel, chosen: MapSelection): SearchQuery {
+  const asked = { text: "", problem: undefined };
+  if (chosen.kind === "item") {
+    const { position } = chosen;
+    const label = `similar to ${model.nameAt(position)}`;
+    return { ...asked, label, itemId: model.ids[position], vector: model.queryFor(position) };
+  }
+  const middle = new Float32Array(model.dimension);
+  for (const position of chosen.around) {
+    for (const [at, value] of model.queryFor(position).entries()) middle[at] = (middle[at] ?? 0) + value;
+  }
+  return {
+    ...asked,
+    label: `between ${formatList(chosen.around.map((position) => model.nameAt(position)))}`,
+    itemId: undefined,
+    vector: middle,
+  };
+}
+
+/** Starts a search from the map, which shows its answer. An open search panel shows the details. */
+export function searchFromMap({ model, store: chosenIn, services }: MapScene, chosen: MapSelection): void {
+  const { store } = services;
+  const state = store.getState();
+  if (isShardOverview(state) && selectLessonProgress(state) !== undefined) {
+    // A search would be a command of the run, and the run belongs to the lesson.
+    chosenIn.setState({ dropped: undefined });
+    state.notify("During a lesson, only the lesson’s clients can search.");
+    return;
+  }
+  const question = buildQuery(model, chosen);
+  const dropped = chosen.kind === "place" ? { ...chosen.at, vector: question.vector } : undefined;
+  chosenIn.setState({ dropped });
+  store.getState().ask(question);
+  store.setState({ panel: "search" });
+}

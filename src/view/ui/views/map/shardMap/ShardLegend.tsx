@@ -1,0 +1,47 @@
+/**
+ * The shard map's legend in a lesson: each shard's colour, its product categories and whether the search queries it.
+ */
+import { useStore } from "zustand";
+import { shardName } from "../../../../../model/protocol/shards.ts";
+import { describeShardProbe, type ShardMapSearch } from "../../../../narration/shardMapText.ts";
+import type { MapScene } from "../mapScene.ts";
+import { SHARD_TEXT_COLOUR, shardColour } from "./shardColours.ts";
+import { describeShardCategories } from "./shardMapRenderer.ts";
+
+/** With more shards than this, the legend shows only their letters. */
+const MAX_DETAILED_SHARDS = 8;
+
+interface ShardLegendProps {
+  readonly scene: MapScene;
+  readonly search: ShardMapSearch | undefined;
+  readonly shards: number;
+  /** True if a text column does not fit beside the map. */
+  readonly isTight: boolean;
+}
+
+export function ShardLegend({ scene, search, shards, isTight }: ShardLegendProps) {
+  useStore(scene.store, (state) => state.version);
+  const isShort = isTight || shards > MAX_DETAILED_SHARDS;
+  return (
+    <ul className="map-key large" aria-label="Shards on the map" data-short={isShort ? "" : undefined}>
+      {Array.from({ length: shards }, (_, shard) => {
+        const isAsked = search?.asked.includes(shard);
+        const colour = shardColour(shard);
+        const paint = isAsked === false ? {} : { background: colour, color: SHARD_TEXT_COLOUR };
+        return (
+          <li key={shardName(shard)} className={isAsked === false ? "row quiet" : "row"}>
+            <span className="map-key-letter bold fixed" style={{ borderColor: colour, ...paint }}>
+              {shardName(shard)}
+            </span>{" "}
+            <span className={isShort ? "only-read" : "one-line"}>{describeShardCategories(scene.model, shard)}</span>{" "}
+            {search === undefined ? null : (
+              <span className={isAsked && !isShort ? "bold fixed" : "only-read"}>
+                {describeShardProbe(shard, search)}
+              </span>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,125 @@
+/**
+ * The embedding map of a sharded cluster, built on `..`. When items are sharded by similarity, each shard
+ * is a region, and the map shows which regions the last search queried.
+ */
+
+import { useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { analyzeShardedSearch, probesOnlyRelevantShards } from "../../../../narration/shardMapText.ts";
+import { hasOpenQuestion, isSceneOnMap, selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { CRAMPED_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
+import { ClockedSection } from "../../../shared/controls/ClockedSection.tsx";
+import { CloseViewButton } from "../../../shared/controls/CloseViewButton.tsx";
+import { useDigitKeys } from "../../../shared/controls/useDigitKeys.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
+import { NprobeControl } from "../../cluster/shards/NprobeControl.tsx";
+import { selectUserSearch, useDisplayedSearch } from "../../cluster/shards/useDisplayedSearch.ts";
+import { useSearchOnQueryChange } from "../../cluster/shards/useSearchOnQueryChange.ts";
+import { useThrottledSearchResult } from "../../cluster/shards/useThrottledSearchResult.ts";
+import { CompactCluster } from "../../parts/compactCluster/CompactCluster.tsx";
+import type { InteractiveMap } from "../interactiveMap.ts";
+import { MapSurface } from "../MapSurface.tsx";
+import { MapToolbar } from "../MapToolbar.tsx";
+import type { MapScene } from "../mapScene.ts";
+import { NearestNames } from "../NearestNames.tsx";
+import { useMapScene } from "../useMapScene.ts";
+import { ShardLegend } from "./ShardLegend.tsx";
+import { ShardMapFooter } from "./ShardMapFooter.tsx";
+import { ShardMapHeader } from "./ShardMapHeader.tsx";
+import { ShardMapList } from "./ShardMapList.tsx";
+import { ShardMapRenderer } from "./shardMapRenderer.ts";
+import { useColumnOverflow } from "./useColumnOverflow.ts";
+import "../map.css";
+import "./shardMap.css";
+
+/** Enables searching from the map, and setting nprobe with keys 1 to 9. Both change the run, so lessons omit this. */
+function MapCommands() {
+  const services = useServices();
+  useSearchOnQueryChange("map");
+  useDigitKeys((digit) => {
+    const { by, count } = services.store.getState().sharded?.config ?? { by: "hash", count: 0 };
+    if (by === "hash" || digit > count) return false;
+    void dispatchCommand(services, { kind: "setNprobe", nprobe: digit === count ? undefined : digit });
+    return true;
+  });
+  return null;
+}
+
+/** The query text if this answer belongs to a search in the lesson's script. Otherwise empty. */
+function scriptedQueryText({ lesson }: ViewState, { client, askedAt }: MergedAnswer): string {
+  const texts = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+    command.kind === "search" && command.client === client && at === askedAt ? (command.text ?? []) : [],
+  );
+  return texts[0] ?? "";
+}
+
+function ShardMapContent({ scene }: { readonly scene: MapScene }) {
+  const [map, setMap] = useState<InteractiveMap>();
+  const look = useMemo(() => new ShardMapRenderer(scene), [scene]);
+  const showsList = useStore(scene.store, (state) => state.showsList);
+  useStore(scene.store, (state) => state.version);
+  const config = useView(({ sharded }) => sharded?.config);
+  const isOwn = useView((state) => selectUserSearch(state) !== undefined);
+  const isTold = useView((state) => selectLessonProgress(state) !== undefined);
+  const isScene = useView((state) => isTold && isSceneOnMap(state));
+  // The search would give away the answer to a question of a lesson.
+  const isHidden = useView(hasOpenQuestion);
+  const answer = useDisplayedSearch();
+  useThrottledSearchResult();
+  const nprobe = config?.nprobe;
+  const search = useMemo(
+    () => (answer === undefined || isHidden ? undefined : analyzeShardedSearch(answer, nprobe)),
+    [answer, isHidden, nprobe],
+  );
+  const isNear = config?.by === "nearness";
+  const toldWords = useView((state) => (isTold && search !== undefined ? scriptedQueryText(state, search.answer) : ""));
+  const hasKey = isScene && isNear;
+  const isFar = hasKey && search !== undefined && !probesOnlyRelevantShards(search);
+  const shown = useMemo(() => ({ search, isOwn, isNear, hasKey, isFar }), [search, isOwn, isNear, hasKey, isFar]);
+  useEffect(() => look.show(shown), [look, shown]);
+  // Zoom in on a scripted search to show the items on both sides of a shard border. Stay zoomed out if it also queries
+  // shards without any of its neighbours, since those would be out of view.
+  const { x, y } = (toldWords === "" || isFar ? undefined : look.middleOf(scene.model, shown)) ?? {};
+  useEffect(() => map?.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
+  const body = useRef<HTMLDivElement>(null);
+  // A lesson's text is beside the map, whereas a presentation's is below it.
+  const isNarrow = useMediaQuery(
+    useView(({ presents }) => (presents ? `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}` : CRAMPED_VIEWPORT)),
+  );
+  const isTight = useColumnOverflow(body) || isNarrow;
+  const digits = isNear && !isTold ? "Keys 1 to 9 set how many shards a search queries." : "";
+  return (
+    <ClockedSection className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
+      <div className="compact-bar">
+        <CompactCluster />
+        {isScene ? null : <CloseViewButton />}
+      </div>
+      <div className="map-body" ref={body} data-scene={isScene ? (isTight ? "tight" : "wide") : undefined}>
+        <ShardMapHeader scene={scene} search={search} isNear={isNear} isTold={isTold} toldWords={toldWords} />
+        <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
+        <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={isScene} />
+        {isScene ? null : <MapToolbar scene={scene} map={map} />}
+        {isTold ? null : (
+          <>
+            <MapCommands />
+            <div className="map-probe box pad-x-3" data-over="">
+              <NprobeControl />
+            </div>
+          </>
+        )}
+        {hasKey ? <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isTight} /> : null}
+        <ShardMapFooter scene={scene} search={search} isNear={isNear} hasKey={hasKey} />
+        <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
+      </div>
+    </ClockedSection>
+  );
+}
+
+export default function ShardMap() {
+  const scene = useMapScene();
+  return scene === undefined ? null : <ShardMapContent scene={scene} />;
+}

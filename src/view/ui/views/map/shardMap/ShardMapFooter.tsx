@@ -1,0 +1,63 @@
+/** The shard map's footer: its symbols, and notes on how to read the 2D projection. */
+import { useStore } from "zustand";
+import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replicaContents.ts";
+import type { ShardMapSearch } from "../../../../narration/shardMapText.ts";
+import { formatCount } from "../../../../store/format.ts";
+import { ItemStateIcon } from "../ItemStateIcon.tsx";
+import { ITEM_STATE_LABELS } from "../itemStateIcons.ts";
+import { ArrangementProgress } from "../MapFooter.tsx";
+import type { MapScene } from "../mapScene.ts";
+
+interface ShardMapFooterProps {
+  readonly scene: MapScene;
+  readonly search: ShardMapSearch | undefined;
+  readonly isNear: boolean;
+  /** True if the shard legend already shows which shards are queried. */
+  readonly hasKey: boolean;
+}
+
+export function ShardMapFooter({ scene, search, isNear, hasKey }: ShardMapFooterProps) {
+  useStore(scene.store, (state) => state.version);
+  const { dimension } = scene.model;
+  const hasLost = scene.model.standingsOf("all").includes(REPLICA_ITEM_STATES.indexOf("lost"));
+  const isMissed = search?.nearest.some(({ fault }) => fault === "notAsked") === true;
+  const showsAsked = search !== undefined && !hasKey;
+  const known = [
+    ["border", "shard boundary", true],
+    ["asked", "asked", showsAsked],
+    ["unasked", "not queried", showsAsked],
+    ["missed", "near, but not queried", isMissed],
+  ] as const;
+  const signs = known.filter(([, , isUsed]) => isNear && isUsed);
+  return (
+    <div className="map-foot quiet" data-over="">
+      {isNear || hasLost ? (
+        <ul className="map-regions gap-4 line wrap" aria-label="Map legend">
+          {signs.map(([sign, words]) => (
+            <li key={sign} className="row" data-sign={sign}>
+              {words}
+            </li>
+          ))}
+          {hasLost ? (
+            <li className="row">
+              <ItemStateIcon holding="lost" />
+              {ITEM_STATE_LABELS.lost}
+            </li>
+          ) : null}
+        </ul>
+      ) : null}
+      {hasKey && search !== undefined ? (
+        <p>
+          <span className="map-numbers">The map projects {formatCount(dimension)} dimensions onto two.</span> On a flat
+          map, points can look closer than they are.
+        </p>
+      ) : null}
+      <ArrangementProgress scene={scene} />
+      <p className="map-regions-note">
+        {isNear
+          ? `In all ${formatCount(dimension)} dimensions, each shard is one contiguous area.`
+          : "Each letter is a product, labelled with its shard."}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+/** The shard map's header: a summary of the last search, and a search field. */
+import { useStore } from "zustand";
+import { capitalize } from "../../../../../base/formatText.ts";
+import { formatShardMapTitle, type ShardMapSearch } from "../../../../narration/shardMapText.ts";
+import { formatClientName } from "../../../../narration/storyPhrases.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { selectUserSearch } from "../../cluster/shards/useDisplayedSearch.ts";
+import { MapHeader, MapHint } from "../MapHeader.tsx";
+import type { MapScene } from "../mapScene.ts";
+import { activeDroppedMarker } from "../queryOverlay.ts";
+
+interface ShardMapHeaderProps {
+  readonly scene: MapScene;
+  readonly search: ShardMapSearch | undefined;
+  /** True if items are sharded by similarity, false if by hash. */
+  readonly isNear: boolean;
+  /** True in a lesson, where the user cannot search. */
+  readonly isTold: boolean;
+  /** The query text of a lesson's scripted search. Otherwise empty. */
+  readonly toldWords: string;
+}
+
+/** The title before the first search. */
+function defaultTitle(isNear: boolean): readonly [string, string] {
+  return isNear
+    ? ["Each shard covers one area.", "A search queries the nearest."]
+    : ["Each shard spans the whole map.", "A search must query them all."];
+}
+
+/** Shows one search's query and result, whereas the lesson itself reports an average over many. */
+function LessonSearchSummary({ search, words }: { readonly search: ShardMapSearch; readonly words: string }) {
+  const [first, second] = formatShardMapTitle(search);
+  return (
+    <div className="map-narration map-result box large pad-x-3 pad-y-2" data-over="">
+      <p className="bold">{words === "" ? "A recent search" : `Search: “${words}”`}</p>
+      <h2>
+        {first} <span className="block">{second}</span>
+      </h2>
+    </div>
+  );
+}
+
+export function ShardMapHeader({ scene, search, isNear, isTold, toldWords }: ShardMapHeaderProps) {
+  const question = useView((state) => state.question);
+  const own = useView(selectUserSearch);
+  const dropped = useStore(scene.store, (state) => state.dropped);
+  const isPlace = activeDroppedMarker({ question, dropped }) !== undefined;
+  const shop = search === undefined ? "" : `${capitalize(formatClientName(search.answer.client))} searched. `;
+  const words = own && (isPlace ? "A point you picked on the map." : `“${own.label}”`);
+  const title = search === undefined ? defaultTitle(isNear) : formatShardMapTitle(search);
+  if (isTold && search !== undefined) return <LessonSearchSummary search={search} words={toldWords} />;
+  if (isTold) return <h2 className="only-read">{title.join(" ")}</h2>;
+  const hint = question.problem ?? words ?? `${shop}Your query is placed on the map too.`;
+  return <MapHeader title={title} hint={<MapHint scene={scene} words={hint} hasCross={own !== undefined} />} />;
+}

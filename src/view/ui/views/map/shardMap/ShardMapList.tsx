@@ -1,0 +1,99 @@
+/** A text alternative to the shard map: each shard with its search results and lost items. */
+import { plural } from "../../../../../base/formatText.ts";
+import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replicaContents.ts";
+import { shardName } from "../../../../../model/protocol/shards.ts";
+import {
+  describeNeighbourResult,
+  describeShardProbe,
+  type ShardMapSearch,
+} from "../../../../narration/shardMapText.ts";
+import { formatCount } from "../../../../store/format.ts";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+import type { MapModel } from "../mapModel.ts";
+import type { MapScene } from "../mapScene.ts";
+import { searchFromMap } from "../searchFromMap.ts";
+
+const LOST = REPLICA_ITEM_STATES.indexOf("lost");
+const MAX_LISTED_LOST_ITEMS = 20;
+
+interface ShardItems {
+  held: number;
+  readonly lost: number[];
+}
+
+function itemsOf(model: MapModel, shards: number): readonly ShardItems[] {
+  const all = Array.from({ length: shards }, (): ShardItems => ({ held: 0, lost: [] }));
+  for (const [position, standing] of model.standingsOf("all").entries()) {
+    const items = all[model.shards?.[position] ?? 0];
+    if (standing === 0 || items === undefined) continue;
+    if (standing === LOST) items.lost.push(position);
+    else items.held += 1;
+  }
+  return all;
+}
+
+interface ItemRowProps {
+  readonly scene: MapScene;
+  readonly id: string;
+  readonly state: string;
+}
+
+function ItemRow({ scene, id, state }: ItemRowProps) {
+  const { model } = scene;
+  const position = model.positions.get(id);
+  const ask = () => {
+    if (position !== undefined) searchFromMap(scene, { kind: "item", position });
+  };
+  return (
+    <li>
+      <button type="button" className="map-item row wide ink fine round target pad-x-1" onClick={ask}>
+        <span className="map-item-name one-line grow">{model.payloads[position ?? -1]?.name ?? id}</span>{" "}
+        <span className="quiet">{state}</span>
+      </button>
+    </li>
+  );
+}
+
+interface ShardMapListProps {
+  readonly scene: MapScene;
+  readonly search: ShardMapSearch | undefined;
+  readonly shards: number;
+}
+
+export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
+  const services = useServices();
+  const { model } = scene;
+  return (
+    <section className="map-list column gap-1 box pad-y-2 pad-x-3" aria-label="Shard list">
+      <ul className="scroller grow">
+        {itemsOf(model, shards).map(({ held, lost }, shard) => (
+          <li key={shardName(shard)}>
+            <button
+              type="button"
+              className="map-item row wide ink fine round target pad-x-1"
+              aria-description="Shows this shard’s replicas"
+              onClick={() => services.store.getState().showShard(shard)}
+            >
+              <b>{shardName(shard)}</b>{" "}
+              <span className="grow">
+                {plural(held, "item")}
+                {lost.length === 0 ? "" : `, ${formatCount(lost.length)} lost`}
+              </span>{" "}
+              {search === undefined ? null : <span className="quiet">{describeShardProbe(shard, search)}</span>}
+            </button>
+            <ul className="pad-x-4">
+              {search?.nearest.map((near) =>
+                near.shard === shard ? (
+                  <ItemRow key={near.id} scene={scene} id={near.id} state={describeNeighbourResult(near, search)} />
+                ) : null,
+              )}
+              {lost.slice(0, MAX_LISTED_LOST_ITEMS).map((position) => (
+                <ItemRow key={`lost ${position}`} scene={scene} id={model.ids[position] ?? ""} state="lost" />
+              ))}
+            </ul>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,66 @@
+/** Keeps one search on two replicas up to date. It uses the user's query, or a query of the open lesson. */
+import { range } from "d3";
+import { useCallback, useEffect, useMemo } from "react";
+import { present } from "../../../../base/assert.ts";
+import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { createVectorQuery } from "../../../controllers/searchQueries.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { countVisibleSearches, listScriptedSearches, searchCommandToQuery } from "../../../store/lessonSearches.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
+import type { MapModel } from "./mapModel.ts";
+
+/** Each poll searches every replica, which takes a while on large data sets. */
+const POLL_INTERVAL_MS = 400;
+const MAX_EXAMPLES = 32;
+
+export interface ShownSearch extends PairedSearch {
+  readonly question: SearchQuery;
+}
+
+/** Searches for the neighbours of items that are spread over the data set. */
+export function listExampleQueries(model: MapModel): readonly SearchQuery[] {
+  return range(0, model.size, Math.ceil(model.size / MAX_EXAMPLES)).flatMap((position) => {
+    const [id, payload] = [model.ids[position], model.payloads[position]];
+    if (id === undefined || payload === undefined) return [];
+    return createVectorQuery({ id, payload, values: model.queryFor(position) });
+  });
+}
+
+/** Resolves to undefined if there is no query to search for. */
+export async function askForPairedSearch(
+  session: ClusterSession,
+  pair: ReplicaPair,
+  offered: readonly SearchQuery[],
+  k: number,
+): Promise<ShownSearch | undefined> {
+  const queries = offered.flatMap((question) => (question.vector ? { question, vector: question.vector } : []));
+  if (queries.length === 0) return undefined;
+  const vectors = queries.map(({ vector }) => vector);
+  const search = await session.ask("pairedSearch", pair, vectors, k);
+  return { ...search, question: present(queries[search.chosen], "the chosen query").question };
+}
+
+/** In a lesson, the queries come from its script. */
+export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch | undefined> {
+  const { store } = useServices();
+  const lesson = useView((state) => (selectLessonProgress(state) === undefined ? undefined : state.lesson));
+  const question = useView((state) => (lesson === undefined ? state.question : undefined));
+  const scripted = useMemo(() => listScriptedSearches({ lesson }), [lesson]);
+  const offered = useMemo(() => (question ? [question] : scripted.map(searchCommandToQuery)), [question, scripted]);
+  const k = useView(({ searchK, config }) => scripted[0]?.k ?? searchK ?? config?.workload.k ?? 1);
+  const query = useCallback(
+    (session: ClusterSession) => askForPairedSearch(session, pair, offered, k),
+    [pair, offered, k],
+  );
+  const result = useRunQuery(query, POLL_INTERVAL_MS);
+  // The Search panel and the lesson's sandbox go on with the same query, unless that would give away an answer.
+  const isRevealed = useView((state) => countVisibleSearches(state) > 0);
+  const chosen = lesson && (isRevealed ? result.answer?.question : EMPTY_QUERY);
+  useEffect(() => {
+    if (chosen !== undefined) store.getState().ask(chosen);
+  }, [store, chosen]);
+  return result;
+}

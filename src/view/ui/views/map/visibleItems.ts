@@ -1,0 +1,20 @@
+/** Finds the items in the visible part of the map, for its list. */
+import { itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";
+import type { MapModel } from "./mapModel.ts";
+
+/** Returns the indices of the items within a viewport of the given size. */
+export function listVisibleItems(
+  model: MapModel,
+  fit: MapTransform,
+  standings: Uint8Array,
+  width: number,
+  height: number,
+): readonly number[] {
+  const inSight: number[] = [];
+  for (let position = 0; position < model.size; position += 1) {
+    if ((standings[position] ?? 0) === 0) continue;
+    const { x, y } = itemPixel(model.places, position, fit);
+    if (x >= 0 && y >= 0 && x <= width && y <= height) inSight.push(position);
+  }
+  return inSight;
+}

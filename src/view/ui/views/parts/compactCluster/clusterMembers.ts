@@ -1,0 +1,168 @@
+/** What the compact cluster shows of each replica, machine and controller. Nothing here changes with every write. */
+
+import { type Address, CONTROLLER } from "../../../../../base/ids.ts";
+import type { ControllerFrame, ControllerGroupView } from "../../../../../model/protocol/controller.ts";
+import { conditionOf } from "../../../../../model/protocol/controllerMembers.ts";
+import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
+import { getInSyncStatus } from "../../../../../model/protocol/inSyncStatus.ts";
+import { machineName, shardName } from "../../../../../model/protocol/shards.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import {
+  CONDITION_LABELS,
+  findMemberRole,
+  findMemberRoleBeside,
+  MEMBER_ROLE_LABELS,
+  type MemberRole,
+} from "../../../../store/controllerStatusText.ts";
+import { REBUILDING_LABEL } from "../../../../store/indexState.ts";
+import { filterVoters, isVotingMember } from "../../../../store/membershipView.ts";
+import { type MachineSummary, summarizeMachines } from "../../../../store/shardedSelectors.ts";
+import { findUnsettledHue } from "../../../drawing/figures/leaderlessViewModel.ts";
+import { listMachineFaults, type MachineFault } from "../../../drawing/figures/machineFaults.ts";
+import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
+import { stageHues } from "../../../drawing/figures/termHues.ts";
+
+export interface MemberFault {
+  /** A kind that the stage has no icon for is omitted. */
+  readonly kind?: MachineFault["kind"];
+  readonly words: string;
+}
+
+export interface ClusterMember {
+  readonly id: Address;
+  readonly kind: "replica" | "machine" | "controller";
+  readonly name: string;
+  readonly shape: ReturnType<typeof shapeOfRole>;
+  /** Undefined for the neutral colour. */
+  readonly hue?: number | undefined;
+  readonly role: string;
+  readonly term?: number | undefined;
+  /** Set if a member of the controller runs on this machine. */
+  readonly controllerRole?: MemberRole | undefined;
+  /** The most important first. */
+  readonly faults: readonly MemberFault[];
+}
+
+const PAUSED: MemberFault = { kind: "paused", words: "paused" };
+
+function describeRole(replica: ReplicaFrame, { replicas }: Frame): string {
+  const { alive, membership, status } = replica;
+  if (!alive) return "down";
+  if (status.role === "leader") {
+    const isSucceeded = replicas.some(
+      (other) => other.alive && other.status.role === "leader" && other.status.currentTerm > status.currentTerm,
+    );
+    return isSucceeded ? "old leader" : "leader";
+  }
+  if (membership === "removed") return "removed";
+  if (!isVotingMember(replica)) return membership === "learner" && status.role !== "peer" ? "learner" : "joining";
+  if (status.role === "peer") return "replica";
+  return status.role === "preCandidate" ? "pre-candidate" : status.role;
+}
+
+/** As on the stage, a replica has the colour of a write that others still lack, unless that would only flicker. */
+function findLeaderlessHue(
+  { peer }: ReplicaFrame,
+  { written = [], replicas, cuts, playing, config }: Frame,
+): number | undefined {
+  const voters = filterVoters(replicas);
+  const isLasting =
+    !playing || cuts.length > 0 || voters.some(({ alive, status }) => !alive || status.conditions.paused);
+  return isLasting && peer !== undefined ? findUnsettledHue(peer, written, config.cluster) : undefined;
+}
+
+function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
+  const { replicaId: id, alive, status, membership } = replica;
+  const term = status.role === "peer" ? undefined : status.currentTerm;
+  const hue = term === undefined ? findLeaderlessHue(replica, frame) : stageHues(frame)(term);
+  const { controller, config } = frame;
+  const isFollowing = controller !== undefined && status.role !== "leader" && isVotingMember(replica);
+  const inSync = isFollowing ? getInSyncStatus(id, controller.assignment, config.cluster) : undefined;
+  // The logs have the same short word for a replica that takes no entries.
+  const faults = listMachineFaults(replica).map(({ kind, words }) => ({
+    kind,
+    words: kind === "refuses" ? "stalled" : words,
+  }));
+  return {
+    id,
+    kind: "replica",
+    name: shownName(id),
+    shape: shapeOfRole(replica),
+    hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
+    role: describeRole(replica, frame),
+    controllerRole: findMemberRoleBeside(frame, id),
+    term: alive ? term : undefined,
+    faults: alive
+      ? [
+          ...faults,
+          ...(status.takeover ? [{ words: "taking over" }] : []),
+          ...(status.indexRebuild ? [{ words: REBUILDING_LABEL }] : []),
+          ...(inSync === "not in sync" ? [{ words: inSync }] : []),
+        ]
+      : [],
+  };
+}
+
+function describeMachineRole({ isUp, isLeaving, shards, leads }: MachineSummary): string {
+  if (!isUp) return "down";
+  if (isLeaving) return "leaving";
+  if (leads.length === 0) return shards.length === 0 ? "empty" : "up";
+  return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
+}
+
+function summarizeMachine(machine: MachineSummary, group: ControllerGroupView | undefined): ClusterMember {
+  const { id, isUp, isPaused, slowFactor, leads } = machine;
+  const slow: readonly MemberFault[] = slowFactor > 1 ? [{ kind: "slow", words: `slow ×${slowFactor}` }] : [];
+  const shape = leads.length > 0 ? "leader" : "follower";
+  return {
+    id,
+    kind: "machine",
+    name: machineName(id),
+    shape: isUp ? shape : "dead",
+    role: describeMachineRole(machine),
+    controllerRole: findMemberRole(group, id),
+    faults: isUp ? [...(isPaused ? [PAUSED] : []), ...slow] : [],
+  };
+}
+
+function listController(controller: ControllerFrame | undefined): readonly ClusterMember[] {
+  if (controller === undefined) return [];
+  const status = conditionOf(controller);
+  const isVacant = status === "electing" || status === "noMajority";
+  return [
+    {
+      id: CONTROLLER,
+      kind: "controller",
+      name: "controller",
+      shape: status === "down" || status === "noMajority" ? "dead" : "follower",
+      role: status === "up" || status === "down" ? status : "",
+      faults: status === "paused" ? [PAUSED] : isVacant ? [{ words: CONDITION_LABELS[status] }] : [],
+    },
+  ];
+}
+
+export function listReplicaMembers(frame: Frame): readonly ClusterMember[] {
+  const present = frame.replicas.filter(({ membership }) => membership !== "left");
+  return [...present.map((replica) => summarizeReplica(replica, frame)), ...listController(frame.controller)];
+}
+
+export function listMachineMembers(sharded: ShardedClusterFrame): readonly ClusterMember[] {
+  const controller = sharded.shards[0]?.controller;
+  return [
+    ...summarizeMachines(sharded).map((machine) => summarizeMachine(machine, controller?.group)),
+    ...listController(controller),
+  ];
+}
+
+/** For example "r1, leader, term 2, paused". */
+export function describeMember({ name, role, term, faults, controllerRole }: ClusterMember): string {
+  return [
+    name,
+    role,
+    term === undefined ? "" : `term ${term}`,
+    ...faults.map(({ words }) => words),
+    controllerRole ? MEMBER_ROLE_LABELS[controllerRole] : "",
+  ]
+    .filter((part) => part !== "")
+    .join(", ");
+}

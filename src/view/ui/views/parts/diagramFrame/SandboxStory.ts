@@ -1,0 +1,9 @@
+/** Hands a diagram's story to the panel of a lesson's sandbox, which shows it in place of the cluster's story. */
+import type { ShownStory } from "../../../../store/viewStore.ts";
+import { useCurrentStory } from "../../../shared/hooks/diagramLag.ts";
+import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
+
+export function SandboxStory({ story: { sentence, reason } }: { readonly story: ShownStory }): null {
+  usePublishStory(useCurrentStory({ sentence, reason }));
+  return null;
+}

@@ -1,0 +1,122 @@
+/** The search field shared by the side panel, the customer window and the embedding map. */
+import { Search } from "lucide-react";
+import { type FormEvent, useEffect, useRef } from "react";
+import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
+import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { FieldError } from "../../../shared/controls/Field.tsx";
+import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
+import { useSearchFocus } from "../../../shared/controls/useSearchFocus.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { useDebouncedQuery } from "./useDebouncedQuery.ts";
+
+const SearchByItem = lazyComponent(
+  "The search for imported vectors",
+  () => import("../../../files/importVectors/SearchByItem.tsx"),
+);
+
+/** Accessible names for the form and its input, and the placeholder. */
+interface FieldNames {
+  readonly form: string;
+  readonly field: string;
+  readonly placeholder: string | undefined;
+}
+
+const PRODUCT_LABELS: FieldNames = {
+  form: "Search",
+  field: "Search products",
+  placeholder: "Search by text",
+};
+const COLOUR_LABELS: FieldNames = {
+  form: "Search",
+  field: "Search for a colour",
+  placeholder: "Colour name or #hex",
+};
+
+const ERROR_ELEMENT_ID = "search-problem";
+
+interface SearchFieldProps {
+  readonly className?: string;
+  /** A counter of focus requests. The field takes focus whenever it changes. */
+  readonly wanted?: number;
+  /** Disables search-as-you-type. Set this when each search is recorded as a command. */
+  readonly needsEnter?: boolean;
+  /** Shows the label of a query that has no text, such as "similar to Larch trail shoe". */
+  readonly showsLabel?: boolean;
+  /** Id of the element that shows query errors. If omitted, they appear below the field. */
+  readonly describedBy?: string;
+  readonly names?: FieldNames;
+}
+
+function TextQueryField({
+  className = "",
+  wanted = 0,
+  needsEnter = false,
+  showsLabel,
+  describedBy,
+  names,
+}: SearchFieldProps) {
+  const isColour = useView(selectDataset) === "colours";
+  const { text: words, label, problem, isUsual } = useView((state) => state.question);
+  const [typed, type] = useDebouncedQuery(needsEnter);
+  const text = typed ?? (showsLabel === true && words === "" ? label : words);
+  const { form, field, placeholder } = names ?? (isColour ? COLOUR_LABELS : PRODUCT_LABELS);
+  const input = useRef<HTMLInputElement>(null);
+  const isExample = isUsual === true && typed === undefined;
+  // The example query may arrive after the field has focus. Select it, so that typing replaces it.
+  useEffect(() => {
+    if (isExample && input.current === document.activeElement) input.current?.select();
+  }, [isExample]);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    type({ text, isSent: true });
+  };
+  return (
+    <form
+      ref={useSearchFocus(wanted, type)}
+      className={`${className} rows one-column`}
+      aria-label={form}
+      onSubmit={submit}
+    >
+      <div className="ringed row box pad-x-3">
+        <Search className="fixed" size="1em" aria-hidden="true" />
+        <input
+          ref={input}
+          className="bare grow narrow target"
+          type="text"
+          enterKeyHint="search"
+          autoComplete="off"
+          spellCheck={false}
+          aria-label={field}
+          aria-invalid={problem !== undefined}
+          aria-describedby={describedBy ?? (problem === undefined ? undefined : ERROR_ELEMENT_ID)}
+          placeholder={placeholder}
+          value={text}
+          onFocus={({ target }) => (showsLabel === true ? target.select() : undefined)}
+          onChange={({ target }) => type({ text: target.value, isSent: false })}
+        />
+        {isColour ? (
+          <input
+            className="box"
+            type="color"
+            aria-label="Pick a colour"
+            value={/^#[0-9a-f]{6}$/i.test(text) ? text : "#ff6347"}
+            onChange={({ target }) => type({ text: target.value, isSent: true })}
+          />
+        ) : null}
+      </div>
+      {problem === undefined || describedBy !== undefined ? null : (
+        <FieldError id={ERROR_ELEMENT_ID}>{problem}</FieldError>
+      )}
+    </form>
+  );
+}
+
+/** Accepts text or a colour, or an item if the vectors were imported. */
+export function SearchField(props: SearchFieldProps) {
+  const dataset = useView(selectDataset);
+  return isImportedDataset(dataset) ? (
+    <SearchByItem data={dataset} wanted={props.wanted ?? 0} />
+  ) : (
+    <TextQueryField {...props} />
+  );
+}

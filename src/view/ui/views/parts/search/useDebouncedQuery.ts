@@ -1,0 +1,41 @@
+/** Search-as-you-type for the search field. */
+import { useEffect, useState } from "react";
+import { embedTextQuery } from "../../../../controllers/searchQueries.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+const DEBOUNCE_MS = 300;
+
+/** `isSent` is set by Enter and skips the debounce delay. */
+interface QueryDraft {
+  readonly text: string;
+  readonly isSent: boolean;
+}
+
+/**
+ * Returns the unsubmitted text and its setter. The text is submitted on Enter, or after a pause unless `needsEnter` is
+ * set.
+ */
+export function useDebouncedQuery(needsEnter: boolean) {
+  const { store } = useServices();
+  const question = useView((state) => state.question);
+  const [typed, setTyped] = useState<QueryDraft>();
+  const [seen, setSeen] = useState(question);
+  if (seen !== question) {
+    setSeen(question);
+    // A new query discards the draft. The example query does not, because it may arrive while the user is typing.
+    if (question.isUsual !== true) setTyped(undefined);
+  }
+  useEffect(() => {
+    const { config, question: asked, ask } = store.getState();
+    if (typed === undefined || config === undefined) return undefined;
+    if (!typed.isSent && (needsEnter || typed.text === asked.text)) return undefined;
+    let isNewest = true;
+    const search = () => embedTextQuery(config.workload, typed.text, (next) => (isNewest ? ask(next) : undefined));
+    const timer = setTimeout(() => void search(), typed.isSent ? 0 : DEBOUNCE_MS);
+    return () => {
+      isNewest = false;
+      clearTimeout(timer);
+    };
+  }, [store, typed, needsEnter]);
+  return [typed?.text, setTyped] as const;
+}

@@ -1,0 +1,106 @@
+/** The explanation of an event: a paragraph, and a list of its steps. Each step leads to its event. */
+
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { Micros } from "../../../../base/units.ts";
+import type { Explanation, Reason } from "../../../../model/protocol/chronicle.ts";
+import { nameAsOf } from "../../../names/shownNames.ts";
+import { formatExplanation } from "../../../narration/causalExplanation.ts";
+import { describeClaim } from "../../../narration/claimText.ts";
+import type { NarrationContext } from "../../../narration/eventText.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import type { ExplanationState } from "./spacetimeStore.ts";
+
+interface StepsProps {
+  readonly reasons: readonly Reason[];
+  readonly context: NarrationContext;
+  readonly onGo: (reason: Reason) => void;
+}
+
+/** Reasons as a list, each with its own reasons below it. */
+function Steps({ reasons, context, onGo }: StepsProps) {
+  return (
+    <ul className="pad-x-2">
+      {reasons.map((reason, position) => {
+        const { claim, event, flight, at, because, isRepeated } = reason;
+        const words = nameAsOf(at, () => describeClaim(claim, context));
+        return (
+          <li key={`${event} ${flight} ${position}`} className="small">
+            {event === undefined ? (
+              <span className="small">{words}</span>
+            ) : (
+              <button type="button" className="why-go row small wide round target" onClick={() => onGo(reason)}>
+                {at === undefined ? null : <span className="fixed faint to-right">{formatClock(at)}</span>}
+                <span>{isRepeated ? `${words} (see above)` : words}</span>
+              </button>
+            )}
+            {because.length === 0 ? null : (
+              <>
+                <span className="pad-x-4 faint fine block">because</span>
+                <Steps reasons={because} context={context} onGo={onGo} />
+              </>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function ExplanationText({
+  explanation,
+  context,
+  onGo,
+  onFurther,
+}: { readonly explanation: Explanation } & Pick<WhyAnswerProps, "context" | "onGo" | "onFurther">) {
+  const { lookedBack } = explanation;
+  return (
+    <>
+      <p>{nameAsOf(explanation.reason.at, () => formatExplanation(explanation, context))}</p>
+      {lookedBack === undefined ? null : (
+        <p className="note">
+          Traced back to {formatClock(lookedBack.to)}. Earlier causes are not shown.
+          {lookedBack.goesOn ? (
+            <>
+              {" "}
+              <LinkButton onPress={() => onFurther(lookedBack.to)}>Look further back</LinkButton>
+            </>
+          ) : (
+            " There are too many events to trace further back."
+          )}
+        </p>
+      )}
+      <details open>
+        <summary className="fine">Step by step</summary>
+        <Steps reasons={[explanation.reason]} context={context} onGo={onGo} />
+      </details>
+    </>
+  );
+}
+
+interface WhyAnswerProps extends Pick<StepsProps, "context" | "onGo"> {
+  readonly answer: ExplanationState;
+  readonly onClose: () => void;
+  /** Called to extend the search for causes to before the time where it stopped. */
+  readonly onFurther: (before: Micros) => void;
+}
+
+/** Shows why an event happened, or a loading message. */
+export function WhyAnswer({ answer, context, onGo, onClose, onFurther }: WhyAnswerProps) {
+  if (answer.kind === "none") return null;
+  return (
+    <section className="rows line-below pad-y-1" aria-label="Why" aria-live="polite">
+      <div className="row wrap apart">
+        <h3 className="medium">Why?</h3>
+        <Button kind="quiet" onClick={onClose}>
+          Close
+        </Button>
+      </div>
+      {answer.kind === "asking" ? <p className="note">Tracing causes…</p> : null}
+      {answer.kind === "unknown" ? <p className="note">No cause was found in this run.</p> : null}
+      {answer.kind === "told" ? (
+        <ExplanationText explanation={answer.explanation} context={context} onGo={onGo} onFurther={onFurther} />
+      ) : null}
+    </section>
+  );
+}

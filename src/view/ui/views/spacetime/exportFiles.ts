@@ -1,0 +1,83 @@
+/** Saves the space-time diagram as files: the visible part as SVG or PNG, and the whole run as a log for ShiViz. */
+import { formatClock } from "../../../../base/formatTime.ts";
+import { micros, toSeconds, ZERO } from "../../../../base/units.ts";
+import { SHIVIZ_PATTERN, ShivizWriter } from "../../../layout/shivizLog.ts";
+import { describeQuorumSettings } from "../../../narration/quorumSettingsText.ts";
+import { getEventContext } from "../../../store/clusterKind.ts";
+import { formatCount, formatPercent } from "../../../store/format.ts";
+import { assertCanvasReadable } from "../../drawing/figures/canvasNoise.ts";
+import { svgToPng } from "../../files/imageExport/svgToPng.ts";
+import { download } from "../../shared/controls/download.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { describeDiagramEvent } from "./eventText.ts";
+import type { DiagramPicture } from "./paintDiagram.ts";
+import { formatVisibleRange, heightWithCaption, renderDiagramSvg } from "./svgExport.ts";
+
+/** Limit of events in one request to the session. */
+const EVENTS_PER_REQUEST = 10_000;
+/** Number of events up to which ShiViz can draw a log well. */
+const SHIVIZ_WARNING_THRESHOLD = 5_000;
+
+function exportFileName({ plan }: DiagramPicture): string {
+  const [from, to] = [plan.from, plan.to].map((at) =>
+    toSeconds(micros(Math.max(0, at)))
+      .toFixed(3)
+      .replace(".", "_"),
+  );
+  return `replicascope-space-time-${from}-${to}`;
+}
+
+/** The texts below the saved diagram: the run, and its settings at the playhead. */
+function captionLines(picture: DiagramPicture, { store }: AppServices): readonly string[] {
+  const { config, virtualNow } = store.getState();
+  if (config === undefined) return [];
+  return [
+    `Replicascope, seed ${config.seed}, ${formatVisibleRange(picture)}`,
+    `${describeQuorumSettings(config.cluster)}, at ${formatClock(virtualNow)}`,
+  ];
+}
+
+/** Saves the visible part of the space-time diagram as an SVG file. */
+export function saveSvg(picture: DiagramPicture, services: AppServices): void {
+  const text = renderDiagramSvg(picture, captionLines(picture, services));
+  download(`${exportFileName(picture)}.svg`, new Blob([text], { type: "image/svg+xml" }));
+}
+
+/** Saves the visible part of the space-time diagram as a PNG file, which is drawn from the SVG. */
+export async function savePng(picture: DiagramPicture, services: AppServices): Promise<void> {
+  assertCanvasReadable();
+  const foot = captionLines(picture, services);
+  const png = await svgToPng(renderDiagramSvg(picture, foot), picture.size.width, heightWithCaption(picture, foot));
+  download(`${exportFileName(picture)}.png`, png);
+}
+
+/** Builds the whole run's log in chunks, so that its events are never all in memory at once. */
+async function logParts(
+  { session, frames }: AppServices,
+  writer: ShivizWriter,
+  onShare: (share: number) => void,
+): Promise<readonly string[]> {
+  const end = frames.latest?.travelled.end ?? ZERO;
+  const parts: string[] = [];
+  for (let from = ZERO; ; ) {
+    const part = await session.ask("chronicle", { from, to: micros(end + 1), limit: EVENTS_PER_REQUEST });
+    parts.push(writer.next(part.events, part.messages));
+    if (!part.isCut || part.to <= from) return parts;
+    from = part.to;
+    onShare(from / Math.max(1, end));
+  }
+}
+
+/** Saves the run as a log for the viewer ShiViz, and shows the expression with which ShiViz can read it. */
+export async function saveShivizLog(services: AppServices): Promise<void> {
+  const { notify } = services.store.getState();
+  const context = getEventContext(services.store.getState());
+  const writer = new ShivizWriter(
+    (event, received) => `${formatClock(event.at)} ${describeDiagramEvent(event, received, context)}`,
+  );
+  const parts = await logParts(services, writer, (share) => notify(`Exporting the log: ${formatPercent(share)} done.`));
+  download("replicascope-shiviz.log", new Blob([...parts], { type: "text/plain" }));
+  const many =
+    writer.count < SHIVIZ_WARNING_THRESHOLD ? "" : ` ShiViz may be slow with ${formatCount(writer.count)} events.`;
+  notify(`Use this regular expression to parse the log in ShiViz: ${SHIVIZ_PATTERN}${many}`);
+}
