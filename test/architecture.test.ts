@@ -393,6 +393,13 @@ describe("the source", () => {
 });
 
 describe("the tests", () => {
+  it("of view/ui lie in folders that its source has too", () => {
+    const folders = new Set(readSources(`test/${ui}`).map(({ file }) => posix.dirname(file)));
+    expect([...folders].filter((folder) => folder === "." || !existsSync(posix.join(root, "src", ui, folder)))).toEqual(
+      [],
+    );
+  });
+
   it("set no limits of time of their own", () => {
     const tests = readSources("test").filter(({ file }) => !file.startsWith("bench/"));
     const others = tests.filter(({ file }) => !limitSetters.has(posix.basename(file)));

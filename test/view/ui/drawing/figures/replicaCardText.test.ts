@@ -1,0 +1,70 @@
+// Tests the text about lost and queued writes on a replica's card.
+import { expect, it } from "vitest";
+import { seconds } from "../../../../../src/base/units.ts";
+import { detailedCardText, simpleCardText } from "../../../../../src/view/ui/drawing/figures/replicaCardText.ts";
+import {
+  buildClusterContext,
+  buildReplicaViewModel,
+} from "../../../../../src/view/ui/drawing/figures/replicaViewModel.ts";
+import { aFrame, aReplica, aStrip, calmCounters, leading, r1, r2 } from "../../../../support/frameBuilders.ts";
+
+function cardTexts(
+  parts: Parameters<typeof aReplica>[1],
+  { isTerse = false, gone = 0, lostBefore = 0, missing = 0 } = {},
+) {
+  const frame = aFrame({
+    replicas: [aReplica(r1, parts), aReplica(r2, { status: leading([r1]) })],
+    counters: { ...calmCounters, acknowledgedWritesLost: lostBefore },
+    doomedWrites: parts?.doomedCount ?? 0,
+  });
+  const [replica] = frame.replicas;
+  if (replica === undefined) throw new Error("no replica");
+  const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
+  const { lag, queueDepth } = story;
+  const { title, note } = simpleCardText(story, {
+    lag,
+    queueDepth,
+    missing,
+    gone,
+    isTerse,
+    hasGoneLine: gone > 0 && !isTerse,
+  });
+  return [...title, ...note].flatMap(({ text }) => (text === "" ? [] : [text]));
+}
+
+it("calls writes at risk only if their number matches the lost-writes counter", () => {
+  const doomed = (alive: boolean) => ({ doomedCount: 14, alive, strip: aStrip("11111", 2) });
+  expect(cardTexts(doomed(false))).toEqual(["r1 is down", "14 at risk"]);
+  expect(cardTexts(doomed(false), { lostBefore: 3 })).toEqual(["r1 is down", "14 not on r2"]);
+  // A phone fits only one of the two.
+  expect(cardTexts(doomed(false), { isTerse: true })).toEqual(["14 at risk"]);
+  expect(cardTexts(doomed(true), { lostBefore: 3 })).toEqual(["14 not on r2"]);
+});
+
+it("reports the lost writes that only this replica had", () => {
+  expect(cardTexts({}, { gone: 1 })).toEqual(["follower", "only r1 had this"]);
+  expect(cardTexts({}, { gone: 5 })).toEqual(["follower", "only r1 had these"]);
+  expect(cardTexts({}, { gone: 14 })).toEqual(["follower", "only r1 had these 14 writes"]);
+  expect(cardTexts({}, { gone: 14, isTerse: true })).toEqual(["× 14 lost"]);
+});
+
+it("counts a queue beside a follower's role", () => {
+  expect(cardTexts({ queueDepth: 3 }, { missing: 3 })).toEqual(["follower", "queue 3"]);
+  expect(cardTexts({ queueDepth: 24 }, { missing: 3 })).toEqual(["follower", "queue 24"]);
+});
+
+it("keeps the role, lag and queue on the smallest detailed card", () => {
+  const replicas = [
+    aReplica(r2, { status: leading([r1]) }),
+    aReplica(r1, {}),
+    aReplica(r1, { lag: seconds(6), queueDepth: 28 }),
+    aReplica(r1, { alive: false }),
+  ];
+  const frame = aFrame({ replicas });
+  const titles = replicas.map((replica) => {
+    const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
+    const { title } = detailedCardText(story, { ...story, isTerse: true, isFull: false, hasNote: false });
+    return title.flatMap(({ text }) => text || []);
+  });
+  expect(titles).toEqual([["leader"], ["follower"], ["6.0 s", "■ 28"], ["r1", "down"]]);
+});

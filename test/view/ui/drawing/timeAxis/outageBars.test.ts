@@ -1,0 +1,95 @@
+// Write outages on the timeline, from real runs: in each kind of cluster, after seeking, and in lessons.
+import { expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { seconds } from "../../../../../src/base/units.ts";
+import { compactRows, fullRows, LANES, shardRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { countFailedWrites } from "../../../../../src/view/store/failedRequests.ts";
+import { NO_OUTAGES } from "../../../../../src/view/store/outageHistory.ts";
+import {
+  buildOutageBars,
+  describeOutagesAt,
+  listOutageLabels,
+  selectVisibleOutages,
+} from "../../../../../src/view/ui/drawing/timeAxis/outageBars.ts";
+import { compileInputs } from "../../../../support/compileInputs.ts";
+import { r2 } from "../../../../support/frames.ts";
+import { createHeadlessPage } from "../../../../support/headlessPage.ts";
+import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
+
+const END = seconds(14);
+const crash = (replica: string) => ({ at: "2s", do: "crash", replica });
+const SYNCHRONOUS = { cluster: { leader: "r1", mode: "sync" }, actions: [crash("r2")] };
+
+async function openRun(options: object) {
+  const { session, store } = await createHeadlessPage();
+  await session.open(compileInputs({ workload: { writesPerSecond: 20 }, ...options }), END);
+  await expect.poll(() => store.getState().virtualNow).toBe(END);
+  const bars = () => buildOutageBars(store.getState().outages, store.getState().clients.length);
+  const labels = () => bars().overall.map((bar) => listOutageLabels(bar, END)[0]);
+  return { session, store, bars, labels };
+}
+
+it.each([
+  ["a healthy cluster", { cluster: { leader: "r1" } }, []],
+  ["a synchronous cluster with a dead replica", SYNCHRONOUS, ["write outage, 12 s"]],
+  [
+    "a leaderless cluster without a quorum",
+    { cluster: { mode: "leaderless" }, actions: [crash("r2"), crash("r3")] },
+    ["write outage, 12 s"],
+  ],
+  [
+    "a client on the minority side",
+    { cluster: { leader: "r1" }, actions: [{ at: "2s", do: "partition", groups: [["r3", "c3"]] }] },
+    ["write outage for c3, 12 s"],
+  ],
+])("labels the outages of %s", async (_, options, expected) => {
+  expect((await openRun(options)).labels()).toEqual(expected);
+});
+
+it("keeps later outages after seeking backwards, until the run branches", async () => {
+  const { session, store, labels } = await openRun(SYNCHRONOUS);
+  await session.seek(seconds(1));
+  await expect.poll(() => store.getState().virtualNow).toBe(seconds(1));
+  expect([labels(), countFailedWrites(store.getState())]).toEqual([["write outage, 12 s"], 0]);
+  await session.command({ kind: "isolate", replicaId: r2 });
+  await expect.poll(labels).toEqual([]);
+});
+
+it("shows which shards have an outage, and only its own in an open shard", async () => {
+  const { session, store, bars, labels } = await openRun({
+    cluster: { replicas: 2 },
+    shards: { count: 6, machines: 6, zones: 3 },
+    actions: [{ at: "2s", do: "isolate", zone: "a" }],
+  });
+  expect(labels().at(-1)).toBe("write outage in shards A, B, C and F, 12 s");
+  expect(describeOutagesAt(bars(), seconds(10), END).map((line) => line.slice(0, 7))).toEqual([
+    "Shard A",
+    "Shard B",
+    "Shard C",
+    "Shard F",
+  ]);
+  store.setState({ shard: 3 });
+  await session.showShard(3);
+  await expect.poll(() => store.getState().allShards).toBeUndefined();
+  expect(describeOutagesAt(bars(), seconds(10), END)).toEqual([]);
+});
+
+it("hides outages until a lesson's last question is answered", async () => {
+  const state = (await openRun(SYNCHRONOUS)).store.getState();
+  const lesson = lessonNamed("who-can-save");
+  const last = present(lesson.chapter, "scenes").scenes.findLastIndex(({ ask }) => ask !== undefined);
+  const { course } = await (await lessonStops(lesson)).stopAt(last, "asking");
+  expect(selectVisibleOutages({ ...state, lesson, course })).toBe(NO_OUTAGES);
+  expect(selectVisibleOutages({ ...state, lesson, course: { ...course, step: "answered" } })).toBe(state.outages);
+});
+
+it("reserves a row for outages in every layout", () => {
+  const compact = (["none", "ruler", "lag"] as const).flatMap((detail) => [
+    compactRows(detail, true),
+    shardRows(detail),
+  ]);
+  for (const { band, outages, lag, ruler, height } of [...compact, shardRows("full"), fullRows(LANES, 1.4)]) {
+    expect(outages.top).toBe(band.top + band.height);
+    expect(outages.top + outages.height).toBeLessThanOrEqual((lag ?? ruler)?.top ?? height);
+  }
+});

@@ -1,0 +1,123 @@
+// Tests closing overlays one at a time with Escape, and turning off single-key shortcuts.
+import { act, screen, waitFor } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { ZERO } from "../../../../../src/base/units.ts";
+import type { ViewState } from "../../../../../src/view/store/viewStore.ts";
+import { closeTopmostLayer } from "../../../../../src/view/ui/shared/actions/dismissibleLayers.ts";
+import { announceSimplerLayout } from "../../../../../src/view/ui/shared/browser/panelPreferences.ts";
+import { chooseFromMainMenu } from "../../../../support/menus.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+function openIn({ overlays, picture, sheetOpen, footOpen }: ViewState): readonly string[] {
+  return [
+    ...(footOpen ? ["foot"] : []),
+    ...(sheetOpen ? ["panel"] : []),
+    ...(picture === "stage" ? [] : [picture]),
+    ...overlays.map(() => "overlay"),
+  ];
+}
+
+it("closes only the last thing opened on Escape, even from a text field", async () => {
+  const { user, store } = await renderApp();
+  act(() => store.getState().showAll(false));
+  act(() => store.setState({ footOpen: true, picture: "map" }));
+  await user.keyboard("/");
+  await waitFor(() => expect(screen.getByRole("textbox", { name: /^Search/ })).toHaveFocus());
+  await user.click(screen.getByRole("button", { name: "Menu" }));
+  await waitFor(() => expect(screen.getByRole("menu")).toBeVisible());
+  expect(openIn(store.getState())).toEqual(["foot", "panel", "map", "overlay"]);
+  await user.keyboard("{Escape}");
+  await waitFor(() => expect(openIn(store.getState())).toEqual(["foot", "panel", "map"]));
+  await user.click(screen.getByRole("textbox", { name: /^Search/ }));
+  await user.keyboard("{Escape}");
+  expect(openIn(store.getState())).toEqual(["foot", "map"]);
+  await user.keyboard("{Escape}");
+  expect(openIn(store.getState())).toEqual(["foot"]);
+  await user.keyboard("{Escape}");
+  expect(openIn(store.getState())).toEqual([]);
+});
+
+it("hides the next-step button on Escape once nothing else is open, and can restore it", async () => {
+  const { user, store } = await renderApp({ shows: "plain" });
+  act(() => store.getState().notify("Something."));
+  await user.keyboard("{Escape}");
+  expect(screen.queryByText("Something.")).toBeNull();
+  expect(screen.getByRole("button", { name: /^Kill the leader K/ })).toBeVisible();
+  await user.keyboard("{Escape}");
+  expect(screen.queryByRole("button", { name: /^Kill the leader K/ })).toBeNull();
+  expect(screen.getByRole("heading", { name: "Three replicas hold the same vectors." })).toBeVisible();
+  await user.click(screen.getByRole("button", { name: "What next?" }));
+  expect(screen.getByRole("button", { name: /^Kill the leader K/ })).toBeVisible();
+});
+
+it("closes overlays before leaving a presentation", async () => {
+  const { services, store } = await renderApp({ shows: "plain" });
+  act(() => store.setState({ presents: true }));
+  // A presentation closes the panel as it begins.
+  act(() => store.setState({ sheetOpen: true }));
+  act(() => closeTopmostLayer(services));
+  expect(store.getState()).toMatchObject({ sheetOpen: false, presents: true });
+  act(() => closeTopmostLayer(services));
+  expect(store.getState().presents).toBe(false);
+});
+
+it("presents the open view, and ends the presentation with F or Escape", async () => {
+  const { user, store } = await renderApp({ shows: "plain" });
+  act(() => store.getState().showPicture("logs"));
+  for (const key of ["f", "{Escape}"]) {
+    await user.keyboard("f");
+    await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+    expect(store.getState().picture).toBe("logs");
+    await user.keyboard(key);
+    expect(store.getState()).toMatchObject({ presents: false, picture: "logs" });
+  }
+});
+
+it("toggles single-key shortcuts from the help dialog and the menu", async () => {
+  const { user, session } = await renderApp();
+  await user.keyboard("?");
+  await waitFor(() => expect(screen.getByRole("dialog", { name: "Keyboard shortcuts" })).toHaveFocus());
+  await user.click(screen.getByRole("switch", { name: "Single-key shortcuts" }));
+  await user.keyboard("{Escape}");
+  await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+  await user.keyboard("k");
+  expect(session.commands).toEqual([]);
+  await chooseFromMainMenu(user, "Help");
+  const item = await screen.findByRole("menuitemcheckbox", { name: "Single-key shortcuts" });
+  expect(item).not.toBeChecked();
+  await user.keyboard("{ArrowDown}{Enter}");
+  expect(item).toBeChecked();
+  await user.keyboard("{Escape}{Escape}");
+  await waitFor(() => expect(screen.queryByRole("menu")).toBeNull());
+  await user.keyboard("k");
+  await waitFor(() => expect(session.commands).toHaveLength(1));
+});
+
+it("restores focus when the focused panel closes", async () => {
+  const { user, store } = await renderApp();
+  act(() => store.getState().showAll(false));
+  const menu = screen.getByRole("button", { name: "Menu" });
+  act(() => menu.focus());
+  await user.keyboard("/");
+  await waitFor(() => expect(screen.getByRole("textbox", { name: /^Search/ })).toHaveFocus());
+  await user.keyboard("{Escape}");
+  expect(menu).toHaveFocus();
+});
+
+it("tells returning users once how to show the hidden controls", async () => {
+  const { user, store } = await renderApp();
+  act(() => store.getState().showAll(false));
+  localStorage.clear();
+  const run = { id: "a", kind: "auto", name: "Seed 47", savedAt: 0, seed: 47, at: ZERO, actions: 0 } as const;
+  const shelf = { list: async () => [run] };
+  await act(() => announceSimplerLayout(store, shelf));
+  const told = "Details are now hidden by default. Press I to show them.";
+  const isTold = () => screen.queryAllByText((_, element) => element?.textContent === told).length > 0;
+  expect(isTold()).toBe(true);
+  await user.click(screen.getByRole("button", { name: "I" }));
+  expect(store.getState().showsAll).toBe(true);
+  expect(isTold()).toBe(false);
+  act(() => store.setState({ saysLess: false, showsAll: false }));
+  await act(() => announceSimplerLayout(store, shelf));
+  expect(isTold()).toBe(false);
+});

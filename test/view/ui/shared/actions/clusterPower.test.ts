@@ -1,0 +1,79 @@
+// Powering the whole cluster off and on, against a real session.
+import { expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { seconds } from "../../../../../src/base/units.ts";
+import { performStoryAction } from "../../../../../src/view/controllers/storyActions.ts";
+import { type Story, selectStory } from "../../../../../src/view/narration/selectStory.ts";
+import { selectShardedStory } from "../../../../../src/view/narration/shardedStories.ts";
+import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
+import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
+import { compileInputs } from "../../../../support/compileInputs.ts";
+import { createHeadlessPage, openShard } from "../../../../support/headlessPage.ts";
+
+const [OFF, ON] = [actionById("powerOff"), actionById("powerOn")];
+const cluster = { mode: "sync", controller: {} };
+const removal = { at: "1s", do: "removeReplica", replica: "r3" };
+
+it.each([
+  ["elections", {}, 3, "three replicas"],
+  ["no leader", { cluster: { mode: "leaderless" } }, 3, "three replicas"],
+  ["a paused controller", { cluster, actions: [{ at: "1s", do: "pauseController" }] }, 4, "three replicas"],
+  ["a removed replica", { cluster: { leader: "r1" }, actions: [removal] }, 2, "two replicas"],
+  ["shards with elections", { shards: { count: 2, machines: 4 } }, 4, "four machines"],
+  ["shards, of which one is shown", { cluster, shards: { count: 3, machines: 5 } }, 6, "five machines"],
+])("stops everything at one instant and starts it again, with %s", async (_, options, machines, who) => {
+  const page = await createHeadlessPage();
+  const { session, store, frames } = page;
+  await session.open(compileInputs({ ...options, until: "60s" }), seconds(3));
+  await expect.poll(() => frames.latest?.virtualNow).toBe(seconds(3));
+  if ("shards" in options && "cluster" in options) await openShard(page, 1);
+  const listAllowed = (): boolean[] => [OFF, ON].map(({ isAllowed }) => isAllowed(store.getState()));
+  expect(listAllowed()).toEqual([true, false]);
+  await session.play();
+  await expect.poll(() => frames.latest?.playing).toBe(true);
+
+  await performAction(OFF, page);
+  await expect.poll(listAllowed).toEqual([false, true]);
+  await expect.poll(() => frames.latest?.playing).toBe(true);
+  const times = (await session.inputs()).inputs.commands.filter(({ at }) => at >= seconds(3)).map(({ at }) => at);
+  expect(times).toEqual(Array(machines).fill(times[0]));
+
+  await performAction(ON, page);
+  await expect.poll(listAllowed).toEqual([true, false]);
+
+  const getStory = (): Story => selectShardedStory(store.getState()) ?? selectStory(store.getState());
+  await performAction(OFF, page);
+  await expect.poll(listAllowed).toEqual([false, true]);
+  const { sentence, reason, step } = getStory();
+  expect([sentence, step?.label]).toEqual([`Writes have stopped: all ${who} are down.`, "Power on the cluster"]);
+  expect(reason.includes("controller")).toBe(store.getState().controller !== undefined);
+  await performStoryAction(page, present(step, "the button").action);
+  await expect.poll(listAllowed).toEqual([true, false]);
+  expect(getStory().sentence).not.toBe(sentence);
+});
+
+it("starts no branch if the run advances between the restarts", async () => {
+  const page = await createHeadlessPage();
+  const { session, store, frames } = page;
+  await session.open(compileInputs({ until: "60s" }), seconds(3));
+  await expect.poll(() => frames.latest?.virtualNow).toBe(seconds(3));
+  await performAction(OFF, page);
+  await expect.poll(() => selectStory(store.getState()).step?.label).toBe("Power on the cluster");
+  let sent = 0;
+  const command: typeof session.command = async (...args) => {
+    if (sent++ === 1) {
+      await session.seek(seconds(4));
+      await expect.poll(() => frames.latest?.virtualNow).toBe(seconds(4));
+    }
+    return await session.command(...args);
+  };
+  const slowSession = new Proxy(session, {
+    get: (own, key) => (key === "command" ? command : Reflect.get(own, key).bind(own)),
+  });
+  await performStoryAction(
+    { ...page, session: slowSession },
+    present(selectStory(store.getState()).step, "the button").action,
+  );
+  expect(sent).toBe(3);
+  expect(store.getState().branches).toEqual([]);
+});

@@ -1,0 +1,382 @@
+// The cluster form's logic: a draft gives a setup that runs, or a problem on a field.
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { millis, seconds } from "../../../../../src/base/units.ts";
+import { PRESETS } from "../../../../../src/data/databases/presets.ts";
+import { checkSetup, configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
+import { hasSameSettings } from "../../../../../src/data/scenarios/setupOfConfig.ts";
+import { FIRST_SEED, firstPageRun } from "../../../../../src/model/protocol/config.ts";
+import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
+import { MODE_DISPLAY_ORDER } from "../../../../../src/view/narration/replicationModeText.ts";
+import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
+import { type Purpose, sizeOf } from "../../../../../src/view/ui/shared/clusterForm/changeSize.ts";
+import {
+  type ClusterDraft,
+  draftOfSetup,
+  type FieldTexts,
+  withText,
+} from "../../../../../src/view/ui/shared/clusterForm/clusterDraft.ts";
+import { type ResolvedDraft, resolveDraft } from "../../../../../src/view/ui/shared/clusterForm/resolveDraft.ts";
+import { createHeadlessPage } from "../../../../support/headlessPage.ts";
+
+const REGIONS: ClusterSetup = {
+  cluster: {
+    replicas: 3,
+    controller: { region: "east", minInSync: 2 },
+    regions: [
+      { name: "east", replicas: ["r1", "r2"] },
+      { name: "west", replicas: ["r3"] },
+    ],
+  },
+  network: { regions: [{ between: ["east", "west"], roundTrip: "70ms" }] },
+};
+
+const TUNED: ClusterSetup = {
+  cluster: {
+    replicas: 5,
+    leader: "r5",
+    readPolicy: "quorum",
+    readQuorum: 4,
+    queueOrder: "readsLast",
+    searchIndex: { replicas: ["r4"] },
+  },
+  network: { latency: { exponential: { mean: "5ms" } }, links: [{ from: "r1", to: "r5", loss: 0.1 }] },
+  workload: { dataset: "colours", writesPerSecond: 7, retries: 2 },
+};
+
+const SHARDED: ClusterSetup = {
+  cluster: { preset: "opensearch", controller: { region: "east" } },
+  shards: {
+    count: 4,
+    machines: 3,
+    by: "nearness",
+    nprobe: 3,
+    maxReplicasPerMachine: 3,
+    zones: { east: ["m1", "m3"], west: ["m2"] },
+  },
+  network: { regions: [{ between: ["east", "west"], roundTrip: "4ms" }] },
+};
+
+const INITIALS: readonly ClusterSetup[] = [
+  {},
+  REGIONS,
+  TUNED,
+  SHARDED,
+  { cluster: { preset: "patroni", replicas: 4, controller: { members: ["r4", "r1", "separate"], firstMember: "r4" } } },
+  {
+    cluster: { controller: { members: ["m6", "a", "c"], firstMember: "m6" } },
+    shards: { count: 2, machines: 6, zones: 3 },
+  },
+  { shards: { count: 1, machines: 4 } },
+  { cluster: { preset: "patroni", mode: "leaderless" } },
+  { cluster: { preset: "etcd", rules: { preVote: false } } },
+  {
+    cluster: {
+      mode: "leaderless",
+      replicas: 4,
+      writeQuorum: 2,
+      readQuorum: 2,
+      leaderless: { quorumOf: "region" },
+      regions: [
+        { name: "São Paulo (1)", replicas: ["r1", "r2"] },
+        { name: "b", replicas: ["r3", "r4"] },
+      ],
+    },
+  },
+  { cluster: { preset: "pgvector", settings: { ttl: 20, synchronous_mode: "on", synchronous_mode_strict: true } } },
+  { cluster: { preset: "patroni", controller: { lease: "0s" } } },
+  { cluster: { preset: "patroni", controller: { failoverAfter: "5s", pingInterval: "1s", lease: "3.5s" } } },
+  { cluster: { preset: "mongodb", settings: { w: 3, serverSelectionTimeoutMS: 30_000 } } },
+  { cluster: { preset: "cassandra", settings: { replication: { a: 3, b: 3 }, consistency: "LOCAL_QUORUM" } } },
+  ...PRESETS.map(({ name }) => ({ cluster: { preset: name } })),
+];
+
+function edit(
+  initial: ClusterSetup,
+  typed: FieldTexts,
+  choice: Partial<ClusterDraft> = {},
+  purpose: Purpose = "stage",
+): ResolvedDraft {
+  return resolveDraft({ initial, purpose }, { ...draftOfSetup(initial), ...choice, typed });
+}
+
+describe("a draft", () => {
+  it("describes OpenSearch with three shards in two zones by a choice and two numbers", () => {
+    expect(edit({}, { shards: "3", zones: "2" }, { system: "opensearch" }).setup).toEqual({
+      cluster: { preset: "opensearch", replicas: 2 },
+      shards: { count: 3, machines: 4, zones: 2 },
+    });
+  });
+
+  it.each(PRESETS)("writes nothing but the name and the replica count for $title", ({ name, cluster }) => {
+    for (const initial of [{}, { cluster: { preset: "patroni-sync" } }, { cluster: { preset: "mongodb" } }] as const) {
+      const { setup, dropped } = edit(initial, { replicas: "5" }, { system: name });
+      expect(setup).toEqual({ cluster: { preset: name, replicas: 5 } });
+      expect(dropped).toEqual([]);
+    }
+    expect(edit({}, {}, { system: name }).texts.replicas).toBe(String(cluster.replicas));
+  });
+
+  it("writes only the timeouts that were changed, and keeps the default rates", () => {
+    const typed = { "settings.ttl": "45", restartTime: "2 min", latency: "0,5-2 ms", clientTimeout: "1,500 ms" };
+    expect(edit({ cluster: { preset: "patroni" } }, typed).setup).toEqual({
+      cluster: { preset: "patroni", replicas: 2, restartTime: "120s", settings: { ttl: 45 } },
+      network: { latency: { uniform: ["500us", "2ms"] } },
+      workload: { writesPerSecond: 5, readsPerSecond: 0, searchesPerSecond: 2, clientTimeout: "1.5s" },
+    });
+  });
+
+  it.each(INITIALS)("changes nothing if it is unchanged or retyped: %j", (initial) => {
+    expect(edit(initial, {})).toMatchObject({ setup: initial, dropped: [] });
+    expect(edit(initial, edit(initial, {}).texts).setup).toEqual(initial);
+  });
+
+  it("makes regions without latency for zones without shards", () => {
+    const regions = [
+      { name: "a", replicas: ["r1", "r2"] },
+      { name: "b", replicas: ["r3"] },
+    ];
+    expect(edit({}, { shards: "no shards", zones: "2" }).setup).toEqual({ cluster: { replicas: 3, regions } });
+  });
+
+  it("renames a zone named “controller” when the cluster gains a controller", () => {
+    const regions = [
+      { name: "controller", replicas: ["r1", "r2"] },
+      { name: "controller-1", replicas: ["r3"] },
+    ];
+    const initials: readonly ClusterSetup[] = [
+      { cluster: { regions }, network: { regions: [{ between: ["controller", "controller-1"], roundTrip: "70ms" }] } },
+      { shards: { count: 2, machines: 3, zones: { controller: ["m1", "m2"], "controller-1": ["m3"] } } },
+    ];
+    for (const initial of initials) {
+      const { problems, setup, warnings } = edit(initial, { replicas: "3" }, { system: "patroni" });
+      expect(problems).toEqual({});
+      expect(JSON.stringify(setup)).toContain('"controller-2"');
+      expect(warnings).toEqual([expect.stringContaining("becomes “controller-2”")]);
+    }
+  });
+
+  it("keeps zones and their latencies while their numbers stay", () => {
+    expect(edit(REGIONS, { failoverAfter: "2 s" })).toMatchObject({ setup: REGIONS, dropped: [] });
+    expect(edit(SHARDED, { shards: "3" })).toMatchObject({
+      setup: { shards: { zones: SHARDED.shards?.zones } },
+      dropped: [],
+    });
+    expect(edit(REGIONS, { replicas: "4" }).dropped).toEqual([]);
+    expect(edit(REGIONS, { zones: "3" }).dropped).toEqual(["the controller’s zone", "the latencies between zones"]);
+  });
+
+  it("keeps the options that the form does not show, and names those that it cannot keep", () => {
+    expect(edit(TUNED, { writeQuorum: "4" })).toMatchObject({ setup: TUNED, dropped: [] });
+    const { setup, dropped } = edit(TUNED, { shards: "2" }, { system: "opensearch" });
+    expect(setup?.workload).toEqual({ dataset: "colours", writesPerSecond: 7 });
+    expect(dropped).toEqual([
+      "the read policy",
+      "the first leader",
+      "the choice of indexed replicas",
+      "retries, load balancing and queue options",
+      "the settings of links that no longer exist",
+      "the read quorum R",
+    ]);
+  });
+
+  it.each<[FieldTexts, Partial<ClusterDraft>, string, string]>([
+    [{ shards: "3", machines: "2" }, {}, "machines", "Enter at least 3 machines, or fewer replicas."],
+    [{ shards: "3", machines: "3", zones: "4" }, {}, "zones", "Enter at most 3 zones, or at least 4 machines."],
+    [{ zones: "4" }, {}, "zones", "Enter at most 3 zones, or at least 4 replicas."],
+    [{ writeQuorum: "4" }, {}, "writeQuorum", "Enter at most 3, or add replicas."],
+    [{ shards: "13" }, {}, "shards", "The stage can show up to 12 shards."],
+    [{ shards: "2", machines: "10" }, {}, "machines", "The stage can show up to 9 machines."],
+    [{ replicas: "10" }, {}, "replicas", "The stage can show up to 9 replicas."],
+    [{ replicas: "2.5", writeQuorum: "5" }, {}, "replicas", "Enter a whole number from 1 to 9."],
+    [
+      { pingInterval: "5 s", lease: "3 s" },
+      { system: "qdrant" },
+      "lease",
+      "Enter more than 5 s, or shorten the ping interval.",
+    ],
+    [{ "settings.ttl": "soon" }, { system: "patroni" }, "settings.ttl", "This must be a whole number of seconds"],
+    [{ "settings.w": "4" }, { system: "mongodb" }, "settings.w", "the cluster has only 3 replicas"],
+    [{ "settings.heartbeat-interval": "500" }, { system: "etcd" }, "settings.heartbeat-interval", "at least 5 times"],
+    [{ failoverAfter: "50 ms" }, { failover: "controller" }, "failoverAfter", "Enter more than 100 ms"],
+    [{ heartbeatInterval: "1 s" }, {}, "heartbeatInterval", "Enter less than 150 ms"],
+    [{ clientTimeout: "5" }, {}, "clientTimeout", "Enter a time with its unit"],
+  ])("says what to change in %j", (typed, choice, field, advice) => {
+    const { setup, problems, texts } = edit({}, typed, choice);
+    expect(setup).toBeUndefined();
+    expect(problems).toEqual({ [field]: expect.stringContaining(advice) });
+    expect(texts).toMatchObject(typed);
+  });
+
+  it("may be larger for the drill than for the stage", () => {
+    expect(edit({}, { shards: "50" }, {}, "drill").setup?.shards).toEqual({ count: 50, machines: 50 });
+  });
+
+  it("respects a lock on sharding", () => {
+    const draft = { ...draftOfSetup({}), typed: { shards: "3" } };
+    expect(resolveDraft({ initial: {}, purpose: "stage", shardingLock: "Locked." }, draft).problems).toEqual({
+      shards: "Locked.",
+    });
+  });
+});
+
+describe("a database's own settings", () => {
+  const edited: ClusterSetup = { cluster: { preset: "patroni", replicas: 3, settings: { ttl: 25, loop_wait: 5 } } };
+
+  it("replace the general fields for their options", () => {
+    const { setup, texts } = edit(
+      {},
+      { replicas: "3", "settings.ttl": "25", "settings.loop_wait": "5" },
+      { system: "patroni" },
+    );
+    expect(setup).toEqual(edited);
+    for (const field of ["lease", "failoverAfter", "settings.synchronous_node_count"])
+      expect(Object.keys(texts)).not.toContain(field);
+  });
+
+  it("survive a switch between presets of one database, also from the stage", () => {
+    for (const initial of [edited, describeConfig(configOfSetup(edited))]) {
+      const { system } = withText(draftOfSetup(initial), "settings.synchronous_mode", "true");
+      const { setup = {}, dropped } = edit(initial, {}, { system });
+      expect([setup, dropped]).toEqual([{ cluster: { ...edited.cluster, preset: "patroni-sync" } }, []]);
+      expect(edit(setup, {}, { system: "patroni" }).setup).toEqual(edited);
+    }
+  });
+
+  it("leave options alone that the database would not accept, and say so", () => {
+    const cluster = { preset: "patroni", replicas: 3, controller: { failoverAfter: "22s" } } as const;
+    const { setup, warnings } = edit({ cluster }, {}, { system: "patroni-sync" });
+    expect(setup).toEqual({ cluster: { ...cluster, preset: "patroni-sync" } });
+    expect(warnings).toEqual([expect.stringContaining("It would use loop_wait=2")]);
+  });
+
+  it("keep a named level when the cluster grows", () => {
+    const { setup = {} } = edit({}, { replicas: "2", "settings.consistency_level": "ALL" }, { system: "weaviate" });
+    expect(configOfSetup(edit(setup, { replicas: "5" }).setup ?? {}).cluster.writeQuorum).toBe(5);
+  });
+
+  it("apply to a cluster that never rebuilds, which its preset cannot describe", () => {
+    const typed = { shards: "2", healAfter: "never", "settings.refresh_interval": "5s" };
+    const { cluster, shards } = configOfSetup(edit({}, typed, { system: "opensearch" }).setup ?? {});
+    expect([cluster.refreshInterval, shards?.healAfter]).toEqual([seconds(5), undefined]);
+  });
+
+  it("include whether a search needs every shard", () => {
+    const { setup = {} } = edit({}, { shards: "3" }, { system: "qdrant" });
+    expect(configOfSetup(setup).shards?.partialAnswers).toBe(false);
+    expect(configOfSetup(edit(setup, {}, { system: "opensearch" }).setup ?? {}).shards?.partialAnswers).toBe(true);
+  });
+});
+
+describe("a run's description", () => {
+  it("has no overrides for the first run", () => {
+    expect(describeConfig(firstPageRun(FIRST_SEED))).toEqual({ cluster: { replicas: 3 } });
+  });
+
+  it.each(INITIALS)("has the run's settings: %j", (initial) => {
+    const config = configOfSetup(initial);
+    expect(hasSameSettings(configOfSetup(describeConfig(config)), config)).toBe(true);
+  });
+
+  it("is valid even if a saved run's controller contradicts itself", () => {
+    const config = configOfSetup({ cluster: { controller: { pingInterval: "2s", minInSync: 5, region: "gone" } } });
+    expect(configOfSetup(describeConfig(config)).cluster.controller?.pingInterval).toBe(millis(250));
+  });
+});
+
+const count = fc.oneof(
+  { weight: 12, arbitrary: fc.integer({ min: 1, max: 4 }).map(String) },
+  fc.constantFrom("", "0", "9", "13", "51", "x", "-1"),
+);
+const time = fc.constantFrom(
+  "5 s",
+  "12 s",
+  "20 ms",
+  "100ms",
+  "1 s",
+  "40 s",
+  "1 min",
+  "200-400 ms",
+  "",
+  "0 s",
+  "7",
+  "999 h",
+);
+const drafts = fc.record({
+  system: fc.constantFrom(...PRESETS.map(({ name }) => name), ...MODE_DISPLAY_ORDER),
+  failover: fc.constantFrom("election", "controller"),
+  sizes: fc.record(
+    { shards: count, replicas: count, zones: count, machines: count, writeQuorum: count },
+    { requiredKeys: [] },
+  ),
+  times: fc.dictionary(
+    fc.constantFrom(
+      "pingInterval",
+      "failoverAfter",
+      "lease",
+      "electionTimeout",
+      "heartbeatInterval",
+      "clientTimeout",
+      "latency",
+      "healAfter",
+      "restartTime",
+      ...["ttl", "loop_wait", "w", "refresh_interval", "election-timeout", "down-after-milliseconds"].map(
+        (name) => `settings.${name}`,
+      ),
+    ),
+    time,
+    { maxKeys: 1 },
+  ),
+  placement: fc.constantFrom("", "separate", "shared", "spread", "zone:b", "listed"),
+  keepsSystem: fc.boolean(),
+  initial: fc.constantFrom(...INITIALS),
+  purpose: fc.constantFrom("stage", "drill"),
+});
+
+type Sample = typeof drafts extends fc.Arbitrary<infer Value> ? Value : never;
+
+function resolveSample({
+  initial,
+  sizes,
+  times,
+  placement,
+  keepsSystem,
+  system,
+  failover,
+  purpose,
+}: Sample): ResolvedDraft {
+  return edit(initial, { ...sizes, ...times, placement }, keepsSystem ? {} : { system, failover }, purpose);
+}
+
+describe("any draft", () => {
+  it("gives a valid setup with the numbers that the form shows, or a problem on a visible field", () => {
+    const property = fc.property(drafts, (sample) => {
+      const { setup, problems, texts } = resolveSample(sample);
+      expect(Object.keys(texts)).toEqual(expect.arrayContaining(Object.keys(problems)));
+      expect(setup === undefined).toBe(Object.keys(problems).length > 0);
+      if (setup === undefined) return;
+      expect(checkSetup(setup).ok).toBe(true);
+      expect(sizeOf(configOfSetup(setup))).toEqual({
+        shards: Number(texts.shards) || 1,
+        replicas: Number(texts.replicas),
+        zones: Number(texts.zones) || 1,
+        machines: texts.machines && Number(texts.machines),
+      });
+      expect(edit(setup, {}, {}, sample.purpose)).toMatchObject({ setup, dropped: [] });
+    });
+    fc.assert(property, { seed: 1, numRuns: 200 });
+  });
+
+  it("runs if it has no problem", async () => {
+    const { session } = await createHeadlessPage();
+    const setups = fc
+      .sample(drafts, { seed: 2, numRuns: 30 })
+      .flatMap((sample) => resolveSample({ ...sample, purpose: "stage" }).setup ?? []);
+    expect(setups.length).toBeGreaterThan(5);
+    for (const setup of setups) {
+      expect(await session.open(createRunInputs(configOfSetup(setup)), seconds(1))).toBe(true);
+      expect((await session.inputs()).at).toBe(seconds(1));
+    }
+  });
+});

@@ -1,0 +1,33 @@
+// Tests the animation between two frames that are one event apart.
+import { describe, expect, it } from "vitest";
+import { millis } from "../../../../../src/base/units.ts";
+import type { Frame } from "../../../../../src/model/protocol/frame.ts";
+import { createStepTween } from "../../../../../src/view/ui/shared/startup/frameLoop.ts";
+import { aFrame } from "../../../../support/frames.ts";
+
+function pausedFrame(at: number, event: number, parts: Partial<Frame> = {}): Frame {
+  const frame = aFrame({ playing: false, virtualNow: millis(at), ...parts });
+  return { ...frame, counters: { ...frame.counters, eventsProcessed: event } };
+}
+
+describe("the step animation", () => {
+  it("interpolates time in either direction, using the earlier frame's messages", () => {
+    const [earlier, later] = [pausedFrame(5_000, 70), pausedFrame(5_010, 71)];
+    const forward = createStepTween(earlier, later);
+    expect([0, 0.5, 1].map((share) => forward?.at(share).virtualNow)).toEqual([5_000, 5_005, 5_010].map(millis));
+    expect(forward?.at(0.5).flights).toBe(earlier.flights);
+    const back = createStepTween(later, earlier);
+    expect([0, 0.5, 1].map((share) => back?.at(share).virtualNow)).toEqual([5_010, 5_005, 5_000].map(millis));
+    expect(back?.at(0.5).flights).toBe(earlier.flights);
+  });
+
+  it("is skipped for longer jumps, during playback, and across runs or branches", () => {
+    const here = pausedFrame(5_000, 70);
+    expect(createStepTween(undefined, here)).toBeUndefined();
+    expect(createStepTween(here, pausedFrame(6_000, 90))).toBeUndefined();
+    expect(createStepTween(here, pausedFrame(5_010, 71, { playing: true }))).toBeUndefined();
+    expect(createStepTween(here, pausedFrame(5_010, 71, { runId: 9 }))).toBeUndefined();
+    const branched = { ...here.travelled, branch: 1 };
+    expect(createStepTween(here, pausedFrame(5_010, 71, { travelled: branched }))).toBeUndefined();
+  });
+});

@@ -1,0 +1,318 @@
+// Tests the app shell on a fake session: toolbar, shortcuts, dialogs and the failure banner.
+
+import { screen, waitFor, within } from "@testing-library/react";
+import { describe, expect, it, vi } from "vitest";
+import { millis, seconds } from "../../../../src/base/units.ts";
+import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config.ts";
+import { describeKeyEvents } from "../../../../src/view/ui/shell/notices/eventAnnouncements.ts";
+import { findKeyEventsSince, joinAnnouncement } from "../../../../src/view/ui/shell/notices/LiveRegion.tsx";
+import { submitReplicaCount } from "../../../support/clusterForm.ts";
+import { aConfig, aFrame, healthyTrio, partitionOfFive, r1, r2 } from "../../../support/frames.ts";
+import { renderApp } from "../../../support/renderApp.tsx";
+import { acknowledged, done, lost, rolledBack } from "../../store/eventFixtures.ts";
+
+describe("the page", () => {
+  it("shows the current headline", async () => {
+    await renderApp({ frame: healthyTrio });
+    expect(screen.getByRole("heading", { level: 2, name: "Three replicas hold the same vectors." })).toBeVisible();
+  });
+
+  it("shows cancellable progress while a run is opening", async () => {
+    const { user, session, emit } = await renderApp({ frame: healthyTrio });
+    const cancel = vi.spyOn(session, "cancelOpening");
+    await emit({ opening: { reached: seconds(30), end: seconds(120) } });
+    const card = within(await screen.findByRole("region", { name: "Computing a run" }));
+    expect(card.getByRole("progressbar")).toHaveAttribute("value", String(seconds(30)));
+    await user.click(card.getByRole("button", { name: "Cancel" }));
+    expect(cancel).toHaveBeenCalledOnce();
+  });
+
+  it("shows counters for acknowledged writes and empty searches", async () => {
+    await renderApp({ frame: partitionOfFive });
+    const counters = within(screen.getByRole("region", { name: "Acknowledged and lost writes" }));
+    expect(counters.getByText("1,204")).toBeVisible();
+    expect(counters.getByRole("button", { name: /failed searches$/ })).toHaveAccessibleDescription(
+      /found nothing or timed out/,
+    );
+  });
+
+  it("changes theme on the document", async () => {
+    const { user } = await renderApp();
+    expect(document.documentElement.dataset.theme).toBe("light");
+    await user.keyboard("t");
+    expect(document.documentElement.dataset.theme).toBe("dark");
+    await user.keyboard("t");
+  });
+});
+
+describe("the toolbar", () => {
+  it("has a Details switch that starts off and follows the I key", async () => {
+    const { user } = await renderApp({ shows: "plain" });
+    const details = screen.getByRole("switch", { name: "Details" });
+    expect(details).not.toBeChecked();
+    await user.click(details);
+    expect(details).toBeChecked();
+    expect(screen.getByRole("button", { name: "Decrease W" })).toBeVisible();
+    await user.keyboard("i");
+    expect(details).not.toBeChecked();
+  });
+
+  it("sends a mode change, and shows the new mode only once the run reports it", async () => {
+    const { user, session, emit } = await renderApp();
+    await user.click(screen.getByRole("button", { name: /^Async/ }));
+    expect(session.commands).toEqual([{ kind: "setMode", mode: "asynchronous" }]);
+    expect(screen.getByRole("button", { name: "Quorum" })).toHaveAttribute("aria-pressed", "true");
+    await emit({ config: aConfig(3, { mode: "asynchronous" }) });
+    expect(screen.getByRole("button", { name: /^Async/ })).toHaveAttribute("aria-pressed", "true");
+  });
+
+  it("steps W and R within the cluster, and warns in words", async () => {
+    const { user, session, emit } = await renderApp();
+    await user.click(screen.getByRole("button", { name: "Decrease W" }));
+    expect(session.commands).toEqual([{ kind: "setQuorum", writeQuorum: 1, readQuorum: 2 }]);
+    await emit({ config: aConfig(3, { writeQuorum: 1, readPolicy: "quorum" }) });
+    expect(screen.getByText("W is below a majority: acknowledged writes can be lost")).toBeVisible();
+    expect(screen.getByText("W + R is at most 3: reads may be stale")).toBeVisible();
+    // At its limit, a stepper keeps the focus but sends no command.
+    const least = screen.getByRole("button", { name: "Decrease W" });
+    expect(least).toHaveAttribute("aria-disabled", "true");
+    expect(least).toHaveFocus();
+    await user.keyboard("{Enter}");
+    expect(session.commands).toHaveLength(1);
+  });
+
+  it.each([
+    [3, "3 replicas", "Decrease R"],
+    [1, "one replica", "Increase R"],
+  ])("shows R as 1 until the first press enables quorum reads with R = %i", async (readQuorum, words, press) => {
+    const off = { readPolicy: "any", readQuorum } as const;
+    const { user, session, store, emit } = await renderApp({ frame: aFrame({ config: aConfig(3, off) }) });
+    expect(screen.getByRole("status", { name: "R, read quorum of 3, off" })).toHaveTextContent("1");
+    expect(screen.getByText(/^R is unused: any one replica answers/)).toBeVisible();
+    expect(screen.getByRole("button", { name: "Decrease R" })).toHaveAttribute("aria-disabled", "true");
+    await user.click(screen.getByRole("button", { name: "Increase R" }));
+    const { stalenessBound } = DEFAULT_CLUSTER;
+    expect(session.commands).toEqual([{ kind: "setPolicy", readPolicy: "quorum", stalenessBound }]);
+    expect(store.getState().undoRuns).toHaveLength(1);
+    expect(store.getState().notice?.text).toBe(`Quorum reads are on: each read waits for ${words}.`);
+    await emit({ config: aConfig(3, { ...off, readPolicy: "quorum" }) });
+    await emit();
+    expect(screen.getByRole("status", { name: "R, read quorum of 3" })).toHaveTextContent(String(readQuorum));
+    await user.click(screen.getByRole("button", { name: press }));
+    expect(session.commands.at(-1)).toEqual({ kind: "setQuorum", writeQuorum: 2, readQuorum: 2 });
+  });
+
+  it("shows a scenario's N even if it exceeds the page's limit", async () => {
+    await renderApp({ frame: aFrame({ config: aConfig(12) }) });
+    expect(screen.getByRole("button", { name: "N, replicas: 12" })).toHaveTextContent("12");
+  });
+
+  it("asks for confirmation before changing N", async () => {
+    const { user, session } = await renderApp();
+    await submitReplicaCount(user, 5, "N, replicas: 3");
+    const anew = await screen.findByRole("button", { name: "From the beginning" });
+    expect(anew).toHaveAccessibleDescription(/with 5 replicas\. Undo brings this run back/);
+    expect(session.commands).toEqual([]);
+  });
+
+  it("explains that R applies only to quorum reads", async () => {
+    await renderApp();
+    expect(screen.getByRole("button", { name: "What R means" })).toHaveAccessibleDescription(
+      /applies only to quorum reads/,
+    );
+  });
+
+  it("shows a neutral verdict for losses that the mode allows", async () => {
+    const { emit } = await renderApp({ frame: aFrame({ config: aConfig(3, { mode: "asynchronous" }) }) });
+    expect(screen.getByRole("status", { name: "Guarantees: No acknowledged write lost" })).toBeVisible();
+    const kept = {
+      name: "AcknowledgedWritesKept",
+      promised: false,
+      withdrawnBy: "asynchronous replication",
+      sequence: undefined,
+      brokenPromise: false,
+      count: 5,
+      at: millis(5_000),
+      message: "",
+    } as const;
+    await emit({ counters: { ...aFrame().counters, acknowledgedWritesLost: 5 }, verdicts: [kept] });
+    expect(
+      screen.getByRole("status", {
+        name: "Guarantees: not guaranteed by asynchronous replication: 5 acknowledged writes lost",
+      }),
+    ).toBeVisible();
+  });
+});
+
+describe("keyboard shortcuts", () => {
+  it("plays, steps, kills the leader and heals", async () => {
+    const { user, session, emit } = await renderApp({ frame: partitionOfFive });
+    await user.keyboard(" ");
+    expect(session.frame.playing).toBe(true);
+    await emit();
+    await user.keyboard("w");
+    expect(session.rates).toEqual([1]);
+    await user.keyboard(".kh");
+    expect(session.steps).toBe(1);
+    expect(session.commands).toEqual([{ kind: "crash", replicaId: 4, silent: false }, { kind: "heal" }]);
+  });
+
+  it("ignores shortcuts while the user types in a field", async () => {
+    const { user, session } = await renderApp();
+    await user.keyboard("/");
+    expect(screen.getByRole("textbox", { name: "Search products" })).toHaveFocus();
+    await user.keyboard("k .");
+    expect(session.commands).toEqual([]);
+    expect(session.steps).toBe(0);
+  });
+
+  it("lets Space activate a button that has keyboard focus", async () => {
+    const { user, session } = await renderApp();
+    await user.tab();
+    screen.getByRole("button", { name: /^Sync/ }).focus();
+    await user.keyboard(" ");
+    expect(session.frame.playing).toBe(false);
+    expect(session.commands).toEqual([{ kind: "setMode", mode: "synchronous" }]);
+  });
+
+  it("plays on Space after a button was clicked", async () => {
+    const { user, session } = await renderApp();
+    await user.click(screen.getByRole("button", { name: /^Async/ }));
+    await user.keyboard(" ");
+    expect(session.frame.playing).toBe(true);
+    expect(session.commands).toHaveLength(1);
+  });
+
+  it("selects a replica by digit, and clears the selection with Escape", async () => {
+    const { user, store } = await renderApp();
+    await user.keyboard("2");
+    expect(store.getState().selection).toEqual({ kind: "replica", replicaId: r2 });
+    await user.keyboard("9");
+    expect(store.getState().selection).toEqual({ kind: "replica", replicaId: r2 });
+    await user.keyboard("{Escape}");
+    expect(store.getState().selection).toBeUndefined();
+  });
+
+  it("lists the registered shortcuts in the help dialog", async () => {
+    const { user } = await renderApp();
+    await user.keyboard("?");
+    const sheet = within(await screen.findByRole("dialog", { name: "Keyboard shortcuts" }));
+    expect(sheet.getByText("Kill the leader")).toBeVisible();
+    expect(sheet.getByText("C, then 1 – 5")).toBeVisible();
+    expect(sheet.getByText("1 – 3")).toBeVisible();
+    await user.keyboard("{Escape}");
+    await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+  });
+});
+
+describe("the partition dialog", () => {
+  it("explains what each side can do, and applies the chosen partition", async () => {
+    const { user, session } = await renderApp();
+    await user.keyboard("p");
+    const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
+    await user.click(dialog.getByRole("button", { name: "Leader alone" }));
+    expect(dialog.getByText("r1 can neither elect a leader nor acknowledge writes: 1 of 3.")).toBeVisible();
+    await user.click(dialog.getByRole("radio", { name: "client c1 on side A" }));
+    expect(
+      dialog.getByText("r1 and client c1 can neither elect a leader nor acknowledge writes: 1 of 3."),
+    ).toBeVisible();
+    await user.click(dialog.getByRole("button", { name: "Partition the network" }));
+    expect(session.commands).toEqual([
+      {
+        kind: "partition",
+        groups: [
+          [r1, 101],
+          [2, 3, 102, 103],
+        ],
+      },
+    ]);
+    await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+  });
+
+  it("isolates the leader and its clients by default, using the stage's terms", async () => {
+    const { user, session } = await renderApp();
+    await user.keyboard("p");
+    const dialog = await screen.findByRole("dialog", { name: "Partition the network" });
+    const ready = within(dialog).getByRole("button", { name: "Leader and its clients" });
+    expect(ready).toHaveAttribute("aria-pressed", "true");
+    await waitFor(() => expect(within(dialog).getByRole("button", { name: "Partition the network" })).toHaveFocus());
+    expect(dialog.textContent).not.toMatch(/server|shop|save/i);
+    await user.keyboard("{Enter}");
+    expect(session.commands).toMatchObject([
+      {
+        kind: "partition",
+        groups: [
+          [r1, 101],
+          [2, 3, 102, 103],
+        ],
+      },
+    ]);
+    await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+  });
+
+  it("keeps focus on a preset when a leader crash renames it", async () => {
+    const { user, emit } = await renderApp();
+    await user.keyboard("p");
+    await user.click(await screen.findByText("Leader alone"));
+    await emit({ replicas: healthyTrio.replicas.map((replica) => ({ ...replica, alive: replica.replicaId !== r1 })) });
+    expect(await screen.findByText("r2 alone")).toHaveFocus();
+  });
+
+  it("disables the button while everyone is on one side", async () => {
+    const { user } = await renderApp();
+    await user.keyboard("p");
+    const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
+    await user.click(dialog.getByRole("button", { name: "Leader alone" }));
+    await user.click(dialog.getByRole("radio", { name: "r1 on side B" }));
+    expect(dialog.getByText("A partition needs at least two sides.")).toBeVisible();
+    expect(dialog.getByRole("button", { name: "Partition the network" })).toBeDisabled();
+  });
+});
+
+describe("a failure", () => {
+  const failure = { replicaId: r2, at: healthyTrio.virtualNow, seed: 7, message: "term 3 is not above 4", trace: [] };
+
+  it("names the replica, time and seed, and offers a restart", async () => {
+    const { user, session } = await renderApp({ frame: aFrame({ failure }) });
+    const banner = within(screen.getByRole("alert"));
+    expect(banner.getByRole("heading", { name: /Replica r2 failed at simulated time 5.000 s/ })).toBeVisible();
+    expect(banner.getByText("term 3 is not above 4")).toBeVisible();
+    expect(banner.getByText(/with seed 7/)).toBeVisible();
+    await user.click(banner.getByRole("button", { name: "Restart run" }));
+    await waitFor(() => expect(session.opened).toHaveLength(1));
+    expect(session.opened[0]?.inputs).toMatchObject({ config: { seed: 7, cluster: DEFAULT_CLUSTER }, commands: [] });
+    await waitFor(() => expect(session.frame.playing).toBe(true));
+  });
+});
+
+describe("the counters", () => {
+  it("count stale reads and searches, but not approximate index misses", async () => {
+    const searches = { right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0 };
+    const { emit } = await renderApp();
+    await emit({ customers: { ...searches, lastRightAt: seconds(1), stale: 37 } });
+    const name = screen.getByRole("button", { name: "37 stale results" });
+    expect(name.closest("dl")).toHaveTextContent(/37$/);
+  });
+});
+
+describe("the live region", () => {
+  it("announces only key events, merged into one message", () => {
+    const crash = done({ kind: "crash", replicaId: r1 });
+    expect(findKeyEventsSince([acknowledged(1, 1), crash, acknowledged(1, 2)], 0)).toEqual([crash]);
+    expect(findKeyEventsSince([crash], crash.sequence)).toEqual([]);
+    expect(joinAnnouncement(["One", "two"])).toBe("One. two.");
+    expect(joinAnnouncement(["a", "b", "c", "d", "e"])).toBe("2 more events, then: c. d. e.");
+    expect(joinAnnouncement(["a", "b", "c", "d"])).toBe("1 more event, then: b. c. d.");
+  });
+
+  it("summarises simultaneous lost writes, and names a single one", async () => {
+    const { store } = await renderApp();
+    const many = Array.from({ length: 172 }, (_, n) => lost(1, 31 + n, seconds(62)));
+    const turns = [...many, rolledBack(r1, 31, 202, seconds(62)), lost(1, 30, seconds(63), "p-001")];
+    expect(joinAnnouncement(describeKeyEvents(turns, store.getState))).toBe(
+      "172 acknowledged writes lost when r1 rolled back, at 1:02.000. " +
+        "r1 rolled back entries 31 to 202: 172 applied entries undone. " +
+        "The acknowledged write of Larch waterproof trail shoe (p-001) is lost: entry 30 of term 1.",
+    );
+  });
+});

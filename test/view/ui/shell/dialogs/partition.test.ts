@@ -1,0 +1,69 @@
+// Tests the partition dialog's presets and its description of what each side can do.
+
+import { describe, expect, it } from "vitest";
+import { clientId } from "../../../../../src/base/ids.ts";
+import { DEFAULT_LEADERLESS } from "../../../../../src/model/protocol/leaderless.ts";
+import { extractFrameState } from "../../../../../src/view/store/applyFrame.ts";
+import { createEmptyRunState } from "../../../../../src/view/store/runState.ts";
+import { describePartitionSide } from "../../../../../src/view/ui/shell/dialogs/partitionOutlook.ts";
+import { buildPartitionPresets, sidesToGroups } from "../../../../../src/view/ui/shell/dialogs/partitionSides.ts";
+import { aConfig, r1, r2, r3 } from "../../../../support/frameBuilders.ts";
+import { healthyTrio } from "../../../../support/frames.ts";
+
+const { cluster } = aConfig(3);
+const asynchronous = { ...cluster, mode: "asynchronous" as const };
+
+/** r1 leads, r2 and r3 follow. */
+const trio = extractFrameState(createEmptyRunState(), healthyTrio).replicas;
+
+describe("the description of a side", () => {
+  it("says that an isolated asynchronous leader still acknowledges writes", () => {
+    expect(describePartitionSide([r1, clientId(1)], asynchronous, trio)).toBe(
+      "r1 and client c1 cannot elect a leader, but r1 still acknowledges writes: 1 of 3.",
+    );
+    expect(describePartitionSide([r1], asynchronous, trio)).toBe(
+      "r1 cannot elect a leader, but r1 still acts as leader, with no clients: 1 of 3.",
+    );
+    expect(describePartitionSide([r2, r3], asynchronous, trio)).toBe(
+      "r2 and r3 can elect a leader and acknowledge writes: 2 of 3.",
+    );
+  });
+
+  it("says that a minority without a leader cannot write", () => {
+    expect(describePartitionSide([r3], asynchronous, trio)).toBe("r3 cannot elect a leader, so writes stop: 1 of 3.");
+  });
+
+  it("covers a minority in quorum mode, and a side whose replicas are all down", () => {
+    expect(describePartitionSide([r1], cluster, trio)).toBe(
+      "r1 can neither elect a leader nor acknowledge writes: 1 of 3.",
+    );
+    const dead = trio.map((summary) => ({ ...summary, alive: summary.replicaId !== r1 }));
+    expect(describePartitionSide([r1], asynchronous, dead)).toBe(
+      "r1: no replica is running, so requests go unanswered.",
+    );
+  });
+});
+
+it("bases the presets on a running replica while the leader is down", () => {
+  const replicas = trio.map((summary) => ({ ...summary, alive: summary.replicaId !== r1 }));
+  const presets = buildPartitionPresets({ replicas, clients: [] });
+  expect(presets.map(({ name }) => name)).toEqual([
+    "r2 alone",
+    "r2 and its clients",
+    "Halves",
+    "Isolate every replica",
+  ]);
+  expect(presets.map(({ sides }) => sidesToGroups(sides))[1]).toEqual([[r2], [r1, r3]]);
+});
+
+describe("regional quorums in a leaderless cluster", () => {
+  it("count all replicas when the coordinator has no region", () => {
+    const mode = "leaderless" as const;
+    const unled = { ...cluster, mode, leaderless: { ...DEFAULT_LEADERLESS, quorumOf: "region" as const } };
+    expect(describePartitionSide([r1, r2], unled, trio)).toBe("r1 and r2 can write and search: 2 of 3.");
+    const regions = [{ name: "There", replicas: [r2, r3] }];
+    expect(describePartitionSide([r1, r2], { ...unled, regions }, trio)).toBe(
+      "r1 and r2 can write and search: 2 of 3.",
+    );
+  });
+});

@@ -1,0 +1,142 @@
+// Tests the simplified page of a first visit, and how it reveals more controls.
+import { screen, waitFor, within } from "@testing-library/react";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { after, seconds } from "../../../../src/base/units.ts";
+import { OPENING_STORY } from "../../../../src/view/narration/openingStory.ts";
+import { FIRST_LESSON_INPUT, recordEarlyInput } from "../../../../src/view/ui/shared/startup/earlyInput.ts";
+import { aConfig, healthyTrio, r1 } from "../../../support/frames.ts";
+import { mockDesktopViewport } from "../../../support/mockViewport.ts";
+import { renderApp } from "../../../support/renderApp.tsx";
+import { done } from "../../store/eventFixtures.ts";
+
+beforeEach(mockDesktopViewport);
+afterEach(() => vi.restoreAllMocks());
+
+const onBar = () => within(screen.getByRole("banner"));
+
+describe("the first screen", () => {
+  it("shows the same question and button as the static HTML", async () => {
+    const { user, session } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    const { sentence, reason, question, label, key } = OPENING_STORY;
+    const words = within(screen.getByRole("region", { name: "What happens" }));
+    expect(words.getByRole("heading", { name: sentence })).toBeVisible();
+    for (const text of [reason, question]) expect(words.getByText(text, { exact: false })).toBeVisible();
+    await user.click(words.getByRole("button", { name: `${label} ${key.toUpperCase()}` }));
+    expect(session.commands).toEqual([{ kind: "crash", replicaId: r1, silent: false }]);
+  });
+
+  it("replays a click made before the scripts loaded", async () => {
+    recordEarlyInput(FIRST_LESSON_INPUT);
+    await renderApp({ frame: healthyTrio, shows: "plain" });
+    expect(await screen.findByRole("region", { name: "Lesson" })).toBeVisible();
+    expect(document.documentElement).not.toHaveAttribute("data-pressed");
+  });
+
+  it("has fewer than twenty controls outside the stage", async () => {
+    await renderApp({ frame: healthyTrio, shows: "plain" });
+    const controls = screen.getAllByRole("button").filter((control) => control.closest(".stage") === null);
+    expect(controls.length).toBeLessThan(20);
+  });
+
+  it("reveals W, R and N after a mode change, and keeps them when rewinding", async () => {
+    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    expect(onBar().queryByText(/per write/)).toBeNull();
+    await emit({
+      config: aConfig(3, { mode: "asynchronous" }),
+      events: [done({ kind: "setMode", mode: "asynchronous" })],
+    });
+    expect(onBar().getByText(/per write/)).toBeVisible();
+    await emit({ config: aConfig(3) });
+    expect(onBar().getByText(/per write/)).toBeVisible();
+  });
+
+  it("labels each counter", async () => {
+    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    const counters = within(screen.getByRole("region", { name: "Acknowledged and lost writes" }));
+    expect(counters.getByText("acknowledged")).toBeVisible();
+    await emit({ counters: { ...healthyTrio.counters, acknowledgedWritesLost: 2, searchesEmpty: 1 } });
+    expect(counters.getByRole("button", { name: /^2 lost/ })).toHaveTextContent("2 lost acknowledged writes");
+    expect(counters.getByRole("button", { name: "1 failed search" })).toHaveAccessibleDescription(
+      /found nothing or timed out/,
+    );
+  });
+
+  it("counts discarded writes apart from lost writes", async () => {
+    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    const counters = within(screen.getByRole("region", { name: "Acknowledged and lost writes" }));
+    await emit({ counters: { ...healthyTrio.counters, writesDiscarded: 69 } });
+    expect(counters.getByRole("button", { name: "69 discarded" })).toBeVisible();
+    expect(counters.queryByText("nothing lost")).toBeNull();
+    await emit({ counters: { ...healthyTrio.counters, writesDiscarded: 69, acknowledgedWritesLost: 2 } });
+    expect(counters.getByRole("button", { name: /^2 lost/ })).toBeVisible();
+  });
+
+  it("shows writes that survive on one replica as at risk, not lost", async () => {
+    const [first, ...others] = healthyTrio.replicas;
+    if (first === undefined) throw new Error("There is no replica.");
+    const frame = { ...healthyTrio, replicas: [{ ...first, doomedCount: 4 }, ...others], doomedWrites: 4 };
+    await renderApp({ frame, shows: "plain" });
+    expect(screen.getByRole("button", { name: /^4 at risk only on r1/ })).toBeVisible();
+  });
+
+  it("highlights the current speed, including custom speeds", async () => {
+    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    const marked = () =>
+      within(screen.getByRole("group", { name: "Speed presets" })).getByRole("button", { pressed: true });
+    for (const [playbackRate, name] of [
+      [0.05, "slow"],
+      [1, "real"],
+      [2.5, "2.5×"],
+      [0.2, "1/5"],
+    ] as const) {
+      await emit({ playing: true, playbackRate });
+      expect(marked()).toHaveTextContent(name);
+    }
+  });
+
+  it("replaces the speed controls with step controls while paused, and offers a way back to now", async () => {
+    const { user, session, emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    await emit({ playing: true });
+    expect(screen.getByRole("button", { name: "slow" })).toBeVisible();
+    expect(screen.queryByRole("button", { name: "Step forward one event" })).toBeNull();
+    expect(screen.queryByRole("button", { name: "Back to now" })).toBeNull();
+    const end = after(healthyTrio.virtualNow, seconds(2));
+    await emit({ playing: false, travelled: { ...healthyTrio.travelled, end } });
+    expect(screen.queryByRole("button", { name: "slow" })).toBeNull();
+    await user.click(screen.getByRole("button", { name: "Step forward one event" }));
+    expect(session.steps).toBe(1);
+    await user.click(screen.getByRole("button", { name: "Back to now" }));
+    await waitFor(() => expect(session.frame.virtualNow).toBe(end));
+  });
+
+  it("reveals the stale counter after the first stale answer, and keeps it when rewinding", async () => {
+    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    expect(screen.queryByRole("button", { name: /stale results$/ })).toBeNull();
+    const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };
+    await emit({ customers: { ...none, wrong: 1, outdated: 1, lastRightAt: undefined, stale: 1 } });
+    expect(screen.getByRole("button", { name: "1 stale result" })).toBeVisible();
+    await emit({ customers: { ...none, lastRightAt: undefined, stale: 0 } });
+    expect(screen.getByRole("button", { name: /stale results$/ })).toBeVisible();
+  });
+
+  it("toggles all controls with I, and remembers the choice", async () => {
+    const { user } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    expect(screen.queryByRole("tablist", { name: "Panel" })).toBeNull();
+    await user.keyboard("i");
+    expect(screen.getByRole("tablist", { name: "Panel" })).toBeVisible();
+    expect(localStorage.getItem("replicascope-opened")).toContain("all");
+    await user.keyboard("i");
+    expect(localStorage.getItem("replicascope-opened")).not.toContain("all");
+  });
+});
+
+describe("the replication mode", () => {
+  it("is chosen from a list with a digit key", async () => {
+    const { user, session } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    await user.keyboard("c");
+    const list = within(await screen.findByRole("dialog", { name: "Replication mode" }));
+    expect(list.getByRole("button", { name: /^Quorum/ })).toHaveAttribute("aria-pressed", "true");
+    await user.keyboard("3");
+    expect(session.commands).toEqual([{ kind: "setMode", mode: "synchronous" }]);
+  });
+});

@@ -1,0 +1,49 @@
+// Tests migrating to another embedding model from the settings.
+import { screen } from "@testing-library/react";
+import { describe, expect, it } from "vitest";
+import { clientId, replicaId } from "../../../../../src/base/ids.ts";
+import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
+import { healthyTrio } from "../../../../support/frames.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+const [c1, c2, c3] = [clientId(1), clientId(2), clientId(3)];
+
+describe("the embedding model in the settings", () => {
+  it("migrates all clients in one click", async () => {
+    const { user, session } = await renderApp({ frame: aFrame() });
+    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    await user.click(await screen.findByRole("button", { name: "Change everybody" }));
+    expect(session.commands).toEqual([{ kind: "reembed", clients: [c1, c2, c3], perSecond: expect.any(Number) }]);
+  });
+
+  it("offers to migrate region by region, and shows progress", async () => {
+    const { cluster, ...config } = aConfig(3);
+    const regions = [
+      { name: "west", replicas: [replicaId(1)] },
+      { name: "east", replicas: [replicaId(2), replicaId(3)] },
+    ];
+    const placed = { ...healthyTrio, config: { ...config, cluster: { ...cluster, regions } } };
+    const app = await renderApp({ frame: aFrame(placed) });
+    await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+    const names = () => screen.getAllByRole("button", { name: /^Change / }).map(({ textContent }) => textContent);
+    expect(await screen.findByRole("button", { name: "Change west" })).toBeDefined();
+    expect(names()).toEqual(["Change everybody", "Change west", "Change east"]);
+    await app.emit({ ...placed, embedding: { second: [c1], left: 42 } });
+    expect(screen.getByText(/^c1 uses the second embedding model\. 42 items still/)).toBeDefined();
+    expect(names()).toEqual(["Change everybody"]);
+    await app.emit({ ...placed, embedding: { second: [c1], left: 1 } });
+    expect(screen.getByText(/ 1 item still has to be re-embedded\.$/)).toBeDefined();
+  });
+
+  it("offers to restart with the letter-based model if the run is already semantic", async () => {
+    const { workload, ...config } = aConfig(3);
+    const byMeaning = { ...config, workload: { ...workload, embedding: "meaning" as const } };
+    const { user, session, emit } = await renderApp({ frame: aFrame({ config: byMeaning }) });
+    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    await user.click(await screen.findByRole("button", { name: "Start with spelling" }));
+    expect(await screen.findByText(/^Products are now embedded by spelling\./)).toBeDefined();
+    expect(session.opened.at(-1)?.inputs.config.workload.embedding).toBe("letters");
+    await emit();
+    expect(await screen.findByRole("button", { name: "Change everybody" })).toBeDefined();
+  });
+});

@@ -1,0 +1,113 @@
+// Checks that released controls and shortcuts stay reachable, on the first screen or after one key press.
+import { act, screen } from "@testing-library/react";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { ZERO } from "../../../../src/base/units.ts";
+import { createPatchedRun } from "../../../../src/view/store/runInputs.ts";
+import { ACTIONS } from "../../../../src/view/ui/shared/actions/actions.ts";
+import { Toolbar } from "../../../../src/view/ui/shell/toolbar/Toolbar.tsx";
+import { healthyTrio } from "../../../support/frames.ts";
+import { chooseFromMainMenu, chooseMenuItem } from "../../../support/menus.ts";
+import { mockDesktopViewport, mockPhoneViewport } from "../../../support/mockViewport.ts";
+import { renderApp } from "../../../support/renderApp.tsx";
+
+beforeEach(mockDesktopViewport);
+afterEach(() => vi.restoreAllMocks());
+
+/** Maps each released shortcut to its action. */
+const KEYS: Readonly<Record<string, string>> = {
+  ...{ ",": "stepBack", b: "turnBefore", n: "turnAfter", j: "jump", e: "backToNow", Space: "playPause", ".": "step" },
+  ...{ w: "slowReal", k: "killLeader", p: "partition", h: "heal", g: "gameDay", l: "lessons", a: "addScene" },
+  ...{
+    m: "view-compare",
+    s: "share",
+    o: "runs",
+    r: "restartRun",
+    "Mod+z": "undo",
+    "Mod+Shift+z": "redo",
+    f: "present",
+  },
+  ...{
+    "/": "search",
+    d: "view-spacetime",
+    v: "view-map",
+    q: "view-conflicts",
+    t: "theme",
+    "?": "keys",
+    Escape: "escape",
+  },
+  ...{ 1: "select-r1", 2: "select-r2", 3: "select-r3", 4: "select-r4", 5: "select-r5", 6: "select-r6" },
+  ...{ 7: "select-r7", 8: "select-r8", 9: "select-r9" },
+};
+
+/** The released controls, grouped by the key that reveals them. */
+const CONTROLS = {
+  "": ["Lessons", "Share", "Menu", /Kill the leader/, /^\d+ writes$/, /^Nothing lost/, /^Jump to a time/],
+  i: [
+    ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "What W means", "Decrease W"],
+    ...["Increase W", "What R means", "Decrease R", "Increase R", "What N means", /Show all guarantees$/],
+    ...["View: Cluster", /stale results$/, /failed searches$/, "Restart run"],
+    ...["Previous key event", "Step back one event", "Step forward one event"],
+    ...["Next key event", "Run to…", /^Branches/, "slow", "real", "Show a longer period"],
+    ...["Show a shorter period", "Lanes and values", "Follow now", /^Copy run hash/],
+  ],
+} as const;
+
+/** The released menu entries. */
+const MENU = {
+  Cluster: ["Add a replica", "Rolling restart", "Equivalent database settings…"],
+  Data: ["Search products", "Compare replicas’ results…", "Import vectors…"],
+  Display: ["Details"],
+  Run: [
+    ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…", "Share…"],
+    ...["Add a scene…", "Edit my lesson…", "Example run: Rush hour", "Example run: A bad import"],
+  ],
+  Help: ["Keyboard shortcuts", "About"],
+};
+const TOP_LEVEL = ["Kill the leader", "Partition", "Heal", "Inject random", "Lessons…", "Present", "Undo", "Redo"];
+
+it("keeps every shortcut's action", () => {
+  const now = Object.fromEntries(ACTIONS.flatMap(({ key, id }) => (key === undefined ? [] : [[key, id]])));
+  expect(now).toMatchObject(KEYS);
+});
+
+it("shows every control and panel tab, initially or after pressing I", async () => {
+  const { user } = await renderApp({ frame: healthyTrio, shows: "plain" });
+  for (const [press, names] of Object.entries(CONTROLS)) {
+    if (press !== "") await user.keyboard(press);
+    for (const name of names) expect(screen.getAllByRole("button", { name })[0], String(name)).toBeVisible();
+  }
+  for (const name of ["Search", "Shop", "Write", "Events", "Settings"])
+    expect(screen.getByRole("tab", { name })).toBeVisible();
+  for (const name of ["Speed", "Playhead"]) expect(screen.getByRole("slider", { name })).toBeVisible();
+  expect(screen.getByRole("button", { name: "N, replicas: 3" })).toBeVisible();
+});
+
+it("keeps every released view in the View switcher", async () => {
+  const { user } = await renderApp({ frame: healthyTrio, shows: "plain", only: <Toolbar /> });
+  await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+  for (const name of [/^Space-time diagram/, /^Embedding map/, /^Compare modes/, /^Conflict resolution/, /^History of/])
+    expect(await screen.findByRole("menuitemradio", { name })).toBeVisible();
+});
+
+async function expectMenuItems(names: readonly string[]): Promise<void> {
+  for (const name of names)
+    expect(await screen.findByRole("menuitem", { name: (found) => found.startsWith(name) })).toBeVisible();
+}
+
+it.each([
+  ["laptop", mockDesktopViewport],
+  ["phone", mockPhoneViewport],
+])("keeps every menu entry within 15 rows on a %s", async (_, mockViewport) => {
+  mockViewport();
+  const { user, store } = await renderApp({ frame: healthyTrio, shows: "plain", only: <Toolbar /> });
+  await chooseFromMainMenu(user);
+  await expectMenuItems(TOP_LEVEL);
+  expect(screen.getAllByRole("menuitem")).toHaveLength(15);
+  for (const [submenu, names] of Object.entries(MENU)) {
+    await chooseMenuItem(user, submenu);
+    await expectMenuItems(names);
+  }
+  const inputs = createPatchedRun(healthyTrio.config, {});
+  act(() => store.setState({ lesson: { name: "a", title: "A", about: "", inputs, at: ZERO, speed: 1 } }));
+  await expectMenuItems(["Leave lesson"]);
+});

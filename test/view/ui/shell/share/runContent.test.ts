@@ -1,0 +1,178 @@
+// Round-trips real runs through share links. The reopened run must be at the same event with the same hash, even
+// between two events that share a timestamp.
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { replicaId } from "../../../../../src/base/ids.ts";
+import { micros, seconds } from "../../../../../src/base/units.ts";
+import { linkFragment, readLink } from "../../../../../src/data/link/link.ts";
+import type { RunContent } from "../../../../../src/data/link/runContent.ts";
+import { defaultInputs } from "../../../../../src/host/firstRun.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config.ts";
+import { parseScenarioRun, runToScenarioText } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
+import {
+  describeSharedRun,
+  openRunContent,
+  pauseAndCaptureRun,
+} from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { caseCount } from "../../../../support/cases.ts";
+import { createHeadlessPage as aPage, type HeadlessPage as Page } from "../../../../support/headlessPage.ts";
+
+/** The content as it arrives at the other end of a link. */
+function sent(content: RunContent): RunContent {
+  const read = readLink(linkFragment(content));
+  if (!read.ok) throw new Error(read.problem);
+  return read.content;
+}
+
+async function placeOf({ session }: Page) {
+  const { virtualNow, counters, runHash } = await session.pull();
+  return { at: virtualNow, events: counters.eventsProcessed, hash: runHash };
+}
+
+/** Something that a user may do before sharing. */
+const userAction = fc.oneof(
+  fc.record({ kind: fc.constant("seek" as const), at: fc.integer({ min: 0, max: 6_000_000 }).map(micros) }),
+  fc.constant({ kind: "step" as const }),
+  fc.constant({ kind: "back" as const }),
+  fc.record({ kind: fc.constant("crash" as const), replica: fc.integer({ min: 1, max: 3 }).map(replicaId) }),
+  fc.record({ kind: fc.constant("restart" as const), replica: fc.integer({ min: 1, max: 3 }).map(replicaId) }),
+);
+
+type UserAction = typeof userAction extends fc.Arbitrary<infer One> ? One : never;
+
+async function perform({ session }: Page, done: UserAction): Promise<unknown> {
+  switch (done.kind) {
+    case "seek":
+      return await session.seek(done.at);
+    case "step":
+      return await session.step();
+    case "back":
+      return await session.stepBack();
+    default:
+      return await session.command({ kind: done.kind, replicaId: done.replica });
+  }
+}
+
+describe("a shared run", () => {
+  it("opens at the same event with the same hash after any seeks, steps and commands", async () => {
+    const [here, there] = [await aPage(), await aPage()];
+    await fc.assert(
+      fc.asyncProperty(fc.array(userAction, { minLength: 1, maxLength: 8 }), async (actions) => {
+        await here.session.open(defaultInputs(), seconds(2));
+        for (const done of actions) await perform(here, done);
+        const { content } = await pauseAndCaptureRun(here);
+        expect(content.place).toEqual(await placeOf(here));
+        const opened = await openRunContent(there, sent(content), false);
+        expect(await placeOf(there)).toEqual(content.place);
+        expect(opened).toEqual({ isOpen: true, hash: "same" });
+      }),
+      { numRuns: caseCount(25, 3) },
+    );
+  });
+
+  it("restores its branches, the current branch's name and the selected panel", async () => {
+    const [here, there] = [await aPage(), await aPage()];
+    const { inputs } = await here.session.inputs();
+    const commands = [{ at: seconds(3), command: { kind: "crash", replicaId: replicaId(1) } }] as const;
+    const kept = { id: 7, name: "With a crash", inputs: { ...inputs, commands }, at: seconds(4) };
+    here.store.getState().adoptBranches([kept], { id: 8, name: "Without" });
+    here.store.getState().setPanel("events");
+    const { content } = await pauseAndCaptureRun(here);
+    await openRunContent(there, sent(content), true);
+    const { branches, currentBranch, panel, undoRuns } = there.store.getState();
+    expect(branches).toMatchObject([{ name: "With a crash", at: seconds(4), inputs: { commands } }]);
+    expect(currentBranch.name).toBe("Without");
+    expect(panel).toBe("events");
+    // The link selects the tab without opening the side panel.
+    expect(there.store.getState().sheetOpen).toBe(false);
+    expect(undoRuns).toHaveLength(1);
+  });
+
+  it("keeps its original model version, including in its branches", async () => {
+    const { content } = await pauseAndCaptureRun(await aPage());
+    const made = { ...content.inputs, modelVersion: 3 };
+    const page = await aPage();
+    await openRunContent(
+      page,
+      { ...content, inputs: made, branches: [{ name: "Other", inputs: made, at: seconds(1) }] },
+      false,
+    );
+    const again = (await pauseAndCaptureRun(page)).content;
+    expect([again.inputs, again.branches[0]?.inputs].map((inputs) => inputs?.modelVersion)).toEqual([3, 3]);
+  });
+
+  it("reports whether the hashes match, and mentions an older model only when it may matter", async () => {
+    const { content } = await pauseAndCaptureRun(await aPage());
+    const older = { ...content, inputs: { ...content.inputs, modelVersion: 1 } };
+    expect(describeSharedRun(content, { isOpen: true, hash: "same" })).toContain("matches the original exactly");
+    expect(describeSharedRun(content, { isOpen: true, hash: "other" })).toContain("does not match the original");
+    expect(describeSharedRun(content, { isOpen: true, hash: "unknown" })).toBe("Opened a shared run at 2.000 s.");
+    expect(describeSharedRun(older, { isOpen: true, hash: "same" })).toBe(
+      describeSharedRun(content, { isOpen: true, hash: "same" }),
+    );
+    expect(describeSharedRun(older, { isOpen: true, hash: "other" })).toBe(
+      `Opened a shared run at 2.000 s. It was made with an older model (version 1, now ${MODEL_VERSION}) and now behaves differently, so its run hash has changed.`,
+    );
+    expect(describeSharedRun(older, { isOpen: true, hash: "unknown" })).toBe(
+      `Opened a shared run at 2.000 s. It was made with an older model (version 1, now ${MODEL_VERSION}) and has no run hash, so it cannot be compared with the original.`,
+    );
+    const page = await aPage();
+    const changed = { ...content, place: { ...content.place, hash: "0123456789abcdef" } };
+    expect(await openRunContent(page, changed, false)).toEqual({ isOpen: true, hash: "other" });
+  });
+
+  it("opens at the shared time even if an older model counted more events", async () => {
+    const { content } = await pauseAndCaptureRun(await aPage());
+    const { place } = content;
+    const page = await aPage();
+    const made = { ...content, place: { ...place, events: (place.events ?? 0) + 500, hash: "0123456789abcdef" } };
+    expect(await openRunContent(page, made, false)).toEqual({ isOpen: true, hash: "other" });
+    expect(await placeOf(page)).toEqual(place);
+  });
+});
+
+describe("a scenario file", () => {
+  it("round-trips a run, including its future commands", async () => {
+    const page = await aPage();
+    await page.session.seek(seconds(3));
+    await page.session.command({ kind: "crash", replicaId: replicaId(2) });
+    await page.session.seek(micros(2_345_678));
+    const { content } = await pauseAndCaptureRun(page);
+    const found = parseScenarioRun(runToScenarioText(content, ""), "mine.json");
+    expect(found).toMatchObject({
+      title: "mine.json",
+      at: 2_345_678,
+      inputs: { commands: [{ at: seconds(3), command: { kind: "crash", replicaId: 2 } }] },
+    });
+  });
+
+  it("may contain comments, and reports its first warning", () => {
+    const warningOf = (parts: string) => {
+      const found = parseScenarioRun(
+        `{ "format": "replicascope-scenario", "version": 1, // Mine.\n${parts}, }`,
+        "a.json",
+      );
+      return "problem" in found ? found.problem : found.warning;
+    };
+    const [twice, rare] = ['"seed": 1,\n"seed": 2', '"cluster": { "heartbeatInterval": "500ms" }'];
+    expect(warningOf(twice)).toBe(
+      "“a.json” is running, with a warning: seed: appears twice, on lines 2 and 3. Only the last value is used.",
+    );
+    expect(warningOf(rare)).toContain("with a warning: The heartbeat interval of 500 ms is too long");
+    expect(warningOf(`${rare}, ${twice}`)).toContain("with 2 warnings. The first: seed: ");
+    expect(warningOf(`${rare}, "inclusive": true`)).toBeUndefined();
+    // The page plays on after the end of the file's run.
+    expect(warningOf('"actions": [{ "at": "90s", "do": "heal" }]')).toBeUndefined();
+  });
+
+  it.each([
+    ["{", "“a.json” cannot be opened: the file is not JSON: it ends unexpectedly at line 1, column 2"],
+    ["format: replicascope-scenario", "“a.json” cannot be opened: the file is YAML"],
+    ["[]", "“a.json” cannot be opened: must be an object, not []"],
+    [`{"format":"replicascope-scenario","version":9}`, "“a.json” cannot be opened: version: the file has version 9"],
+    [" ".repeat(4_000_001), "“a.json” is too large for a scenario file."],
+  ])("is rejected with a reason if it is invalid", (text, words) => {
+    const found = parseScenarioRun(text, "a.json");
+    expect("problem" in found ? found.problem : "").toContain(words);
+  });
+});

@@ -1,0 +1,173 @@
+// Tests the Share dialog's links, embed code and QR code.
+import { act, screen, within } from "@testing-library/react";
+import type { DetachedWindowAPI } from "happy-dom";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { seconds } from "../../../../../src/base/units.ts";
+import { readLink } from "../../../../../src/data/link/link.ts";
+import type { LoadedScenario } from "../../../../../src/view/store/uiState.ts";
+import { isReachableByOthers } from "../../../../../src/view/ui/shared/browser/pageUrl.ts";
+import { buildEmbedHtml } from "../../../../../src/view/ui/shell/share/ShareDialog.tsx";
+import {
+  buildBuiltInQuery,
+  chooseShareTarget,
+  parsePublicUrl,
+} from "../../../../../src/view/ui/shell/share/shareTarget.ts";
+import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { aFrame } from "../../../../support/frames.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+declare global {
+  interface Window {
+    readonly happyDOM: DetachedWindowAPI;
+  }
+}
+
+const before = location.href;
+beforeEach(() => history.replaceState(null, "", "/r/"));
+afterEach(() => history.replaceState(null, "", before));
+
+async function openShare(lesson?: LoadedScenario) {
+  const app = await renderApp({ frame: aFrame() });
+  if (lesson !== undefined) act(() => app.store.setState({ lesson }));
+  await app.user.click(screen.getByRole("button", { name: "Share" }));
+  const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
+  for (let picture = 0; picture < 3; picture += 1) await app.emit();
+  await dialog.findAllByLabelText(/^Link/);
+  return { ...app, dialog };
+}
+
+function whoLeads() {
+  const lesson = loadBuiltInLesson("who-leads");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  return lesson;
+}
+
+describe("a run that is still being computed", () => {
+  it("gets its link only once it is ready", async () => {
+    const opening = { reached: seconds(7), end: seconds(109) };
+    const app = await renderApp({ frame: { ...aFrame(), virtualNow: seconds(0), opening } });
+    await app.user.click(screen.getByRole("button", { name: "Share" }));
+    const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
+    for (let picture = 0; picture < 4; picture += 1) await app.emit();
+    expect(dialog.getByRole("status")).toHaveTextContent(/still loading/);
+    expect(dialog.queryByLabelText("Link")).toBeNull();
+    const there = { opening: undefined, virtualNow: seconds(109), runId: app.session.frame.runId + 1 };
+    for (let picture = 0; picture < 12; picture += 1) await app.emit(there);
+    const link = await dialog.findByLabelText<HTMLInputElement>("Link");
+    const read = readLink(link.value.replace(/^[^#]*#/, ""));
+    expect(read.ok && read.content.place.at).toBe(seconds(109));
+  });
+});
+
+describe("the QR code", () => {
+  it("asks for a URL that phones can reach, and stays full screen until Escape", async () => {
+    const { user, dialog } = await openShare();
+    expect(dialog.queryByRole("img", { name: "The link as a QR code" })).toBeNull();
+    const field = dialog.getByRole("textbox", { name: "Network address of this page" });
+    await user.type(field, "localhost:5173{Enter}");
+    expect(field).toHaveAccessibleDescription(/“localhost” means the phone itself/);
+    await user.clear(field);
+    await user.type(field, "10.0.0.7:5173/r/{Enter}");
+    expect(dialog.getByRole("img", { name: "The link as a QR code" })).toBeVisible();
+    expect(dialog.getByLabelText("Link")).toHaveDisplayValue(/^http:\/\/10\.0\.0\.7:5173\/r\/#run=1\./);
+    const fill = dialog.getByRole("button", { name: "Show full screen" });
+    expect(fill).toHaveFocus();
+    await user.keyboard("{Enter}");
+    const whole = await screen.findByRole("dialog", { name: /full screen$/ });
+    expect(whole).toBeVisible();
+    // This link contains the whole run, so it is too long to display.
+    expect(within(whole).queryByText(/^http/)).toBeNull();
+    await user.keyboard("{Escape}");
+    expect(screen.queryByRole("dialog", { name: /full screen$/ })).toBeNull();
+    expect(screen.getByRole("dialog", { name: "Share this moment" })).toBeVisible();
+  });
+
+  it.each([
+    ["http://localhost/", false],
+    ["http://mine.localhost:80/", false],
+    ["http://127.1.2.3/", false],
+    ["http://[::1]:4173/", false],
+    ["file:///home/me/index.html", false],
+    ["http://192.168.1.20:4173/", true],
+    ["https://localhost.example.org/", true],
+  ])("treats %s as reachable: %s", (page, leads) => expect(isReachableByOthers(page)).toBe(leads));
+
+  it.each([
+    ["laptop.local:4173", "http://laptop.local:4173/"],
+    [" https://example.org/r/?seed=1#run=1.a ", "https://example.org/r/"],
+  ])("normalizes the typed URL %s", (typed, page) => expect(parsePublicUrl(typed)).toEqual({ page }));
+
+  it.each([
+    "",
+    "my laptop",
+    "ftp://example.org/",
+    "javascript://example.org/",
+    "http://me:secret@example.org/",
+    "127.1",
+  ])("refuses “%s”", (typed) => expect(parsePublicUrl(typed)).toHaveProperty("problem"));
+
+  it("opens a built-in lesson by name, adding the seed if it differs", () => {
+    const lesson = whoLeads();
+    expect(chooseShareTarget("#run=1.a", lesson).rest).toBe("?lesson=who-leads");
+    expect(chooseShareTarget("#run=1.a", undefined, 3).rest).toBe("#run=1.a");
+    const inputs = { ...lesson.inputs, config: { ...lesson.inputs.config, seed: 99 } };
+    expect(buildBuiltInQuery({ ...lesson, inputs })).toBe("?lesson=who-leads&seed=99");
+    expect(buildBuiltInQuery({ ...lesson, name: "mine.json" })).toBeUndefined();
+  });
+});
+
+describe("a built-in lesson", () => {
+  it("lists its short link first, and shows that link below the QR code", async () => {
+    const { user, dialog } = await openShare(whoLeads());
+    const fields = dialog.getAllByLabelText(/^Link/);
+    expect(fields[0]).toHaveAccessibleName("Link to the lesson");
+    expect(fields[0]).toHaveDisplayValue(/\/r\/\?lesson=who-leads$/);
+    expect(fields[1]).toHaveDisplayValue(/\/r\/#run=1\./);
+    await user.type(dialog.getByRole("textbox", { name: "Network address of this page" }), "10.0.0.7:4173/{Enter}");
+    await user.click(dialog.getByRole("button", { name: "Show full screen" }));
+    expect(await screen.findByText("http://10.0.0.7:4173/?lesson=who-leads")).toBeVisible();
+  });
+});
+
+describe("a user-written lesson", () => {
+  it("is shared in full, except for the lecturer's notes", () => {
+    const lesson = whoLeads();
+    const { rest, opens } = chooseShareTarget("#run=1.a", { ...lesson, name: "mine.json" });
+    expect(opens).toBe("“Leader election” from the beginning");
+    const read = readLink(rest.slice(1));
+    const scenes = read.ok ? read.content.chapter?.scenes : undefined;
+    expect(lesson.chapter.scenes.some(({ notes }) => notes !== "")).toBe(true);
+    expect(scenes).toEqual(lesson.chapter.scenes.map((scene) => ({ ...scene, notes: "" })));
+  });
+});
+
+describe("the app opened from a local file", () => {
+  afterEach(() => window.happyDOM.setURL(before));
+
+  it("warns that the link works only on this computer, and offers no embed code", async () => {
+    window.happyDOM.setURL("file:///media/stick/replicascope.html");
+    const { dialog, user } = await openShare();
+    expect(dialog.getByText("This page is a local file, so the link only works on this computer.")).toBeVisible();
+    expect(dialog.queryByLabelText(/^Embed in your own page/)).toBeNull();
+    await user.type(dialog.getByRole("textbox", { name: "Network address of this page" }), "10.0.0.7:5173{Enter}");
+    expect(dialog.queryByText(/only works on this computer/)).toBeNull();
+    expect(dialog.getByLabelText(/^Embed in your own page/)).toHaveDisplayValue(/10\.0\.0\.7/);
+  });
+});
+
+describe("the embed code", () => {
+  it("escapes the URL and the title", async () => {
+    const host = document.createElement("div");
+    host.innerHTML = buildEmbedHtml("http://example.org/?lesson=a&seed=7#run=1.a", 'Say "yes" <b> & go');
+    const frame = host.querySelector("iframe");
+    expect(host.childNodes).toHaveLength(1);
+    expect(frame?.getAttribute("src")).toBe("http://example.org/?lesson=a&seed=7&embed=1#run=1.a");
+    expect(frame?.getAttribute("title")).toBe('Say "yes" <b> & go');
+    expect(buildEmbedHtml("http://example.org/?a=1&b=2", "")).toContain("?a=1&amp;b=2&amp;embed=1");
+  });
+
+  it("appears in the dialog", async () => {
+    const { dialog } = await openShare();
+    expect(dialog.getByLabelText(/^Embed in your own page/)).toHaveDisplayValue(/\/r\/\?embed=1#run=1\./);
+  });
+});

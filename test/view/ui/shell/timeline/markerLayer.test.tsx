@@ -1,0 +1,41 @@
+// Tests the labels of the timeline's event markers.
+import { expect, it } from "vitest";
+import { millis } from "../../../../../src/base/units.ts";
+import type { LaneMark } from "../../../../../src/view/store/runState.ts";
+import { MarkerLayer } from "../../../../../src/view/ui/shell/timeline/markerLayer.ts";
+import { r1 } from "../../../../support/frames.ts";
+
+const at = millis(1_000);
+const marks: readonly LaneMark[] = [
+  {
+    at,
+    kind: "lost",
+    label: "a word",
+    event: {
+      at,
+      sequence: 1,
+      source: "world",
+      fact: { kind: "commandDone", command: { kind: "crash", replicaId: r1 } },
+    },
+  },
+];
+
+it("hides a marker's label if an end of the axis would clip it", () => {
+  const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
+  const nothing = () => undefined;
+  const layer = new MarkerLayer(svg, {
+    label: nothing,
+    read: nothing,
+    choose: nothing,
+    leave: nothing,
+    words: () => "",
+  });
+  // One millisecond is one pixel.
+  const hasWordWith = (markAt: number) => {
+    const window = { start: millis(1_000 - markAt), span: millis(500) };
+    layer.draw({ marks, window, width: 500, row: { top: 0, height: 16 }, target: 16, fact: 1 });
+    return svg.querySelector("text")?.getAttribute("display") !== "none";
+  };
+  expect([200, 0, -20, 200, 480].map(hasWordWith)).toEqual([true, true, false, true, false]);
+  expect(svg.textContent).toBe("a word");
+});

@@ -1,0 +1,34 @@
+// Tests the band that shows each write's coordinator in a leaderless cluster.
+import { describe, expect, it } from "vitest";
+import { millis, seconds } from "../../../../../src/base/units.ts";
+import type { WriteSample } from "../../../../../src/model/protocol/frame.ts";
+import { paintCoordinatorBand } from "../../../../../src/view/ui/shell/timeline/paintCoordinatorBand.ts";
+import { aConfig, r1, r2 } from "../../../../support/frames.ts";
+import { buildPaintData, NO_HISTORY, TEST_PALETTE } from "./axisFixtures.ts";
+
+const { cluster } = aConfig(3, { mode: "leaderless" });
+
+/** Records the colour and position of each filled mark. */
+function marksOf(writes: readonly WriteSample[]): readonly { readonly fill: string; readonly left: number }[] {
+  const hue = ["black", "purple", "mint", "blue"];
+  const picture = { ...buildPaintData({ ...NO_HISTORY, now: seconds(6), writes }), ink: { ...TEST_PALETTE, hue } };
+  const marks: { fill: string; left: number }[] = [];
+  const context = {
+    ...{ fillStyle: "", strokeStyle: "", lineWidth: 1 },
+    fillRect: (left: number) => marks.push({ fill: context.fillStyle, left }),
+    strokeRect: () => undefined,
+  };
+  paintCoordinatorBand(context, picture, picture.rows.band, cluster);
+  return marks;
+}
+
+describe("the marks of writes", () => {
+  it("appear in time order, in their coordinator's colour", () => {
+    const write = (at: number, writer: WriteSample["writer"]): WriteSample => ({
+      ...{ at: millis(at), latency: millis(20), outcome: "acknowledged", writer },
+    });
+    const marks = marksOf([write(1_000, r1), write(2_000, r2), write(3_000, r1)]);
+    expect(marks.map(({ fill }) => fill)).toEqual(["purple", "mint", "purple"]);
+    expect(marks.map(({ left }) => left)).toEqual(marks.map(({ left }) => left).toSorted((a, b) => a - b));
+  });
+});

@@ -1,0 +1,119 @@
+// Tests the catalog's contents, search, filters and progress.
+
+import { readdirSync } from "node:fs";
+import { act, screen, waitFor, within } from "@testing-library/react";
+import { afterEach, expect, it } from "vitest";
+import { type CatalogKind, catalogEntries, lessonNames } from "../../../../../src/data/lessons/catalog.ts";
+import { puzzleNames } from "../../../../../src/data/puzzles/puzzles.ts";
+import { builtInNames } from "../../../../../src/data/scenarios/builtInScenarios.ts";
+import { saveCompletedLesson } from "../../../../../src/view/storage/completedLessons.ts";
+import { saveSolvedPuzzle } from "../../../../../src/view/storage/solvedPuzzles.ts";
+import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
+import { loadCatalogRows, searchCatalog } from "../../../../../src/view/ui/teaching/catalog/catalogRows.ts";
+import { getNextLessonName } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+const rows = loadCatalogRows();
+afterEach(() => localStorage.clear());
+
+it("lists every built-in file once, under its own number and a unique title", () => {
+  const listed = (kind: CatalogKind) =>
+    catalogEntries
+      .filter((entry) => entry.kind === kind)
+      .map(({ name, number }) => [name, number])
+      .toSorted();
+  const files = readdirSync("src/data/lessons").filter((file) => file.endsWith(".json"));
+  expect(lessonNames.map((name) => `${name}.json`).toSorted()).toEqual(files.toSorted());
+  expect(rows.filter(({ kind }) => kind === "lesson").map(({ number }) => number)).toEqual(
+    files.map((_, at) => at + 1),
+  );
+  expect(listed("puzzle")).toEqual(puzzleNames.map((name, index) => [name, index + 1]).toSorted());
+  expect(listed("cornerCase")).toEqual(builtInNames.map((name) => [name, undefined]).toSorted());
+  expect(new Set(catalogEntries.map(({ title }) => title)).size).toBe(catalogEntries.length);
+});
+
+it.each([
+  ["quorums", ["one-write", "write-meets-read"]],
+  ["Split-brain", ["who-can-save", "two-leaders", "split-brain"]],
+  ["CAP", ["who-can-save", "one-press"]],
+  ["hinted hand", ["kept-letter"]],
+  ["sharding", ["seventh-machine"]],
+  ["linearizability", ["stale-read"]],
+  ["state machine replication", ["six-seconds", "log-repair"]],
+  ["membership change", ["add-first", "never-starts", "three-become-five", "plugged-in-again"]],
+  ["lesson 21", ["one-press"]],
+])("finds %s", (query, names) => {
+  const found = searchCatalog(rows, query).map(({ name }) => name);
+  expect(found).toEqual(expect.arrayContaining(names));
+  expect(found).not.toContain("corrupt-disk");
+});
+
+/** Opens the catalog for a user who has finished one lesson and one puzzle. */
+async function openCatalog() {
+  const app = await renderApp({ shows: "plain" });
+  saveCompletedLesson("one-write", ["two"]);
+  saveSolvedPuzzle("one-cut", 1);
+  await app.user.keyboard("l");
+  const dialog = await screen.findByRole("dialog", { name: "Lessons" });
+  await waitFor(() => expect(document.activeElement).toHaveTextContent(/^Start$/));
+  const listTitles = () => [...dialog.querySelectorAll("li h4")].map(({ textContent }) => textContent);
+  return { ...app, catalog: within(dialog), listTitles };
+}
+
+it("shows progress, suggests the next lesson, and filters by part and tab", async () => {
+  const { user, catalog, listTitles } = await openCatalog();
+  expect(catalog.getByLabelText("Start: Write latency")).toHaveFocus();
+  expect(catalog.getAllByText("done").map((mark) => mark.closest("li")?.textContent)).toEqual([
+    expect.stringMatching(/Write quorums.*You answered: two/),
+    expect.stringMatching(/^P2.*Solved in one move/),
+  ]);
+  expect(catalog.getByText("Replication basics")).toHaveTextContent("1 of 7");
+  await user.click(catalog.getByText("Sharding"));
+  await user.click(catalog.getByRole("tab", { name: "Puzzles 1" }));
+  expect(listTitles()).toEqual(["Survive a zone outage"]);
+});
+
+it("follows a suggested lecture from any of its lessons, until a lesson is started on its own", async () => {
+  const { user, store, catalog } = await openCatalog();
+  await user.click(catalog.getByText("Suggested lectures"));
+  const lessons = catalog.getByLabelText("Lessons of Introduction to replication");
+  expect(lessons.parentElement).toHaveTextContent("45 min");
+  await user.click(within(lessons).getByText("4. Replication lag"));
+  await waitFor(() =>
+    expect(store.getState()).toMatchObject({ lesson: { name: "six-seconds" }, opensLesson: undefined }),
+  );
+  expect(getNextLessonName(store.getState())).toBe("cut-off-shop");
+  await user.keyboard("l");
+  await user.click(await screen.findByLabelText("Restart: Replication lag"));
+  await waitFor(() => expect(store.getState().opensLesson).toBeUndefined());
+  expect(getNextLessonName(store.getState())).toBe("what-is-an-embedding");
+});
+
+it("restarts the timetable when the same lecture is started again", async () => {
+  const { user, store, catalog } = await openCatalog();
+  const lecture = "lecture-1";
+  if (!isLectureId(lecture)) throw new Error("That should be an id.");
+  const presenting = {
+    lecture,
+    isBlack: false,
+    began: 0,
+    chapter: undefined,
+    course: { began: 0, minute: 0 },
+    votes: {},
+  };
+  act(() => store.setState({ followedLecture: "quorums", presenting }));
+  await user.click(catalog.getByText("Suggested lectures"));
+  await user.click(catalog.getByLabelText("Start the lecture: Quorums"));
+  await waitFor(() => expect(store.getState().opensLesson).toBeUndefined());
+  expect(store.getState().presenting).toEqual({ ...presenting, course: undefined });
+});
+
+it("searches and starts an entry from the keyboard", async () => {
+  const { user, store, catalog, listTitles } = await openCatalog();
+  await user.keyboard("p3x");
+  expect(catalog.getByRole("status")).toHaveTextContent(/^No .* “p3x”/);
+  await user.keyboard("{Backspace}");
+  expect(listTitles()).toEqual(["Lose ten acknowledged writes"]);
+  await user.keyboard("{ArrowDown}{Enter}");
+  await waitFor(() => expect(store.getState().lesson?.name).toBe("lose-ten"));
+});

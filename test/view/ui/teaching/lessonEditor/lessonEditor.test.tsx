@@ -1,0 +1,190 @@
+// Tests the lesson editor against a real run: the questions it offers, its warnings, and what it saves.
+import { act, screen, waitFor, within } from "@testing-library/react";
+import { beforeEach, expect, it, vi } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { seconds, ZERO } from "../../../../../src/base/units.ts";
+import { decodeLesson } from "../../../../../src/data/scenarios/lessonFile.ts";
+import { parseScenarioText } from "../../../../../src/data/scenarios/scenarioText.ts";
+import type { PlanScenes } from "../../../../../src/model/protocol/lessonScenes.ts";
+import { loadStoredLessons } from "../../../../../src/view/storage/lessonStorage.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+import "../../../../../src/view/ui/teaching/lessonEditor/LessonEditorDialog.tsx";
+import "../../../../../src/view/ui/teaching/catalog/UserLessonList.tsx";
+import { isLongSuite } from "../../../../support/cases.ts";
+import { chooseFromMainMenu } from "../../../../support/menus.ts";
+
+beforeEach(() => localStorage.clear());
+
+function readSavedLessons() {
+  return loadStoredLessons().map(({ text }) => {
+    const read = parseScenarioText(text);
+    if (!read.ok) throw new Error(read.problem);
+    return decodeLesson(read.value);
+  });
+}
+
+async function openEditor(parts: Parameters<typeof renderApp>[0] = {}) {
+  const app = await renderApp(parts);
+  await app.user.keyboard("a");
+  const dialog = await screen.findByRole("dialog", { name: "My lesson" });
+  return { ...app, dialog };
+}
+
+const field = (dialog: HTMLElement, name: string | RegExp) => within(dialog).getByRole("textbox", { name });
+
+it("opens with the new scene's sentence focused, and saves as the user types", async () => {
+  const { user, session, dialog } = await openEditor();
+  expect(session.frame.playing).toBe(false);
+  await waitFor(() => expect(field(dialog, "Sentence")).toHaveFocus());
+  await user.keyboard("r1 leads.");
+  expect(readSavedLessons()).toMatchObject([{ title: "My lesson", scenes: [{ say: "r1 leads." }] }]);
+  await user.click(within(dialog).getByText(/^Still missing/));
+  expect(within(dialog).getByText(/^The lesson is missing the question for the catalog/)).toBeVisible();
+});
+
+it("aborts pending computations after an edit and when the editor closes", async () => {
+  const asked: { readonly isGivenUp: () => boolean }[] = [];
+  const planScenes: PlanScenes = (_inputs, _scenes, _until, givenUp) => {
+    const heard = vi.fn();
+    givenUp?.addEventListener("abort", heard);
+    asked.push({ isGivenUp: () => heard.mock.calls.length > 0 });
+    return new Promise(() => undefined);
+  };
+  const { user, store } = await openEditor({ planScenes });
+  await waitFor(() => expect(asked.length).toBeGreaterThan(0));
+  const before = asked.length;
+  const lesson = present(store.getState().ownLesson, "the lesson");
+  act(() => store.setState({ ownLesson: { ...lesson, inputs: { ...lesson.inputs } } }));
+  await waitFor(() => expect(asked.length).toBeGreaterThan(before));
+  expect(asked.slice(0, before).map(({ isGivenUp }) => isGivenUp())).not.toContain(false);
+  await user.keyboard("{Escape}");
+  await waitFor(() => expect(asked.map(({ isGivenUp }) => isGivenUp())).not.toContain(false));
+});
+
+it("offers questions that the run can answer, and warns about an invalid one", async () => {
+  const { user, dialog } = await openEditor();
+  const list = await within(dialog).findByRole("combobox", { name: /^What to ask/ });
+  await user.selectOptions(list, within(list).getByRole("option", { name: /^Acknowledged writes: \d+$/ }));
+  expect(await within(dialog).findByText(/^Answer in this run:/)).toBeVisible();
+  expect(within(dialog).queryByText(/^Needs fixing/)).toBeNull();
+
+  // Make two choices correct, including the tempting one.
+  await user.clear(field(dialog, "Maximum 1"));
+  expect(await within(dialog).findByText(/^Needs fixing: 2 choices match \d+\.$/)).toBeVisible();
+  expect(within(dialog).getByText("Needs fixing: the tempting answer is right.")).toBeVisible();
+
+  await user.click(within(dialog).getByRole("button", { name: "A number" }));
+  expect(field(dialog, "Scale to")).toBeVisible();
+  expect(readSavedLessons()).toMatchObject([{ scenes: [{ ask: { kind: "number", measure: { of: "saved" } } }] }]);
+});
+
+it.runIf(isLongSuite)("edits wrong-answer feedback, its trial actions and the closing suggestion", async () => {
+  const { user, dialog } = await openEditor();
+  const list = (name: string | RegExp) => within(dialog).getByRole("combobox", { name });
+  const asked = await within(dialog).findByRole("combobox", { name: /^What to ask/ });
+  await user.selectOptions(asked, within(asked).getByRole("option", { name: /^The next leader/ }));
+  await user.click(within(dialog).getByRole("button", { name: "Explain a wrong answer" }));
+  await user.selectOptions(list("Show to students who guessed"), "r3");
+  await user.type(field(dialog, /^Evidence against/), "r3 has the shorter log.");
+  await user.selectOptions(list("Action that tests the guess"), "kill r1");
+  await user.selectOptions(list("and then"), "heal the network");
+  await user.type(field(dialog, "Link text for the test"), "kill r1 and see");
+  await user.selectOptions(list("The experiment’s first step"), "isolate r2");
+  const actions = [{ do: "crash", replica: "r1" }, { do: "heal" }];
+  expect(readSavedLessons()).toMatchObject([
+    {
+      facts: { firstStep: [{ do: "partition", groups: [["r2"]] }] },
+      scenes: [
+        {
+          ask: {
+            wrong: [
+              {
+                guesses: { low: 3, high: 3 },
+                fact: "r3 has the shorter log.",
+                trial: { say: "kill r1 and see", actions },
+              },
+            ],
+          },
+        },
+      ],
+    },
+  ]);
+  await user.click(within(dialog).getByRole("button", { name: "Delete wrong answer 1" }));
+  await user.click(within(dialog).getByRole("button", { name: "Really delete wrong answer 1" }));
+  expect(readSavedLessons()[0]?.scenes[0]?.ask?.wrong).toBeUndefined();
+});
+
+it.runIf(isLongSuite)("lets the author draw the tempting answer to a curve question", async () => {
+  const { user, dialog } = await openEditor();
+  const list = await within(dialog).findByRole("combobox", { name: /^What to ask/ });
+  await user.selectOptions(list, within(list).getByRole("option", { name: /^Longest lag of r3/ }));
+  await user.click(await within(dialog).findByRole("button", { name: "A curve" }));
+  const curve = await within(dialog).findByRole("group", { name: /^Common wrong curve/ });
+  await user.clear(field(dialog, "Top of the scale"));
+  await user.type(field(dialog, "Top of the scale"), "4{Enter}");
+  const [first] = within(curve).getAllByRole("slider");
+  act(() => first?.focus());
+  await user.keyboard("{End}");
+  expect(first).toHaveAttribute("aria-valuetext", "4.0 s");
+  const [kept] = readSavedLessons();
+  expect(kept?.scenes[0]?.ask).toMatchObject({ kind: "draw", highest: 4, measure: { of: "lag" } });
+  expect(kept?.scenes[0]?.ask).toHaveProperty("tempting.0", 4);
+});
+
+it("rejects an unknown placeholder, so that the saved lesson stays valid", async () => {
+  const { user, dialog } = await openEditor();
+  const list = await within(dialog).findByRole("combobox", { name: /^What to ask/ });
+  await user.selectOptions(list, within(list).getByRole("option", { name: /^The next leader/ }));
+  const sentence = field(dialog, /^Explanation/);
+  await user.clear(sentence);
+  await user.type(sentence, "It is {{who}");
+  expect(within(dialog).getByText("Unknown placeholder {who}. You can use {answer}.")).toBeVisible();
+  expect(readSavedLessons()).toMatchObject([{ scenes: [{ ask: { after: "It is {who" } }] }]);
+});
+
+it("lists the lesson in the catalog until its deletion is confirmed", async () => {
+  const { user, store } = await openEditor();
+  await user.keyboard("{Escape}l");
+  const catalog = await screen.findByRole("dialog", { name: "Lessons" });
+  expect(await within(catalog).findByRole("button", { name: "Start: My lesson" })).toBeVisible();
+  await user.click(within(catalog).getByRole("button", { name: "Delete My lesson" }));
+  expect(loadStoredLessons()).toHaveLength(1);
+  await user.click(within(catalog).getByRole("button", { name: "Really delete My lesson" }));
+  expect(loadStoredLessons()).toHaveLength(0);
+  expect(store.getState().ownLesson).toBeUndefined();
+});
+
+it("adopts a diverged run only when the user confirms", async () => {
+  const { user, store } = await openEditor();
+  expect(screen.queryByRole("button", { name: "Use the current run" })).toBeNull();
+  await user.keyboard("{Escape}");
+  const made = present(store.getState().ownLesson, "the lesson");
+  const commands = [{ at: seconds(1), command: { kind: "heal" } }] as const;
+  act(() => store.setState({ ownLesson: { ...made, inputs: { ...made.inputs, commands } } }));
+  await chooseFromMainMenu(user, "Run", "Edit my lesson…");
+  const use = await screen.findByRole("button", { name: "Use the current run" });
+  expect(store.getState().ownLesson?.inputs.commands).toEqual(commands);
+  await user.click(use);
+  expect(store.getState().ownLesson?.inputs.commands).toEqual([]);
+  await waitFor(() => expect(screen.queryByRole("button", { name: "Use the current run" })).toBeNull());
+});
+
+it("previews the lesson and then returns to the editor", async () => {
+  const { user, emit, session, store, dialog } = await openEditor();
+  await user.type(field(dialog, "Sentence"), "r1 leads.");
+  // The scene stops at the time it was added, so rewind to see the run approach it.
+  await emit({ virtualNow: ZERO });
+  await user.click(within(dialog).getByRole("button", { name: "Try it" }));
+  const leave = await screen.findByRole("button", { name: "Leave the lesson" });
+  await waitFor(() => expect(session.holds.at(-1)).toBeGreaterThan(0));
+  // The question for the catalog is not written yet.
+  expect(screen.getByRole("heading", { name: "The run continues." })).toBeVisible();
+  const stop = present(session.holds.at(-1), "where the run is held");
+  await emit({ playing: false, virtualNow: stop });
+  expect(await screen.findByRole("heading", { name: "r1 leads." })).toBeVisible();
+  expect(store.getState().dialog).toBeUndefined();
+  await user.click(leave);
+  const again = await screen.findByRole("dialog", { name: "My lesson" });
+  expect(field(again, "Sentence")).toHaveValue("r1 leads.");
+  expect(store.getState().lesson).toBeUndefined();
+});

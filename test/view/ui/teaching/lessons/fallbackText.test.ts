@@ -1,0 +1,19 @@
+// An unfinished lesson must be playable without showing the author's to-do notes.
+import { expect, it } from "vitest";
+import { createLessonProgress, LESSON_PHASES } from "../../../../../src/view/store/lessonProgress.ts";
+import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
+
+it("shows fallback text at every step of a lesson that has no text", () => {
+  const lesson = loadBuiltInLesson("who-leads");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  const { facts, scenes, until } = lesson.chapter;
+  const bare = scenes.map((scene) => ({ ...scene, say: "", ask: undefined }));
+  const chapter = { facts: { ...facts, question: "", takeHome: "", tryThis: "" }, scenes: bare, until };
+  const plan = scenes.map(() => ({ at: until, answer: undefined }));
+  for (const step of LESSON_PHASES) {
+    const { title, more } = describeLessonStep({ ...createLessonProgress(chapter, plan), step });
+    expect(title, step).not.toBe("");
+    expect(`${title} ${more}`, step).not.toMatch(/written|Try this/);
+  }
+});

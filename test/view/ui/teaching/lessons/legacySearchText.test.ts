@@ -1,0 +1,35 @@
+// Earlier releases saved lessons without the text of their searches.
+import { expect, it } from "vitest";
+import { seconds } from "../../../../../src/base/units.ts";
+import type { TimedCommand } from "../../../../../src/model/protocol/commands.ts";
+import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { restoreSavedLesson } from "../../../../../src/view/ui/teaching/lessons/savedProgress.ts";
+
+const wordsIn = (commands: readonly TimedCommand[] = []) =>
+  commands.flatMap(({ command }) => (command.kind === "search" ? [command.text] : []));
+
+it("restores the search text of a lesson saved without it", () => {
+  const name = "what-is-an-embedding";
+  const today = loadBuiltInLesson(name);
+  if ("problem" in today) throw new Error(today.problem);
+  const commands = today.inputs.commands.map((timed): TimedCommand => {
+    if (timed.command.kind !== "search") return timed;
+    const { text: _, ...search } = timed.command;
+    return { ...timed, command: search };
+  });
+  const left = restoreSavedLesson({
+    inputs: { ...today.inputs, commands },
+    place: { at: seconds(5), events: undefined, hash: undefined },
+    speed: 1,
+    playing: false,
+    lesson: name,
+    panel: undefined,
+    picture: undefined,
+    branch: undefined,
+    branches: [],
+    chapter: { ...today.chapter, title: today.title },
+    scene: { at: 0, step: "stop", guesses: [] },
+  });
+  expect(wordsIn(today.inputs.commands)).toContain("silence on the plane");
+  expect(wordsIn(left?.lesson.inputs.commands)).toEqual(wordsIn(today.inputs.commands));
+});

@@ -1,0 +1,123 @@
+// Checks that the stage highlights the replica named in an answer, and does not give it away before the vote.
+import { act, waitFor } from "@testing-library/react";
+import { beforeEach, expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { nameOf } from "../../../../../src/base/ids.ts";
+import { seconds } from "../../../../../src/base/units.ts";
+import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
+import { formatAnswerExplanation, formatSceneAnswer } from "../../../../../src/data/scenarios/lessonAnswers.ts";
+import { getCurrentScene, getSceneAnswer, type LessonPhase } from "../../../../../src/view/store/lessonProgress.ts";
+import type { LoadedLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { getHighlightedMember } from "../../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
+import { findStepSearch } from "../../../../../src/view/ui/teaching/lessons/searchReveal.ts";
+import { Stage } from "../../../../../src/view/ui/views/cluster/stage/Stage.tsx";
+import { isLongSuite } from "../../../../support/cases.ts";
+import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
+import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+beforeEach(mockDesktopViewport);
+
+type LabelsByName = ReadonlyMap<string, readonly string[]>;
+
+/** Returns an element's visible words, ignoring numbers and ids. */
+function wordsIn(node: Node): readonly string[] {
+  if (node instanceof Element && node.matches("[hidden], [display=none], .only-read")) return [];
+  if (node instanceof Text) return node.data.match(/\b[a-z]{3,}\b/g) ?? [];
+  return [...node.childNodes].flatMap(wordsIn);
+}
+
+/** Ignores "leader" and "follower", which give nothing away because they are visible from the first scene. */
+function readReplicaLabels(): LabelsByName {
+  const servers = [...document.querySelectorAll<HTMLElement>(".stage-replica")];
+  return new Map(
+    servers.map((one) => [
+      `r${one.dataset.replica}`,
+      wordsIn(one).filter((word) => word !== "leader" && word !== "follower"),
+    ]),
+  );
+}
+
+/** Returns the labels that appear only on the replicas in `named`. */
+function findUniqueLabels(signs: LabelsByName, named: readonly string[]): readonly string[] {
+  const common = [...signs].flatMap(([name, own]) => (named.includes(name) ? [] : own));
+  return named.flatMap(
+    (name) => signs.get(name)?.flatMap((sign) => (common.includes(sign) ? [] : `${name} ${sign}`)) ?? [],
+  );
+}
+
+const serversIn = (text: string): readonly string[] => [...new Set(text.match(/\br\d\b/g))];
+const clientsIn = (text: string): readonly string[] => [...new Set(text.match(/\bc\d\b/g))];
+
+/** Returns a function that shows one step of the lesson. */
+async function renderLessonStage(lesson: LoadedLesson) {
+  const { stopAt } = await lessonStops(lesson);
+  const { frame: first } = await stopAt(0, "said");
+  const { store, emit } = await renderApp({ frame: first, shows: "plain", only: <Stage /> });
+  return async (at: number, step: LessonPhase) => {
+    const { course, frame } = await stopAt(at, step);
+    act(() => store.setState({ lesson, course }));
+    await emit(frame);
+    return course;
+  };
+}
+
+/** For each question, collects any clues shown before the vote and the highlight shown after it. */
+async function marksOfCluster(lesson: LoadedLesson) {
+  const show = await renderLessonStage(lesson);
+  const found = [];
+  for (const [at, { ask, picture }] of lesson.chapter.scenes.entries()) {
+    if (ask === undefined) continue;
+    const asking = await show(at, "asking");
+    const [signs, ringed] = [readReplicaLabels(), getHighlightedMember(asking)];
+    const answered = await show(at, "answered");
+    const truth = present(getSceneAnswer(answered), "an answer");
+    const named = serversIn(`${formatSceneAnswer(ask, truth)} ${formatAnswerExplanation(ask, truth)}`);
+    // A replica that the question mentions may show what the question says about it.
+    const asked = serversIn(`${getCurrentScene(asking)?.say} ${ask.words}`);
+    const unasked = named.filter((name) => !asked.includes(name));
+    const ring = ringed !== undefined && unasked.includes(nameOf(ringed)) ? [`${nameOf(ringed)} ring`] : [];
+    // In these diagrams, an answer that names no replica is shown by the chart.
+    const isCharted = (picture === "load" || picture === "backups") && named.length === 0;
+    if (picture !== "map" && !isCharted)
+      await waitFor(() => expect(document.querySelector(".lesson-highlight[data-shows]")).not.toBeNull());
+    const marked = getHighlightedMember(answered);
+    const hasSearch = findStepSearch({ lesson }, answered) !== undefined;
+    found.push({
+      ask,
+      // A history has rows for clients, and shows no replicas.
+      named: picture === "history" ? clientsIn(formatAnswerExplanation(ask, truth)) : named,
+      marked: marked && nameOf(marked),
+      hasSearch,
+      signs,
+      early: [...ring, ...findUniqueLabels(signs, unasked)],
+    });
+  }
+  return found;
+}
+
+/** One lesson of each kind: highlight ring, search, map, leaderless and membership change. */
+const QUICK_CASES = ["who-leads", "just-saved", "what-is-an-embedding", "deleted-shoe", "never-starts"];
+
+it.each(isLongSuite ? lessonNames.filter((name) => lessonNamed(name).inputs.config.shards === undefined) : QUICK_CASES)(
+  "%s highlights its answer only after the reveal",
+  async (name) => {
+    const questions = await marksOfCluster(lessonNamed(name));
+    expect(questions.length).toBeGreaterThan(0);
+    for (const { ask, named, marked, hasSearch, signs, early } of questions) {
+      expect(signs.size).toBeGreaterThanOrEqual(Math.min(3, lessonNamed(name).inputs.config.cluster.replicaCount));
+      expect(early, ask.words).toEqual([]);
+      if (named.length > 0) expect(named, ask.words).toContain(marked);
+      expect(hasSearch, ask.words).toBe("client" in ask.measure && ask.measure.of !== "price");
+    }
+  },
+);
+
+it("detects a question whose answer is already visible on the stage", async () => {
+  const lesson = lessonNamed("kept-letter");
+  const scenes = lesson.chapter.scenes.map((scene) =>
+    scene.ask === undefined ? scene : { ...scene, at: seconds(5.9), say: "r3 is about to restart." },
+  );
+  const [late] = await marksOfCluster({ ...lesson, chapter: { ...lesson.chapter, scenes } });
+  expect(late?.early).toContain("r1 hints");
+});

@@ -1,0 +1,124 @@
+// Plays a lesson on a real run, and checks that it stops as planned and reveals nothing before the guess.
+import { expect, it, onTestFinished, vi } from "vitest";
+import { seconds } from "../../../../../src/base/units.ts";
+import { currentLeader } from "../../../../../src/view/store/clusterSelectors.ts";
+import {
+  getCurrentScene,
+  getSceneAnswer,
+  getStopTime,
+  type LessonPhase,
+  selectLessonProgress,
+} from "../../../../../src/view/store/lessonProgress.ts";
+import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
+import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
+import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  goToPreviousLessonStep,
+  playLesson,
+  syncLessonWithRun,
+} from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
+
+async function begun(): Promise<HeadlessPage> {
+  const page = await createHeadlessPage();
+  const lesson = loadBuiltInLesson("who-leads");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  onTestFinished(syncLessonWithRun(page));
+  const scenes = lesson.chapter.scenes.map((scene) => ({ ...scene, speed: 100 }));
+  await playLesson(page, { ...lesson, speed: 100, chapter: { ...lesson.chapter, scenes } });
+  return page;
+}
+
+/** Waits until the lesson reaches this step and the run is paused at its stop. */
+async function waitForStep({ store }: HeadlessPage, scene: number, step: LessonPhase) {
+  return await vi.waitFor(() => {
+    const state = store.getState();
+    const progress = selectLessonProgress(state);
+    expect(progress).toMatchObject({ at: scene, step });
+    expect(state).toMatchObject({ playing: false, virtualNow: progress && getStopTime(progress) });
+    return progress;
+  });
+}
+
+it("narrates, asks, reveals the answer and ends with the takeaway", async () => {
+  const page = await begun();
+  const first = await waitForStep(page, 0, "said");
+  const asked = first?.chapter.scenes.findIndex(({ ask }) => ask !== undefined) ?? 0;
+  for (let scene = 0; scene < asked; scene += 1) {
+    const progress = await waitForStep(page, scene, "said");
+    expect(progress && getCurrentScene(progress)?.ask).toBeUndefined();
+    goToNextLessonStep(page);
+  }
+  const asking = await waitForStep(page, asked, "asking");
+  // Neither Next nor Play gets past the question.
+  goToNextLessonStep(page);
+  await page.session.play();
+  expect((await page.session.pull()).playing).toBe(false);
+  await performAction(actionById("view-compare"), page);
+  expect(page.store.getState()).toMatchObject({
+    dialog: undefined,
+    notice: { text: expect.stringMatching(/^That would give away an answer/) },
+  });
+  answerLessonQuestion(page, 2);
+  const answered = await waitForStep(page, asked, "answered");
+  await performAction(actionById("view-compare"), page);
+  expect(page.store.getState().picture).toBe("compare");
+  expect(answered?.guesses[asked]).toBe(2);
+  const truth = answered && getSceneAnswer(answered);
+  expect(currentLeader(page.store.getState().replicas)?.replicaId).toBe(truth?.value);
+
+  goToPreviousLessonStep(page);
+  await waitForStep(page, asked, "asking");
+  expect(asking && getStopTime(asking)).toBe(page.store.getState().virtualNow);
+  answerLessonQuestion(page, undefined);
+  await waitForStep(page, asked, "answered");
+  goToNextLessonStep(page);
+  await waitForStep(page, asked + 1, "said");
+  goToNextLessonStep(page);
+  await vi.waitFor(() => expect(selectLessonProgress(page.store.getState())?.step).toBe("over"));
+});
+
+it("rewinds when the next scene is earlier than the current one", async () => {
+  const page = await createHeadlessPage();
+  const lesson = loadBuiltInLesson("who-leads");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  onTestFinished(syncLessonWithRun(page));
+  const [scene] = lesson.chapter.scenes;
+  if (scene === undefined) throw new Error("It has no scene.");
+  const scenes = [seconds(6), seconds(3)].map((at) => ({ ...scene, at, speed: 100 }));
+  await playLesson(page, { ...lesson, speed: 100, chapter: { ...lesson.chapter, scenes } });
+  await waitForStep(page, 0, "said");
+  goToNextLessonStep(page);
+  await waitForStep(page, 1, "said");
+});
+
+it("seeks to the stop only once, however often Next is pressed", async () => {
+  const page = await begun();
+  await waitForStep(page, 0, "said");
+  goToNextLessonStep(page);
+  await vi.waitFor(() => expect(selectLessonProgress(page.store.getState())?.step).toBe("coming"));
+  const seek = vi.spyOn(page.session, "seek");
+  for (let press = 0; press < 5; press += 1) goToNextLessonStep(page);
+  await waitForStep(page, 1, "asking");
+  expect(seek.mock.calls.length).toBeLessThanOrEqual(1);
+});
+
+it("stops at the first scene even if the run has passed it since the last frame", async () => {
+  const page = await createHeadlessPage(fastClock);
+  const lesson = loadBuiltInLesson("one-write");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  const hold = page.session.hold.bind(page.session);
+  vi.spyOn(page.session, "hold").mockImplementationOnce(async (at) => {
+    const early = { ...(await page.session.pull()), virtualNow: seconds(0.1), playing: true };
+    await vi.waitFor(async () => expect((await page.session.pull()).virtualNow).toBeGreaterThan(at ?? 0));
+    vi.spyOn(page.frames, "latest", "get").mockReturnValueOnce(early).mockReturnValueOnce(early);
+    await hold(at);
+  });
+  await playLesson(page, lesson);
+  expect(selectLessonProgress(page.store.getState())?.at).toBe(0);
+  await vi.waitFor(async () => {
+    expect(await page.session.pull()).toMatchObject({ playing: false, virtualNow: seconds(1) });
+  });
+});

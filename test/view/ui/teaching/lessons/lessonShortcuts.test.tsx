@@ -1,0 +1,24 @@
+// With "Single keys" off, speech input that types a letter or a digit neither answers a question nor goes back.
+import { act, screen } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { ZERO } from "../../../../../src/base/units.ts";
+import { createLessonProgress, selectLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import { lessonNamed } from "../../../../support/lessonStops.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+it("handles B and digits in a lesson only while single-key shortcuts are enabled", async () => {
+  const { store, user } = await renderApp();
+  const lesson = lessonNamed("who-leads");
+  const { scenes } = lesson.chapter;
+  const plan = scenes.map(() => ({ at: ZERO, answer: { reveal: ZERO, value: 3, curve: [], provided: [] } }));
+  const at = scenes.findIndex(({ ask }) => ask !== undefined);
+  const course = { ...createLessonProgress(lesson.chapter, plan), at, step: "asking" as const };
+  act(() => store.setState({ lesson, course, singleKeys: false }));
+  await screen.findByRole("button", { name: /nobody/ });
+  await user.keyboard("b2");
+  expect(selectLessonProgress(store.getState())).toBe(course);
+  act(() => store.setState({ singleKeys: true }));
+  await user.keyboard("2");
+  expect(selectLessonProgress(store.getState())?.guesses[at]).toBe(2);
+});

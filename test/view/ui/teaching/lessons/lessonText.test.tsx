@@ -1,0 +1,47 @@
+// Checks that a premise precedes its question, and that the result list follows a dragged number.
+import { act, screen } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { seconds } from "../../../../../src/base/units.ts";
+import { buildWhatIfInputs } from "../../../../../src/data/scenarios/whatIfRuns.ts";
+import { getSceneSentence } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
+import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import { LessonSearchResults } from "../../../../../src/view/ui/teaching/lessons/LessonSearchResults.tsx";
+import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+const lesson = lessonNamed("write-meets-read");
+const question = present(lesson.chapter.scenes[1]?.ask, "the first question");
+
+it("shows the premise before the question", async () => {
+  const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "asking");
+  const { store } = await renderApp({ frame, shows: "plain" });
+  act(() => store.setState({ lesson, course }));
+  const heading = await screen.findByRole("heading", { name: question.words });
+  expect(heading.previousElementSibling).toHaveTextContent(getSceneSentence(course, 1));
+});
+
+it("lists the results that the client got with the dragged quorums", async () => {
+  const run = await lessonStops(lesson);
+  const { course, frame } = await run.stopAt(1, "answered");
+  const { store } = await renderApp({ frame, shows: "plain", only: <LessonSearchResults /> });
+  const drag = present(question.drag, "the what-if question");
+  for (const [quorums, tag] of [
+    [[4, 2], "TH"],
+    [[3, 1], "DEL"],
+    [[3, 3], "TH"],
+  ] as const) {
+    const choice = drag.numbers.map(({ values }, index) => values.indexOf(quorums[index] ?? 0));
+    const inputs = buildWhatIfInputs(lesson.inputs, drag, choice, lesson.chapter.until);
+    await run.session.preparePreview(quorums.join(), inputs, seconds(3));
+    await run.session.showPreview(quorums.join());
+    const { preview, searches } = await run.session.pull();
+    // A preview with a span is drawn as a message diagram, which replaces the shop window.
+    const outcomes = {
+      [quorums.join()]: { at: seconds(3), values: [], span: { from: seconds(2), to: seconds(3), limit: 1 } },
+    };
+    const dragging = { id: 1, drag, start: choice, chosen: choice, before: choice, marked: 0, outcomes };
+    act(() => store.setState({ lesson, course, presents: true, dragging, preview, searches }));
+    expect(screen.getByText("Red trail shoe").tagName).toBe(tag);
+  }
+});

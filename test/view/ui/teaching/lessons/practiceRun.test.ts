@@ -1,0 +1,56 @@
+// After a wrong guess, a student can try the same question on another run and then resume the lesson.
+import { expect, it, onTestFinished, vi } from "vitest";
+import {
+  getSceneAnswer,
+  getSceneQuestion,
+  selectLessonProgress,
+} from "../../../../../src/view/store/lessonProgress.ts";
+import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { askAboutAnotherRun } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  playLesson,
+  syncLessonWithRun,
+} from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { tryGuess } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
+import { createHeadlessPage } from "../../../../support/headlessPage.ts";
+
+it("asks about another run, then resumes the lesson at its next scene", async () => {
+  const page = await createHeadlessPage();
+  onTestFinished(syncLessonWithRun(page));
+  const lesson = loadBuiltInLesson("one-write");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  const play = () => selectLessonProgress(page.store.getState());
+  const stands = (expected: object) => vi.waitFor(() => expect(play()).toMatchObject(expected));
+  await playLesson(page, lesson, { at: 1, step: "answered", guesses: [undefined, 2] });
+  await stands({ at: 1, step: "answered" });
+  const before = play();
+
+  await askAboutAnotherRun(page);
+  await vi.waitFor(() => expect(page.store.getState().lesson?.name).toBe("again/one-write"));
+  goToNextLessonStep(page);
+  await stands({ at: 0, step: "asking" });
+  answerLessonQuestion(page, 0);
+  await stands({ step: "watching" });
+  goToNextLessonStep(page);
+  await stands({ at: 0, step: "answered" });
+  const other = play();
+  expect(other && getSceneAnswer(other)?.value).not.toBe(before && getSceneAnswer(before)?.value);
+
+  // Side runs nest: trying the guess returns to this answer, which still returns to the lesson.
+  const trial = other && getSceneQuestion(other)?.wrong?.[0]?.trial;
+  if (trial === undefined) throw new Error("The wrong guess has no run.");
+  await tryGuess(page, trial);
+  for (const at of [0, 1]) {
+    await stands({ at });
+    if (play()?.step === "coming") goToNextLessonStep(page);
+    await stands({ at, step: "said" });
+    goToNextLessonStep(page);
+  }
+  await stands({ at: 0, step: "answered", guesses: [0] });
+
+  goToNextLessonStep(page);
+  await stands({ at: 2, step: "said", guesses: [undefined, 2, undefined] });
+  expect(page.store.getState().lesson?.name).toBe("one-write");
+});

@@ -1,0 +1,50 @@
+// Checks what a student sees after a wrong guess, and while the run that tests the guess opens.
+import { act, screen } from "@testing-library/react";
+import { expect, it, vi } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { explainWrongGuess, formatAnswerExplanation } from "../../../../../src/data/scenarios/lessonAnswers.ts";
+import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import { tryGuess } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
+import { createHeadlessPage } from "../../../../support/headlessPage.ts";
+import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+const lesson = lessonNamed("one-write");
+const question = present(lesson.chapter.scenes[1]?.ask, "the question");
+const WRONG_GUESS = 2;
+
+async function renderWrongGuess() {
+  const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "answered");
+  const truth = present(course.plan[1]?.answer, "the answer");
+  const { store } = await renderApp({ frame, shows: "plain" });
+  act(() => store.setState({ lesson, course: { ...course, guesses: [undefined, WRONG_GUESS] } }));
+  await screen.findByText("Your guess: three");
+  return { store, truth, reason: present(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };
+}
+
+it("adds the reason why a guess is wrong to the main explanation", async () => {
+  const { truth, reason } = await renderWrongGuess();
+  const heading = document.querySelector(".lesson-title");
+  expect(heading?.textContent).toBe(formatAnswerExplanation(question, truth));
+  expect(heading?.nextElementSibling?.textContent).toBe(`${reason.fact} ${reason.cost}`);
+});
+
+it("shows progress while a guess's run opens, ignores a second press, and returns if the run fails", async () => {
+  const { store, reason } = await renderWrongGuess();
+  let fail = (_error: Error): void => undefined;
+  const planScenes = vi.fn(
+    () =>
+      new Promise<never>((_resolve, reject) => {
+        fail = reject;
+      }),
+  );
+  const services = { ...(await createHeadlessPage()), store, planScenes };
+  const trial = present(reason.trial, "the trial");
+  act(() => void tryGuess(services, trial));
+  await tryGuess(services, trial);
+  expect(planScenes).toHaveBeenCalledTimes(1);
+  expect(screen.getByRole("heading", { name: "Preparing the replay…" })).toBeVisible();
+  expect(screen.getByRole("progressbar", { name: "Computing the run" })).toBeVisible();
+  await act(async () => fail(new Error("The worker has stopped.")));
+  expect(await screen.findByText("Your guess: three")).toBeVisible();
+});

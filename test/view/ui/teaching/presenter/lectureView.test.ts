@@ -1,0 +1,38 @@
+// Checks that the class sees a question's context, while only the lecturer sees how to count hands.
+import { expect, it } from "vitest";
+import { ZERO } from "../../../../../src/base/units.ts";
+import { isLectureId, questionKey } from "../../../../../src/view/store/lectureState.ts";
+import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
+import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";
+
+const lecture = "lecture-1";
+if (!isLectureId(lecture)) throw new Error("That should be an id.");
+const presenting = { lecture, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
+
+it.each(loadBuiltInLessons())(
+  "$name: shows the scene's sentence above its question, even while hands are counted",
+  (lesson) => {
+    const { chapter } = lesson;
+    const answer = { reveal: ZERO, value: 0, curve: [], provided: [] };
+    const begun = createLessonProgress(
+      chapter,
+      chapter.scenes.map(({ provided }) => ({ at: ZERO, answer, provided: provided?.map(({ is }) => is.low) })),
+    );
+    for (const [at, { say, ask }] of chapter.scenes.entries()) {
+      if (ask === undefined) continue;
+      const course = { ...begun, at, step: "asking" as const };
+      const state = { ...createViewStore().getState(), lesson, course, presenting };
+      const asked = buildLectureView(state);
+      expect(asked?.title).toBe(ask.words);
+      expect(asked?.premise.startsWith(say.split("{")[0] ?? say)).toBe(true);
+      expect(asked?.notes).toMatch(/Count hands/);
+      const votes = { [questionKey(state) ?? ""]: { first: [3, 4], second: undefined, talkingSince: undefined } };
+      const counted = buildLectureView({ ...state, presenting: { ...presenting, votes } });
+      expect(counted?.premise).toBe(asked?.premise);
+      expect(counted?.more).toBe("7 hands counted.");
+      expect(counted?.notes).not.toMatch(/Count hands/);
+    }
+  },
+);

@@ -1,0 +1,19 @@
+// Checks that lecturer notes mention only documented shortcuts, and no controls that a presentation hides.
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+
+const manual = readFileSync(new URL("../../../../../docs/reference/shortcuts.md", import.meta.url), "utf8");
+const [, inFront = ""] = manual.split("## While presenting");
+const keys = new Set([...inFront.matchAll(/<kbd>(.+?)<\/kbd>/g)].map(([, key]) => key));
+
+/** What a presentation hides. */
+const HIDDEN = /\b(Settings|Events|Search|Shop|Write|Run to|Share|menu|headline|the bar|time axis|speed)\b/;
+
+it.each(loadBuiltInLessons())("$name", ({ chapter }) => {
+  for (const { notes } of chapter.scenes) {
+    expect(notes).not.toBe("");
+    expect(notes).not.toMatch(HIDDEN);
+    for (const [key] of notes.matchAll(/\b[B-Z]\b/g)) expect([...keys]).toContain(key);
+  }
+});

@@ -1,0 +1,30 @@
+// While a lesson loads, presenter input must not advance the previous run or show its text.
+import { expect, it } from "vitest";
+import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
+import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";
+import { handlePresenterInput } from "../../../../../src/view/ui/teaching/presenter/presenterActions.ts";
+import { createHeadlessPage } from "../../../../support/headlessPage.ts";
+
+it("names the lesson that is loading until it is ready", async () => {
+  const page = await createHeadlessPage();
+  const lesson = loadBuiltInLesson("one-write");
+  const lecture = "lecture-1";
+  if ("problem" in lesson || !isLectureId(lecture)) throw new Error("The chapter or the id is none.");
+  const { store } = page;
+  store.setState({
+    presenting: { lecture, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} },
+  });
+  const titles = new Set([buildLectureView(store.getState())?.title]);
+  const [before] = titles;
+  const opening = playLesson(page, lesson);
+  const stop = store.subscribe((state) => titles.add(buildLectureView(state)?.title));
+  expect(buildLectureView(store.getState())).toMatchObject({ title: `Opening “${lesson.title}”…`, next: "" });
+  handlePresenterInput(page, "next");
+  handlePresenterInput(page, "back");
+  await opening;
+  stop();
+  expect([...titles]).toEqual([before, `Opening “${lesson.title}”…`, lesson.chapter.facts.question]);
+  expect(store.getState().opensLesson).toBeUndefined();
+});

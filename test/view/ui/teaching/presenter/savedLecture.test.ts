@@ -1,0 +1,144 @@
+// Checks that a saved lecture round-trips, and that invalid or expired data is rejected.
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { ZERO } from "../../../../../src/base/units.ts";
+import { REVERSED_QUESTIONS } from "../../../../../src/data/lessons/choiceOrder.ts";
+import { isLectureId, type Lecture } from "../../../../../src/view/store/lectureState.ts";
+import {
+  createLessonProgress,
+  getSceneQuestion,
+  type LessonPhase,
+  type LessonProgress,
+  resumeLessonProgress,
+} from "../../../../../src/view/store/lessonProgress.ts";
+import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
+import {
+  type LoadedLesson,
+  loadBuiltInLesson,
+  loadBuiltInLessons,
+} from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import {
+  parseSavedLecture,
+  restoreLectureLesson,
+  restoreVotes,
+  serializeLecture,
+} from "../../../../../src/view/ui/teaching/presenter/savedLecture.ts";
+import { caseCount } from "../../../../support/cases.ts";
+
+const lessons = loadBuiltInLessons();
+const id = "lecture-1";
+if (!isLectureId(id)) throw new Error("That should be an id.");
+
+const hands = fc.option(fc.nat(200), { nil: undefined });
+const count = fc.array(hands, { maxLength: 6 });
+const votes = fc.record({
+  first: count,
+  second: fc.option(count, { nil: undefined }),
+  talkingSince: fc.option(fc.nat(), { nil: undefined }),
+});
+
+/** The key of a question: a lesson's name and the number of a scene. */
+const question = fc.tuple(fc.string(), fc.nat(9)).map(([name, scene]) => `${name} ${scene}`);
+
+/** A plan in which every question has its answer. */
+function begunOf({ chapter }: LoadedLesson): LessonProgress {
+  const answer = { reveal: ZERO, value: 0, curve: [], provided: [] };
+  return createLessonProgress(
+    chapter,
+    chapter.scenes.map(() => ({ at: ZERO, answer })),
+  );
+}
+
+/** An arbitrary position in a lesson. */
+const place = fc
+  .record({ lesson: fc.constantFrom(...lessons), scene: fc.nat(9), isShown: fc.boolean(), isOwn: fc.boolean() })
+  .map(({ lesson, scene, isShown, isOwn }) => {
+    const begun = begunOf(lesson);
+    const at = scene % lesson.chapter.scenes.length;
+    const asks = getSceneQuestion({ ...begun, at }) !== undefined;
+    const step: LessonPhase = asks ? (isShown ? "answered" : "asking") : "said";
+    const course: LessonProgress = { ...begun, at, step };
+    return { course, lesson: isOwn ? { ...lesson, name: "my-own" } : lesson };
+  });
+
+it("restores the scene, the timers and both rounds of votes", () => {
+  fc.assert(
+    fc.property(place, fc.dictionary(question, votes), fc.nat(), ({ course, lesson }, counted, began) => {
+      const presenting: Lecture = {
+        lecture: id,
+        isBlack: false,
+        began,
+        chapter: { chapter: lesson.chapter, began: began + 1 },
+        course: { began, minute: 5 },
+        votes: counted,
+      };
+      const state = { ...createViewStore().getState(), lesson, course, presenting };
+      const left = parseSavedLecture(serializeLecture(state, presenting, 1_000), 2_000);
+      expect(left).toMatchObject({ began, course: { began, minute: 5 }, place: { began: began + 1 } });
+      expect(left && restoreVotes(left)).toEqual({ ...counted });
+      const again = left?.place && restoreLectureLesson(left.place);
+      if (again == null || "problem" in again || left?.place == null) throw new Error("There should be a lesson.");
+      expect(again.inputs).toEqual(lesson.inputs);
+      expect(again.chapter?.scenes).toEqual(lesson.chapter.scenes);
+      const guesses = left.place.guesses.map((guess) => guess ?? undefined);
+      expect(resumeLessonProgress(begunOf(lesson), { ...left.place, guesses })).toEqual(course);
+    }),
+    { numRuns: caseCount(12, 4) },
+  );
+});
+
+it("rejects invalid text and expired lectures", () => {
+  const { getState } = createViewStore();
+  const presenting = { lecture: id, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
+  const text = serializeLecture(getState(), presenting, 0);
+  expect(parseSavedLecture(text, 60_000)).toBeDefined();
+  expect(parseSavedLecture(text, 24 * 3_600_000)).toBeUndefined();
+  fc.assert(
+    fc.property(fc.oneof(fc.string(), fc.json()), (other) => {
+      expect(parseSavedLecture(other, 0)).toBeUndefined();
+    }),
+    { numRuns: 100 },
+  );
+});
+
+function loadLesson(name: string): LoadedLesson {
+  const lesson = loadBuiltInLesson(name);
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  return lesson;
+}
+
+it("keeps guesses and votes with their choices in a lecture that was saved with the reversed order", () => {
+  // Three hands and one phone said "no" to the first question, which was option 1.
+  const votes = {
+    "leases-and-fencing 1": { first: [3], second: [2, 9], phones: { a: [0, null] } },
+    "leases-and-fencing 3": { first: [1, 2, 3] },
+  };
+  const guesses = [null, 0, null, 2];
+  const place = { name: "leases-and-fencing", seed: 1, text: null, at: 3, step: "answered", guesses, began: 0 };
+  const saved = parseSavedLecture(JSON.stringify({ leftAt: 0, began: 0, course: null, votes, place }), 0);
+  expect(loadLesson(place.name).chapter.scenes[1]?.ask).toMatchObject({ choices: [{ say: "yes" }, { say: "no" }] });
+  expect(saved?.place?.guesses).toEqual([null, 1, null, 2]);
+  expect(saved && restoreVotes(saved)).toEqual({
+    "leases-and-fencing 1": { first: [undefined, 3], second: [9, 2], phones: { a: [1, null] } },
+    "leases-and-fencing 3": { first: [1, 2, 3] },
+  });
+  expect(parseSavedLecture(JSON.stringify(saved), 0)).toEqual(saved);
+});
+
+it.each([...REVERSED_QUESTIONS])("the reversed question %s has %i choices", (key, count) => {
+  const [name = "", scene] = key.split(" ");
+  expect(loadLesson(name).chapter.scenes[Number(scene)]?.ask).toHaveProperty("choices.length", count);
+});
+
+it("saves the whole lesson only if it differs from the built-in lesson of the same name", () => {
+  const presenting = { lecture: id, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
+  const save = (lesson: LoadedLesson) => {
+    const state = { ...createViewStore().getState(), lesson, course: begunOf(lesson), presenting };
+    return parseSavedLecture(serializeLecture(state, presenting, 0), 0)?.place;
+  };
+  const builtIn = loadLesson("unclean-election");
+  const scenes = builtIn.chapter.scenes.slice(1);
+  const other = save({ ...builtIn, chapter: { ...builtIn.chapter, scenes } });
+  expect(save(builtIn)?.text).toBeNull();
+  expect(other && restoreLectureLesson(other)).toMatchObject({ chapter: { scenes } });
+});

@@ -1,0 +1,69 @@
+// Tests presenting a run without a lesson: its question, the sandbox shortcuts and the wake lock.
+import { act, screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { stopPresenting } from "../../../../../src/view/ui/shared/actions/dismissibleLayers.ts";
+import { canSendToPhones } from "../../../../../src/view/ui/views/cluster/customer/SendToPhonesButton.tsx";
+import "../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
+import { keepScreenOn } from "../../../../../src/view/ui/teaching/presenter/wakeLock.ts";
+import { healthyTrio } from "../../../../support/frames.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+async function presented() {
+  // The test DOM sets `navigator.locks` to null, which no real browser does.
+  Object.defineProperty(navigator, "locks", { value: undefined, configurable: true });
+  const page = await renderApp({ frame: healthyTrio });
+  // Users often begin to present while a replica has the focus.
+  act(() =>
+    screen
+      .getAllByRole("button", { name: /\br1\b/ })
+      .find((one) => one.closest(".stage-figure"))
+      ?.focus(),
+  );
+  expect(document.activeElement?.closest(".stage-figure")).not.toBeNull();
+  act(() => page.services.store.setState({ presents: true }));
+  const panel = within(await screen.findByRole("region", { name: "Presentation" }));
+  return { ...page, panel, user: userEvent.setup() };
+}
+
+it("shows the story's question, and performs its action on Enter", async () => {
+  const { panel, user, session } = await presented();
+  expect(panel.getByText("What is lost if one dies?")).toBeVisible();
+  await user.keyboard("{Enter}");
+  await waitFor(() => expect(session.commands).toMatchObject([{ kind: "crash" }]));
+});
+
+it("reports the new write quorum after the minus key", async () => {
+  const { panel, user, session } = await presented();
+  await user.keyboard("-");
+  expect(await panel.findByText("Writes now wait for 1 of 3 replicas instead of 2.")).toBeVisible();
+  expect(session.commands).toMatchObject([{ kind: "setQuorum", writeQuorum: 1 }]);
+});
+
+it("leaves the page usable if the presentation ends while the QR code is shown", async () => {
+  const { services } = await presented();
+  const { store } = services;
+  const classSession = { connection: "open", addresses: [], here: 0, isDoorOpen: true, showsCode: true } as const;
+  act(() => store.setState(({ presenting }) => ({ presenting: presenting && { ...presenting, classSession } })));
+  const stage = document.querySelector(".app-stage");
+  expect(stage).toHaveAttribute("inert");
+  expect(canSendToPhones(store.getState())).toBe(true);
+  act(() => stopPresenting(services));
+  expect.soft(stage).not.toHaveAttribute("inert");
+  expect.soft(store.getState().presenting?.classSession?.showsCode).toBe(false);
+  expect.soft(canSendToPhones(store.getState())).toBe(false);
+});
+
+it("requests a wake lock, renews it when the page becomes visible, and releases it at the end", async () => {
+  const release = vi.fn(async () => undefined);
+  const request = vi.fn(async () => ({ release }));
+  vi.stubGlobal("navigator", { wakeLock: { request } });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const end = keepScreenOn();
+  document.dispatchEvent(new Event("visibilitychange"));
+  expect(request.mock.calls).toEqual([["screen"], ["screen"]]);
+  end();
+  await waitFor(() => expect(release).toHaveBeenCalledTimes(2));
+  document.dispatchEvent(new Event("visibilitychange"));
+  expect(request).toHaveBeenCalledTimes(2);
+});

@@ -1,0 +1,52 @@
+// Tests that fault badges and a lesson's answer pins cover no glyph, card, client or each other.
+import { expect, it } from "vitest";
+import { present } from "../../../../../../src/base/assert.ts";
+import { replicaIds } from "../../../../../../src/base/ids.ts";
+import { computeFullLayout } from "../../../../../../src/view/layout/fullLayout.ts";
+import { centreOf, distance, distanceToBox, overlapArea } from "../../../../../../src/view/layout/geometry.ts";
+import { createReplicaElement } from "../../../../../../src/view/ui/drawing/figures/replicaElement.ts";
+import { placePins } from "../../../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
+import { buildLayoutInput } from "../../../../../support/layoutChecks.ts";
+
+it.each([
+  { width: 1040, height: 520, replicas: 3 },
+  { width: 887, height: 605, replicas: 5 },
+  { width: 390, height: 420, replicas: 3 },
+])(
+  "badges and pins do not overlap at $width by $height with $replicas replicas",
+  ({ width, height, replicas: count }) => {
+    const layout = computeFullLayout(
+      { width, height },
+      { ...buildLayoutInput(count, 3, "plain"), faulty: replicaIds(count) },
+    );
+    const { replicas, clients, sizes } = layout;
+    const pins = placePins(
+      layout,
+      [1, 2].map((replica) => ({ replica, say: "your guess", isRight: false })),
+    );
+    if (width > 600) expect(pins).toHaveLength(2);
+    for (const { replica, room } of pins) {
+      const [nearest, next] = replicas
+        .map((one) => ({ ...one, far: distance(one, centreOf(room)) }))
+        .sort((a, b) => a.far - b.far);
+      expect(nearest?.replicaId).toBe(replica);
+      expect(next?.far).toBeGreaterThan(1.3 * (nearest?.far ?? 0));
+    }
+    const plates = replicas.map((replica) => {
+      const surface = document.createElement("div");
+      createReplicaElement(surface, replica.replicaId, () => ({ resize: () => undefined })).place(replica, sizes);
+      const { style } = present(surface.querySelector<HTMLElement>(".stage-fault-space"), "the room for the plate");
+      const [x = 0, y = 0, across = 0, down = 0] = [style.left, style.top, style.width, style.height].map(
+        Number.parseFloat,
+      );
+      // Positions within a replica's element are relative to its centre.
+      return { x: replica.x + x, y: replica.y + y, width: across, height: down };
+    });
+    const signs = [...plates, ...pins.map(({ room }) => room)];
+    const standing = [...replicas.map(({ card }) => card), ...clients.map(({ pill }) => pill)];
+    for (const [at, sign] of signs.entries()) {
+      for (const replica of replicas) expect(distanceToBox(replica, sign)).toBeGreaterThan(sizes.reach);
+      for (const other of [...signs.slice(at + 1), ...standing]) expect(overlapArea(sign, other)).toBe(0);
+    }
+  },
+);

@@ -1,0 +1,137 @@
+// Tests the accessible names, glyphs, cards and legend of a leaderless cluster's stage.
+import { screen, within } from "@testing-library/react";
+import { describe, expect, it } from "vitest";
+import { present } from "../../../../../../src/base/assert.ts";
+
+import { aClient, anOperation, c2, healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
+import {
+  aLeaderlessReplica,
+  aWrittenItem,
+  leaderlessCrowd,
+  leaderlessFive,
+  leaderlessTrouble,
+} from "../../../../../support/leaderlessFrames.ts";
+import { renderStage } from "../../../../../support/renderApp.tsx";
+
+const figure = (name: RegExp) => screen.getByRole("button", { name });
+const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);
+const looks = (name: RegExp) =>
+  [...figure(name).querySelectorAll(".stage-item")].map((cell) => cell.getAttribute("data-look"));
+const isShown = (element: Element) => element.getAttribute("display") !== "none";
+
+describe("a leaderless replica", () => {
+  it("is named by its stale items, coordinated writes and hints, with no role or term", async () => {
+    await renderStage({ frame: leaderlessFive });
+    expect(
+      figure(/^replica r2, up to date, coordinated the write of p-240, now on 3 of 5 replicas$/),
+    ).toBeInTheDocument();
+    expect(
+      figure(
+        /^replica r4, isolated, missing the newest version of 3 items, differs in 3 of 16 hash ranges, coordinated the write of p-237, now on 4 of 5 replicas, holds 1 hint for r3$/,
+      ),
+    ).toBeInTheDocument();
+    expect(screen.queryByRole("button", { name: /replica r\d.*(term|leader|follower)/ })).not.toBeInTheDocument();
+  });
+
+  it("shares the colour of a write with the others that have it, until it is fully replicated", async () => {
+    const { emit } = await renderStage({ frame: leaderlessFive });
+    const hue = (name: RegExp) => inside(figure(name), ".stage-glyph").getAttribute("data-hue");
+    expect(hue(/replica r2/)).toBe("2");
+    expect(
+      [/replica r1/, /replica r3/, /replica r4/, /replica r5/].map(hue).filter((other) => other === "2"),
+    ).toHaveLength(2);
+    await emit({
+      written: leaderlessFive.written?.map((item) => ({ ...item, copies: 5 })),
+      replicas: leaderlessFive.replicas.map(({ peer, ...replica }) => ({
+        ...replica,
+        peer: peer && { ...peer, standings: peer.standings.map(() => "everywhere") },
+      })),
+    });
+    expect(hue(/replica r2/)).toBe("settled");
+  });
+
+  it("counts stale items on its card when its glyph is too small for the word", async () => {
+    await renderStage({ frame: leaderlessCrowd(9) });
+    for (const stale of screen.getAllByRole("button", { name: /^replica r\d, (?!down).*missing the newest/ })) {
+      expect(isShown(inside(stale, ".stage-term"))).toBe(false);
+      expect(inside(stale, ".stage-title")).toHaveTextContent(/\d stale/);
+    }
+  });
+
+  it("shows its stale item count in its glyph, or on its card when down", async () => {
+    await renderStage({ frame: leaderlessTrouble });
+    expect(inside(figure(/replica r3/), ".stage-term")).toHaveTextContent("1");
+    expect(inside(figure(/replica r3/), ".stage-glyph-name")).toHaveTextContent("r3");
+    const dead = figure(/^replica r1, down, missing the newest version of 3 items/);
+    expect(isShown(inside(dead, ".stage-term"))).toBe(false);
+    expect(within(dead).getByText("3 missing on disk")).toBeInTheDocument();
+  });
+
+  it("shows a write's replication progress and its hint count", async () => {
+    await renderStage({ frame: leaderlessTrouble });
+    const r2Figure = figure(/replica r2/);
+    expect(within(r2Figure).getByText("1 of 3 replicas")).toBeInTheDocument();
+    expect(inside(r2Figure, ".stage-replicas .filled").getAttribute("d")?.match(/M/g)).toHaveLength(1);
+    expect(within(r2Figure).getByText("3 for r1")).toBeInTheDocument();
+    expect(within(r2Figure).getByText("241 vectors")).toBeInTheDocument();
+  });
+
+  it("names the client that is waiting for it", async () => {
+    const last = anOperation(r3, { what: "search", id: "", outcome: "open", endedAt: undefined });
+    await renderStage({ frame: { ...leaderlessFive, clients: [aClient(c2, r3, { open: 1, last })] } });
+    expect(within(figure(/replica r3/)).getByText("serving c2")).toBeInTheDocument();
+  });
+
+  it("does not flicker with short-lived states at real-time speed", async () => {
+    await renderStage({ frame: { ...leaderlessFive, playing: true, playbackRate: 1 } });
+    expect(inside(figure(/replica r4/), ".stage-term")).toHaveTextContent("0");
+    expect(inside(figure(/replica r2/), ".stage-glyph")).toHaveAttribute("data-hue", "settled");
+    expect(isShown(inside(figure(/replica r2/), ".stage-item-frame"))).toBe(false);
+  });
+
+  it("is replaced when a leader-based run opens", async () => {
+    const { emit } = await renderStage({ frame: leaderlessCrowd(3) });
+    await emit({ ...healthyTrio, runId: 2, written: undefined });
+    expect(screen.getAllByRole("button", { name: /^replica / })).toHaveLength(3);
+    expect(figure(/^replica r1, leader, term/)).toBeInTheDocument();
+  });
+});
+
+describe("the row of items", () => {
+  it("shows the same items on every replica, with a distinct style per state", async () => {
+    await renderStage({ frame: leaderlessTrouble });
+    expect(looks(/replica r1/)).toEqual(["everywhere", "outdated", "everywhere", "missing", "missing"]);
+    expect(looks(/replica r2/)).toEqual(["everywhere", "newest", "everywhere", "newest", "taken"]);
+    expect(looks(/replica r3/)).toEqual(["everywhere", "newest", "everywhere", "conflict", "missing"]);
+    const titles = [...figure(/replica r3/).querySelectorAll(".stage-item title")].map((title) => title.textContent);
+    expect(titles[1]).toBe("Product 2 (p-232), deleted: r3 has the newest version, but some replicas do not");
+    expect(titles[4]).toBe("Product 5 (p-235): r3 does not have it");
+  });
+
+  it("outlines the latest write on every replica until all have it", async () => {
+    const { emit } = await renderStage({ frame: leaderlessTrouble });
+    const frames = () => [...document.querySelectorAll(".stage-item-frame")].filter(isShown);
+    expect(new Set(frames().map((frame) => frame.getAttribute("transform"))).size).toBe(1);
+    expect(frames()).toHaveLength(3);
+    await emit({
+      written: [aWrittenItem(r1, 1, 3)],
+      replicas: [aLeaderlessReplica(r1, "="), aLeaderlessReplica(r2, "="), aLeaderlessReplica(r3, "=")],
+    });
+    expect(frames()).toHaveLength(0);
+  });
+});
+
+describe("the legend of a leaderless cluster", () => {
+  it("explains the signs in use, and no others", async () => {
+    const { emit } = await renderStage({ frame: leaderlessTrouble });
+    const legend = within(screen.getByRole("list", { name: "Legend" }));
+    for (const name of ["acknowledged write lost", "conflicting versions", "stale version", "deleted"])
+      expect(legend.getByText(name)).toBeInTheDocument();
+    expect(legend.queryByText("committed")).not.toBeInTheDocument();
+    await emit({
+      written: [aWrittenItem(r1, 1, 3)],
+      replicas: [aLeaderlessReplica(r1, "="), aLeaderlessReplica(r2, "="), aLeaderlessReplica(r3, "=")],
+    });
+    expect(legend.getAllByRole("listitem").map((item) => item.textContent)).toEqual(["on every replica"]);
+  });
+});

@@ -1,0 +1,67 @@
+// Tests where the membership lessons draw their replicas, before they join and after they leave.
+import { expect, it } from "vitest";
+import { present } from "../../../../../../src/base/assert.ts";
+import { computeFullLayout } from "../../../../../../src/view/layout/fullLayout.ts";
+import { segmentsCross, segmentsOf } from "../../../../../../src/view/layout/geometry.ts";
+import { buildStageInput } from "../../../../../../src/view/layout/stageInput.ts";
+import { withCurrentMembers } from "../../../../../../src/view/store/membershipView.ts";
+import { describeNonVoter } from "../../../../../../src/view/ui/drawing/figures/membershipIndicators.ts";
+import { reserveLessonPlaces } from "../../../../../../src/view/ui/views/cluster/stage/lessonPlaces.ts";
+import { findLayoutOverlaps } from "../../../../../support/layoutChecks.ts";
+import { lessonNamed, lessonStops } from "../../../../../support/lessonStops.ts";
+
+async function layOutStops(name: string) {
+  const lesson = lessonNamed(name);
+  const { stopAt } = await lessonStops(lesson);
+  const stops = [];
+  for (const [at, { ask }] of lesson.chapter.scenes.entries()) {
+    for (const step of ask ? (["asking", "answered"] as const) : (["said"] as const)) {
+      const { course, frame } = await stopAt(at, step);
+      const reserved = reserveLessonPlaces({ lesson, course }, frame);
+      const input = { ...buildStageInput(withCurrentMembers(frame), "plain"), reserved };
+      stops.push({ step, frame, layout: computeFullLayout({ width: 1040, height: 400 }, input) });
+    }
+  }
+  return stops;
+}
+
+it.each([
+  ["add-first", []],
+  ["never-starts", [4]],
+  ["three-become-five", [4, 5]],
+  ["plugged-in-again", []],
+])("keeps every replica of %s in one place, and outlines %j at the question", async (name, outlined) => {
+  const places = new Map<number, readonly number[]>();
+  for (const { step, layout } of await layOutStops(name)) {
+    const { replicas, outlines = [] } = layout;
+    expect(findLayoutOverlaps(layout)).toEqual([]);
+    if (step === "asking") expect(outlines.map(({ replicaId }) => replicaId)).toEqual(outlined);
+    for (const { replicaId, x, y } of [...replicas, ...outlines]) {
+      expect([x, y]).toEqual(places.get(replicaId) ?? [x, y]);
+      places.set(replicaId, [x, y]);
+    }
+  }
+  expect(places.size).toBeGreaterThan(3);
+});
+
+it("outlines new replicas on the leader's side, and does not call them removed after a rollback", async () => {
+  const stops = await layOutStops("three-become-five");
+  const {
+    replicas,
+    outlines = [],
+    wall,
+  } = present(
+    stops.find(({ step }) => step === "asking"),
+    "the question",
+  ).layout;
+  const a = present(replicas[0], "r1");
+  const separated = [...replicas, ...outlines].filter((b) =>
+    wall?.lines.flatMap(segmentsOf).some((line) => segmentsCross(line, { a, b })),
+  );
+  expect(separated.map(({ replicaId }) => replicaId)).toEqual([2, 3]);
+  const labels = stops
+    .at(-1)
+    ?.frame.replicas.slice(3)
+    .map((replica) => describeNonVoter(replica, [])?.words);
+  expect(labels).toEqual(["not a member", "not a member"]);
+});

@@ -1,0 +1,103 @@
+// The selected cell's cause and suggestions, with real trials.
+import { act, screen, waitFor, within } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { drillLinkFragment, type LinkedCluster } from "../../../../../src/data/drill/drillLink.ts";
+import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../../src/data/drill/drillTypes.ts";
+import { runTrial } from "../../../../../src/data/drill/runTrial.ts";
+import { createInThreadPool } from "../../../../../src/host/workerPool.ts";
+import { createWorkers } from "../../../../support/drillWorkers.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+
+const ASYNC: LinkedCluster = { name: "Async", setup: { cluster: { mode: "async" } } };
+
+const results = new Map<string, TrialResult>();
+
+/** The first seed stands for all, which keeps the tests quick. */
+const openQuickPool: OpenTrialPool = () =>
+  createInThreadPool((given: TrialTask) => {
+    const task = given.kind === "failure" ? { ...given, seed: 1 } : given;
+    const result = results.get(JSON.stringify(task)) ?? runTrial(task);
+    results.set(JSON.stringify(task), result);
+    return result;
+  });
+
+async function renderDrill(clusters: readonly LinkedCluster[], openTrialPool = openQuickPool) {
+  const app = await renderApp({ shows: "plain", openTrialPool });
+  act(() => app.store.setState({ picture: "drill", drillLink: drillLinkFragment(clusters) }));
+  await complete();
+  return app;
+}
+
+const complete = () => screen.findByText(/^The drill is complete/);
+const button = (name: string | RegExp) => screen.getByRole("button", { name });
+const detail = () => screen.getByRole("region", { name: /^The leader is isolated/ });
+const searched = () => screen.findByText(/changes that were tried$/);
+
+it("explains a cell, and adds a suggestion as a column that has the promised result", async () => {
+  const { user } = await renderDrill([ASYNC]);
+  await user.click(button(/^The leader is isolated/));
+  expect(detail()).toHaveTextContent(/acknowledged \d+ writes .* because writes do not wait for a follower \(mode\)/);
+  expect(detail()).toHaveTextContent(/Outage.*s for the election and its timeout/);
+  await searched();
+  expect(within(detail()).getAllByRole("listitem")[0]).toHaveTextContent(
+    /^Set mode to quorum.*No writes are lost.*PriceWrites take/,
+  );
+  await user.click(button("Copy as Markdown"));
+  expect(await navigator.clipboard.readText()).toContain("`--set cluster.mode=quorum --set cluster.writeQuorum=2`");
+
+  await user.click(button(/^Add as a column.*Set mode to quorum/));
+  const added = button(/^The leader is isolated with a client, Quorum/);
+  expect(added).toHaveFocus();
+  expect(added).toHaveAttribute("aria-expanded", "true");
+  await complete();
+  expect(added).toHaveTextContent(/ 0 lost/);
+  await user.click(button(/^The leader is isolated with a client, Async/));
+  await user.click(button(/^Show its column.*Set mode to quorum/));
+  expect(screen.getAllByRole("columnheader")).toHaveLength(2);
+});
+
+it("replaces the last column if the table is full", async () => {
+  const { user } = await renderDrill([
+    ASYNC,
+    { ...ASYNC, name: "B", selected: "leader-isolated" },
+    { ...ASYNC, name: "C" },
+  ]);
+  await searched();
+  await user.click(button(/^Replace the last column.*Set mode to quorum/));
+  expect(screen.getAllByRole("columnheader").map(({ textContent }) => textContent)).toEqual([
+    "Async",
+    "B",
+    "Quorum, W = 2",
+  ]);
+});
+
+it("says why a cell without a loss has no guarantee, and suggests nothing for a good cell", async () => {
+  const { user } = await renderDrill([ASYNC]);
+  expect(button(/^The leader crashes/)).toHaveTextContent("not guaranteed");
+  await user.click(button(/^The leader crashes/));
+  expect(screen.getByText(/^No write was lost in these runs/)).toBeVisible();
+  await user.click(button(/^A follower freezes/));
+  expect(screen.getByText(/^In this run, writes continue/)).toBeVisible();
+  expect(screen.queryByText(/^Changes that help/)).toBeNull();
+  await user.click(button("Close the details"));
+  expect(button(/^A follower freezes/)).toHaveFocus();
+  expect(screen.queryByRole("button", { name: "Watch" })).toBeNull();
+});
+
+it("stops trying when asked or when the cell is closed, and reports a failed worker", async () => {
+  const { workers, open } = createWorkers();
+  const { user } = await renderDrill([ASYNC], open);
+  workers.allowed = 0;
+  await user.click(button(/^The leader is isolated/));
+  await waitFor(() => expect(workers.openPools).toBe(1));
+  await user.click(button("Stop trying"));
+  expect(detail()).toHaveTextContent("The search was cancelled.");
+  expect(workers.openPools).toBe(0);
+  await user.click(button("Continue trying"));
+  await waitFor(() => expect(workers.openPools).toBe(1));
+  await user.click(button(/^The leader is isolated/));
+  expect(workers.openPools).toBe(0);
+  workers.failure = "The worker stopped.";
+  await user.click(button(/^The leader is isolated/));
+  expect(await screen.findByText("The search failed: The worker stopped.")).toBeVisible();
+});

@@ -1,0 +1,219 @@
+// Replays the drill's runs frame by frame, and checks the headline, the counters, the timeline and the large button.
+import { beforeAll, describe, expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { after, type Micros, millis } from "../../../../../src/base/units.ts";
+import { PRESET_NAMES } from "../../../../../src/data/databases/databaseEntry.ts";
+import { datasetByName } from "../../../../../src/data/dataset.ts";
+import { listCellTasks } from "../../../../../src/data/drill/drillPlan.ts";
+import { formatOutage } from "../../../../../src/data/drill/drillText.ts";
+import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
+import { FAILURE_IDS, type FailureId } from "../../../../../src/data/drill/failures.ts";
+import { runFailureTrial } from "../../../../../src/data/drill/failureTrial.ts";
+import { runSequenceTrial } from "../../../../../src/data/drill/sequenceTrial.ts";
+import type { ScenarioFile } from "../../../../../src/data/scenarios/schema.ts";
+import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
+import { createRun, replay } from "../../../../../src/model/history/replay.ts";
+import { MINIMAL_MONITORING } from "../../../../../src/model/observers/monitor.ts";
+import { ShardedRun } from "../../../../../src/model/shards/shardedRun.ts";
+import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
+import { controllerStories } from "../../../../../src/view/narration/lazyStories.ts";
+import { type Story, selectStory } from "../../../../../src/view/narration/selectStory.ts";
+import { selectShardedStory } from "../../../../../src/view/narration/shardedStories.ts";
+import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
+import { countDrillFailures, type DrillResult } from "../../../../../src/view/store/drillResult.ts";
+import { countLostWrites, countWritesAtRisk } from "../../../../../src/view/store/lostWrites.ts";
+import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
+import {
+  buildOutageBars,
+  listOutageLabels,
+  selectVisibleOutages,
+} from "../../../../../src/view/ui/drawing/timeAxis/outageBars.ts";
+import { parseScenarioRun } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
+import { createCellResult, createScenarioResult } from "../../../../../src/view/ui/views/drill/trialResult.ts";
+import { isLongSuite } from "../../../../support/cases.ts";
+import { planSetups } from "../../../../support/drills.ts";
+import { captureRunFrame } from "../../../../support/narrationChecker.ts";
+import { captureShardedFrame } from "../../../../support/shardedClusters.ts";
+
+const FRAME_INTERVAL = millis(250);
+const CLAIMS_AVAILABILITY = /Writes continue|All shards are available/;
+
+interface Screen {
+  readonly state: ViewState;
+  readonly story: Story;
+}
+
+/** The screen at regular intervals, and at each moment of the large button. */
+function watch(scenario: ScenarioFile, drillResult: DrillResult): readonly Screen[] {
+  const lesson = parseScenarioRun(JSON.stringify(scenario), "Failover drill");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  const { inputs } = lesson;
+  const dataset = datasetByName(inputs.config.workload.dataset);
+  const run = createRun(inputs, dataset, MINIMAL_MONITORING);
+  const store = createViewStore();
+  store.setState({ lesson: { ...lesson, drillResult } });
+  const apply = createFrameApplier(store);
+  const times = new Set<Micros>(drillResult.moments.map(({ at }) => at));
+  for (let at = lesson.at; at < drillResult.endsAt; at = after(at, FRAME_INTERVAL)) times.add(at);
+  return [...times]
+    .sort((a, b) => a - b)
+    .map((at) => {
+      replay(inputs, dataset, at, run);
+      const frame =
+        run instanceof ShardedRun ? captureShardedFrame(run) : run instanceof InlineRun && captureRunFrame(run);
+      if (frame === false) throw new Error("The run is of an unknown kind.");
+      apply({ ...frame, frame, cut: undefined });
+      const state = store.getState();
+      return { state, story: withDrillResult(selectShardedStory(state) ?? selectStory(state), state) };
+    });
+}
+
+function watchFailure(setup: ClusterSetup, failure: FailureId) {
+  const column = present(planSetups([setup]).columns[0], "a column");
+  const cell = present(
+    column.cells.find(({ id }) => id === failure),
+    "a cell",
+  );
+  return listCellTasks(column, cell, 1).map((task) => {
+    const trial = runFailureTrial(task);
+    const result = createCellResult(trial, column);
+    return { trial, result, screens: watch(trial.scenario, result) };
+  });
+}
+
+const listDistinct = (texts: readonly (string | undefined)[]) => texts.filter((one, at) => one !== texts[at - 1]);
+const listButtons = (screens: readonly Screen[]) => listDistinct(screens.map(({ story }) => story.step?.label));
+
+function listBarLabels({ state }: Screen): readonly string[] {
+  const { overall } = buildOutageBars(selectVisibleOutages(state), state.clients.length);
+  return overall.map((bar) => listOutageLabels(bar, state.virtualNow)[0]);
+}
+
+const PATRONI: ClusterSetup = { cluster: { preset: "patroni", replicas: 3 } };
+const SHARDED_REDIS: ClusterSetup = { cluster: { preset: "redis-sentinel" }, shards: { count: 3, machines: 3 } };
+const RAFT: ClusterSetup = { cluster: { mode: "async" } };
+
+const SETUPS: readonly ClusterSetup[] = isLongSuite
+  ? [
+      PATRONI,
+      RAFT,
+      ...PRESET_NAMES.flatMap((preset) => [
+        { cluster: { preset } },
+        { cluster: { preset }, shards: { count: 3, machines: 3 } },
+      ]),
+    ]
+  : [PATRONI, SHARDED_REDIS, RAFT, { cluster: { preset: "etcd" } }, { cluster: { mode: "leaderless" } }];
+const FAILURES: readonly FailureId[] = isLongSuite
+  ? FAILURE_IDS
+  : ["leader-isolated", "leader-pause", "follower-pause", "follower-then-leader"];
+
+beforeAll(() => controllerStories.load());
+
+describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a watched run of %s", (_, setup) => {
+  it.each(FAILURES)("agrees with its clients and its cell: %s", (failure) => {
+    for (const { trial, result, screens } of watchFailure(setup, failure)) {
+      const { figures, hasOutage, repairAt = 0 } = trial;
+      const faultAt = result.moments[0]?.at ?? 0;
+      for (const [index, { state, story }] of screens.entries()) {
+        const { virtualNow: now, requests, clients } = state;
+        const context = `${now}: ${story.sentence} ${story.reason}`;
+        const isMostFailing = 2 * (requests?.writes.failingClients.length ?? 0) > clients.length;
+        const isLeaderIsolated =
+          failure === "leader-isolated" &&
+          now >= faultAt &&
+          now < repairAt &&
+          state.config?.cluster.mode !== "leaderless";
+        const isIsolatedLeading =
+          isLeaderIsolated && (state.sharded !== undefined || state.replicas[0]?.role === "leader");
+        if (isMostFailing || isIsolatedLeading) expect(story.sentence, context).not.toMatch(CLAIMS_AVAILABILITY);
+        if (now < result.endsAt && countWritesAtRisk(state) > 0)
+          expect(story.sentence, context).not.toMatch(/(was|were) lost/);
+        expect(story.sentence.length, context).toBeLessThanOrEqual(60);
+        expect(story.step?.label.length, context).toBeLessThanOrEqual(28);
+        expect(story.step?.action.kind, context).toBe(now < result.endsAt ? "seek" : "showDrill");
+
+        // Writes that the next frame counts as lost must not have been green, if they were acknowledged by now.
+        const shown = Math.max(countLostWrites(state).total, countWritesAtRisk(state));
+        const next = screens[index + 1]?.state ?? state;
+        const added = (next.counters?.writesAcknowledged ?? 0) - (state.counters?.writesAcknowledged ?? 0);
+        if (now > faultAt + FRAME_INTERVAL && shown === 0)
+          expect(countLostWrites(next).total, context).toBeLessThanOrEqual(added);
+        if (now < faultAt - FRAME_INTERVAL || failure === "follower-pause" || failure === "controller-down")
+          expect(state.stranded, context).toBeUndefined();
+      }
+      const last = present(screens.at(-1), "the last screen");
+      expect({
+        atRisk: countWritesAtRisk(last.state),
+        lostWrites: countLostWrites(last.state).total,
+        lostAfterTimeout: last.state.requests?.lostAfterTimeout,
+        failedWrites: countDrillFailures(last.state)?.writes,
+        failedSearches: countDrillFailures(last.state)?.searches,
+      }).toEqual({
+        atRisk: 0,
+        lostWrites: figures.lostWrites,
+        lostAfterTimeout: figures.lostAfterTimeout,
+        failedWrites: figures.failedWrites,
+        failedSearches: figures.failedSearches,
+      });
+      const lengths = listBarLabels(last).flatMap((label) => /, (\d.*)$/.exec(label)?.[1] ?? []);
+      expect(lengths).toEqual(hasOutage ? [`${formatOutage(figures.writeOutageSeconds)} s`] : []);
+    }
+  });
+});
+
+it("tells the story of Patroni's isolated leader", () => {
+  const { screens, result } = present(watchFailure(PATRONI, "leader-isolated")[0], "a run");
+  expect(listButtons(screens)).toMatchInlineSnapshot(`
+    [
+      "Next: the partition",
+      "Next: the timeout ends",
+      "Next: writes resume",
+      "Next: the network heals",
+      "Next: the result",
+      "Return to the table",
+    ]
+  `);
+  expect(listDistinct(screens.map(({ story }) => story.sentence))).toContain(
+    "Only c1 can write, and its writes are at risk.",
+  );
+  expect(screens.map(({ story }) => story.reason)).toContainEqual(
+    expect.stringMatching(/^Current phase of c\d’s \d+ s outage: \d+ s waiting for the failover timeout/),
+  );
+  expect(screens.findLast(({ state }) => state.stranded)?.state.stranded?.holders).toEqual([1]);
+  expect(screens.at(-1)?.story.reason).toBe(result.cause);
+});
+
+it("names the shard whose leader is isolated", () => {
+  const { screens } = present(watchFailure(SHARDED_REDIS, "leader-isolated")[0], "a run");
+  expect(screens.map(({ story }) => story.sentence)).toContain(
+    "Only c1 can write to shard A, and its writes are at risk.",
+  );
+  // The client stays stuck until the repair, so no earlier moment may announce the end of its wait.
+  expect(listButtons(screens).slice(0, 2)).toEqual(["Next: the partition", "Next: the network heals"]);
+});
+
+it("steps through the shortest way to lose a write", () => {
+  const setup = present(planSetups([PATRONI]).columns[0], "a column").tested;
+  const steps = [
+    { kind: "crash", member: "r2" },
+    { kind: "partition", members: ["r1"] },
+  ] as const;
+  const { scenario } = runSequenceTrial({ kind: "sequence", setup, steps });
+  expect(listButtons(watch(scenario, createScenarioResult(scenario, "")))).toEqual([
+    "Next: r2 goes down",
+    "Next: the partition",
+    "Next: the repair",
+    "Next: the result",
+    "Return to the table",
+  ]);
+});
+
+it("returns to the ordinary story and timeline once the user has changed the run", () => {
+  const { screens } = present(watchFailure(RAFT, "leader-isolated")[0], "a run");
+  const { state } = present(screens.at(-1), "the last screen");
+  const lesson = present(state.lesson, "the run");
+  const changed = { ...state, undoRuns: [{ inputs: lesson.inputs, at: lesson.at, lesson }] };
+  expect(withDrillResult(selectStory(changed), changed)).toBe(selectStory(changed));
+  expect(selectVisibleOutages(changed)).toBe(changed.outages);
+  expect(countDrillFailures(changed)?.writes).toBeUndefined();
+});

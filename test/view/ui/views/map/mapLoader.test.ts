@@ -1,0 +1,233 @@
+// Tests loading and laying out the embedding map, including worker failure and cancellation.
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { seconds, ZERO } from "../../../../../src/base/units.ts";
+import type { Frame } from "../../../../../src/model/protocol/frame.ts";
+import { type Holdings, REPLICA_ITEM_STATES } from "../../../../../src/model/protocol/replicaContents.ts";
+import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
+import { FrameCollector } from "../../../../../src/view/store/frameCollector.ts";
+import { FrameSource } from "../../../../../src/view/store/frameSource.ts";
+import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
+import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
+import { MapLoader } from "../../../../../src/view/ui/views/map/mapLoader.ts";
+import { createMapStore } from "../../../../../src/view/ui/views/map/mapStore.ts";
+import type { ProjectionTask } from "../../../../../src/view/ui/views/map/workerTask.ts";
+import { computePlaneSync } from "../../../../support/computePlaneSync.ts";
+import { FakeSession } from "../../../../support/fakeSession.ts";
+import { healthyTrio, r1 } from "../../../../support/frames.ts";
+import { inlineServices } from "../../../../support/inlineServices.ts";
+import {
+  captureShardedFrame,
+  createMonitoredShardedRun,
+  shardedTestConfig,
+} from "../../../../support/shardedClusters.ts";
+import { tinyDataset } from "../../../../support/tinyDataset.ts";
+
+const held = REPLICA_ITEM_STATES.indexOf("held");
+
+const two: Holdings = {
+  at: healthyTrio.virtualNow,
+  known: { epoch: 3, revision: 4 },
+  size: 2,
+  news: {
+    positions: Uint32Array.of(0, 1),
+    ids: ["a", "b"],
+    payloads: ["a", "b"].map((name) => ({ kind: "row" as const, name, text: "" })),
+    embeddings: Float32Array.of(1, 0, 0, 1),
+    dimension: 2,
+    areReembedded: [],
+  },
+  truth: Uint8Array.of(1, 1),
+  replicas: [
+    {
+      replicaId: r1,
+      alive: true,
+      standings: Uint8Array.of(held, held),
+    },
+  ],
+};
+
+/** Replaces `Worker` with a stub that passes each task to `answer`. Returns the list of terminated workers. */
+function stubWorkers(answer: (worker: EventTarget, order: ProjectionTask) => void) {
+  const ended: unknown[] = [];
+  class StubWorker extends EventTarget {
+    postMessage(order: ProjectionTask) {
+      answer(this, order);
+    }
+    terminate() {
+      ended.push(this);
+    }
+  }
+  vi.stubGlobal("Worker", StubWorker);
+  return ended;
+}
+
+afterEach(() => vi.unstubAllGlobals());
+
+async function openFeed(holdings: Holdings = two, frame: Partial<Frame> = {}) {
+  const session = new FakeSession();
+  session.holdingsNow = holdings;
+  const store = createViewStore();
+  const services: AppServices = {
+    session,
+    store,
+    frames: new FrameSource(),
+    ...inlineServices,
+    openComparison: () => {
+      throw new Error("nobody compares");
+    },
+    readFileInWorker: () => {
+      throw new Error("nobody reads");
+    },
+  };
+  const collector = new FrameCollector();
+  const emit = async (change: Parameters<typeof session.show>[0] = {}) => {
+    session.show(change);
+    collector.add(await session.pull());
+    const batch = collector.take();
+    if (batch !== undefined) createFrameApplier(store)(batch);
+  };
+  await emit(frame);
+  const mapStore = createMapStore();
+  const feed = new MapLoader(services, mapStore, () => undefined);
+  return { feed, mapStore, emit, session };
+}
+
+describe("MapLoader", () => {
+  it("reports a failed projection and retries on the next update", async () => {
+    let orders = 0;
+    const ended = stubWorkers((worker, { rows, dimension }) => {
+      orders += 1;
+      if (orders === 1) throw new Error("out of memory");
+      queueMicrotask(() =>
+        worker.dispatchEvent(
+          new MessageEvent("message", { data: { kind: "result", result: computePlaneSync(rows, dimension) } }),
+        ),
+      );
+    });
+    const { feed, mapStore, emit } = await openFeed();
+    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "failed", problem: "out of memory" }));
+    expect(ended).toHaveLength(1);
+    await emit({ virtualNow: healthyTrio.virtualNow });
+    await emit({ runId: healthyTrio.runId + 1 });
+    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
+    expect(feed.model.isLaidOut).toBe(true);
+    feed.close();
+  });
+
+  it("computes the projection on the main thread if the worker fails to load", async () => {
+    const ended = stubWorkers((worker) => queueMicrotask(() => worker.dispatchEvent(new Event("error"))));
+    const { feed, mapStore } = await openFeed();
+    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
+    expect(feed.model.isLaidOut).toBe(true);
+    expect(ended).toHaveLength(1);
+    feed.close();
+  });
+
+  it("asks again at once after a seek", async () => {
+    stubWorkers((worker) => queueMicrotask(() => worker.dispatchEvent(new Event("error"))));
+    const { feed, mapStore, emit, session } = await openFeed(two, { playing: false });
+    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
+    const holdings = vi.spyOn(session.answers, "holdings");
+    await emit({ virtualNow: ZERO });
+    expect(holdings).toHaveBeenCalledOnce();
+    feed.close();
+  });
+
+  it("terminates the worker when the map closes", async () => {
+    const ended = stubWorkers(() => undefined);
+    const { feed, mapStore } = await openFeed();
+    await vi.waitFor(() => expect(mapStore.getState().stage).toMatchObject({ kind: "laying" }));
+    feed.close();
+    await vi.waitFor(() => expect(ended).toHaveLength(1));
+    expect(mapStore.getState().stage).toMatchObject({ kind: "laying" });
+  });
+});
+
+it("polls less often for a large sharded cluster", async () => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const run = createMonitoredShardedRun(shardedTestConfig(1, {}, { workload: { dataset: "colours" } }), tinyDataset);
+  const { feed, emit, session } = await openFeed(two, captureShardedFrame(run));
+  const { replicas: _, ...items } = two;
+  const size = 50_000;
+  session.storeItemsNow = { ...items, size, truth: new Uint8Array(size), shards: new Uint8Array(size) };
+  const asksAfter = async (virtualNow: number, wait: number) => {
+    await emit({ virtualNow: seconds(virtualNow) });
+    await vi.advanceTimersByTimeAsync(wait);
+    return session.holdingsAsked.length;
+  };
+  expect(await asksAfter(1, 300)).toBe(2);
+  expect(await asksAfter(2, 1_000)).toBe(2);
+  expect(await asksAfter(3, 1_500)).toBe(3);
+  feed.close();
+});
+
+/** A run of loaded vectors, large enough to be arranged. */
+const thirty: Holdings = {
+  ...two,
+  size: 30,
+  news: {
+    positions: Uint32Array.from({ length: 30 }, (_, at) => at),
+    ids: Array.from({ length: 30 }, (_, at) => `row-${at}`),
+    payloads: Array.from({ length: 30 }, (_, at) => ({ kind: "row" as const, name: `Row ${at}`, text: "" })),
+    embeddings: Float32Array.from({ length: 60 }, (_, at) => Math.sin(at)),
+    dimension: 2,
+    areReembedded: [],
+  },
+  truth: new Uint8Array(30).fill(1),
+  replicas: two.replicas.map((replica) => ({ ...replica, standings: new Uint8Array(30).fill(held) })),
+};
+
+describe("neighbour-preserving layouts", () => {
+  /** The PCA worker responds immediately. The layout worker responds when the test calls `tell`. */
+  function twoWorkers() {
+    const asked: EventTarget[] = [];
+    const ended = stubWorkers((worker, { rows, dimension }) => {
+      if (asked.length === 0) {
+        const data = { kind: "result", result: computePlaneSync(rows, dimension) };
+        queueMicrotask(() => worker.dispatchEvent(new MessageEvent("message", { data })));
+      }
+      asked.push(worker);
+    });
+    const tell = (data: unknown) => asked[1]?.dispatchEvent(new MessageEvent("message", { data }));
+    return { asked, ended, tell };
+  }
+
+  it("replace the PCA layout when ready, and report their accuracy", async () => {
+    const { asked, tell } = twoWorkers();
+    const { feed, mapStore } = await openFeed(thirty);
+    await vi.waitFor(() => expect(asked).toHaveLength(2));
+    expect(feed.model.isLaidOut).toBe(true);
+    expect(feed.model.isArranged).toBe(false);
+    tell({ kind: "progress", share: 0.5 });
+    expect(mapStore.getState().arrangement).toEqual({ kind: "working", share: 0.5 });
+    const places = Float64Array.from({ length: 60 }, (_, at) => at);
+    tell({ kind: "result", result: { places, kept: 0.8 } });
+    await vi.waitFor(() => expect(mapStore.getState().arrangement).toEqual({ kind: "there", kept: 0.8 }));
+    expect(feed.model.isArranged).toBe(true);
+    expect(feed.model.places.subarray(0, 60)).toEqual(places);
+    feed.close();
+  });
+
+  it("are discarded when another run opens", async () => {
+    const { asked } = twoWorkers();
+    const { feed, mapStore, emit, session } = await openFeed(thirty);
+    await vi.waitFor(() => expect(asked).toHaveLength(2));
+    session.holdingsNow = { ...two, known: { epoch: 4, revision: 1 } };
+    await emit({ runId: healthyTrio.runId + 1 });
+    await vi.waitFor(() => expect(asked).toHaveLength(3));
+    expect(mapStore.getState().arrangement).toEqual({ kind: "none" });
+    feed.close();
+  });
+
+  it("can be cancelled, leaving the PCA layout", async () => {
+    const { asked, ended } = twoWorkers();
+    const { feed, mapStore } = await openFeed(thirty);
+    await vi.waitFor(() => expect(asked).toHaveLength(2));
+    feed.cancelArranging();
+    await vi.waitFor(() => expect(mapStore.getState().arrangement).toEqual({ kind: "cancelled" }));
+    expect(ended).toHaveLength(2);
+    expect(feed.model.isArranged).toBe(false);
+    feed.close();
+  });
+});
