@@ -1,4 +1,4 @@
-// Tests self-healing sharded clusters, including the results quoted in the validation documentation.
+// Tests self-healing sharded clusters, including the results quoted in docs/concepts/sharding.md.
 import { describe, expect, it } from "vitest";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { createTraceObserver } from "../../src/cli/trace.ts";

@@ -1,5 +1,5 @@
-// Tests the report, trace and history of sharded clusters, including the results quoted in the validation
-// documentation.
+// Tests the report, trace and history of sharded clusters, including the results quoted in
+// docs/concepts/sharding.md.
 import { describe, expect, it } from "vitest";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { HistoryRecorder } from "../../src/cli/historyRecorder.ts";

@@ -11,14 +11,13 @@ import { SIM_OPTIONS } from "../../src/cli/simOptions.ts";
 import { buildGuaranteeTables, type GuaranteeGrid } from "../../src/data/guaranteeTables.ts";
 import { ALIASES } from "../../src/data/scenarios/aliases.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations.ts";
-import { ACTIONS } from "../../src/view/ui/actions/actions.ts";
-import type { Action } from "../../src/view/ui/actions/actionTypes.ts";
-import { GLOSSARY_ROWS } from "../../src/view/ui/glossary/searchGlossary.ts";
+import { ACTIONS } from "../../src/view/ui/shared/actions/actions.ts";
+import type { Action } from "../../src/view/ui/shared/actions/actionTypes.ts";
+import { GLOSSARY_ROWS } from "../../src/view/ui/teaching/glossary/searchGlossary.ts";
 import { REAL_OPTIONS } from "../real/command/realOptions.ts";
-import { renderDatabases } from "./databasesPage.ts";
+import { renderDatabasePages } from "./databasePages.ts";
 import { renderFeatureMatrix } from "./featureMatrix.ts";
 import { formatTable } from "./markdownTable.ts";
-import { renderPresetOverview, renderPresets } from "./presetsPage.ts";
 import { renderCatalog, renderLectures } from "./teachingSections.ts";
 
 /** Markdown by section name. */
@@ -139,8 +138,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
       ]),
     ),
   },
-  "docs/reference/database-equivalents.md": { databases: renderDatabases() },
-  "docs/reference/presets.md": { overview: renderPresetOverview(), presets: renderPresets() },
+  ...renderDatabasePages(),
   "docs/concepts/limitations.md": { features: renderFeatureMatrix() },
   "docs/guides/teaching.md": { lectures: renderLectures(), catalog: renderCatalog() },
   "docs/guides/real-drill.md": { options: renderOptions(REAL_OPTIONS) },

@@ -1,7 +1,6 @@
-// Renders the drill's scores against real clusters, for the validation page and the README.
+// Renders the drill's scores against real clusters, for each database's page, the validation page and the README.
 import { max, median } from "d3";
 import { present } from "../../src/base/assert.ts";
-import { formatList } from "../../src/base/formatText.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
 import { formatAssignments } from "../../src/data/databases/settings/settingTable.ts";
@@ -10,6 +9,7 @@ import { type ExplainedCells, FITTED_CELLS, KNOWN_MISSES } from "../real/scoring
 import { type CellScore, countAgreements, countOptimistic } from "../real/scoring/scoreRecording.ts";
 import { formatFigures, formatVerdict } from "../real/scoring/scoreText.ts";
 import { findTolerance } from "../real/scoring/scoringRule.ts";
+import { nameDatabasePage } from "./databasePages.ts";
 import { formatTable } from "./markdownTable.ts";
 
 function formatScore(scores: readonly CellScore[]): string {
@@ -28,26 +28,20 @@ function describeMisses(scores: readonly CellScore[]): string {
   return `${countOptimistic(scores)} of the ${scores.length - countAgreements(scores)} misses`;
 }
 
-function renderScores(evidence: readonly Evidence[]): string {
-  const listScores = (cells: readonly Evidence[]): readonly string[] => [
+const SCORE_COLUMNS = ["Predictions", "Calibration", "Calibration on a busy machine"];
+
+function listScores(cells: readonly Evidence[]): readonly string[] {
+  return [
     formatScore(listPredicted(cells)),
     formatScore(listCalibrated(cells.filter(({ kind }) => kind !== "busy"))),
     formatScore(listToday(cells, "busy")),
   ];
-  const rows = PRESETS.flatMap((preset) => {
-    const own = evidence.filter((cell) => cell.preset === preset);
-    const recording = own.find((cell) => cell.recording.name.endsWith("-defaults"))?.recording;
-    if (recording === undefined) return [];
-    const servers = Object.entries(recording.servers).map((server) => server.join(" "));
-    return [[`\`${preset.name}\``, servers.join(", "), `\`${recording.client}\``, ...listScores(own)]];
-  });
-  const never = PRESETS.filter((preset) => evidence.every((cell) => cell.preset !== preset));
+}
+
+function renderTotals(evidence: readonly Evidence[]): string {
   return [
-    formatTable(
-      ["Preset", "Servers", "Client", "Predictions", "Calibration", "Calibration on a busy machine"],
-      [...rows, ["**All**", "", "", ...listScores(evidence).map((score) => `**${score}**`)]],
-    ),
-    `Today, ${describeMisses(listScored(evidence))} are optimistic: the real cluster stopped writes for longer, or lost writes. ${formatList(never.map(({ title }) => title))} were never run for real.`,
+    formatTable(SCORE_COLUMNS, [listScores(evidence).map((score) => `**${score}**`)]),
+    `Today, ${describeMisses(listScored(evidence))} are optimistic: the real cluster stopped writes for longer, or lost writes.`,
     `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatScore(listToday(evidence, "unscored"))} agree.`,
   ].join("\n\n");
 }
@@ -66,23 +60,8 @@ function measureWidth({ predicted }: CellScore): number {
   return predicted.outageRange.max - predicted.outageRange.min;
 }
 
-function renderPredictions(evidence: readonly Evidence[]): string {
-  const cells = evidence.filter(({ kind }) => kind === "prediction");
-  const scores = listPredicted(cells);
-  const rows = groupBy(cells, ({ recording }) => recording.name).flatMap((own) =>
-    own.map((cell, at) => {
-      const score = present(cell.asPredicted, "a prediction");
-      const verdict = score.misses.length === 0 ? formatVerdict(score) : `**${formatVerdict(score)}**`;
-      return [
-        at === 0 ? describeSetup(cell) : "",
-        `\`${score.cell.failure}\``,
-        formatFigures(score.predicted),
-        formatFigures(score.real),
-        verdict,
-      ];
-    }),
-  );
-  const [agreeing, all] = toScore(scores);
+function renderPredictionSummary(evidence: readonly Evidence[]): string {
+  const scores = listPredicted(evidence);
   const runs = scores.flatMap(({ cell, predicted: { outageRange } }) =>
     cell.runs.map(({ outageSeconds }) => outageSeconds >= outageRange.min && outageSeconds <= outageRange.max),
   );
@@ -91,38 +70,78 @@ function renderPredictions(evidence: readonly Evidence[]): string {
       misses.length === 0 &&
       Math.abs(predicted.outageSeconds - real.outageSeconds) > 0.9 * findTolerance(real.outageSeconds),
   );
-  const fitted = cells.filter(({ isFitted }) => isFitted);
+  return `Of the predictions that held, ${narrow.length} held only narrowly, and used more than nine tenths of the tolerance for time. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range. The model has since been fitted to ${evidence.filter(({ isFitted }) => isFitted).length} of the predicted cells.`;
+}
+
+/** The table of one predicted setup. */
+function renderPredictions(cells: readonly [Evidence, ...Evidence[]]): string {
+  const rows = listPredicted(cells).map((score) => [
+    `\`${score.cell.failure}\``,
+    formatFigures(score.predicted),
+    formatFigures(score.real),
+    score.misses.length === 0 ? formatVerdict(score) : `**${formatVerdict(score)}**`,
+  ]);
+  const table = formatTable(["Failure", "Predicted", "Real, mean and range of three runs", "Verdict"], rows);
+  return `The setup was ${describeSetup(cells[0])}.\n\n${table}`;
+}
+
+function selectCells({ cells }: ExplainedCells, evidence: readonly Evidence[]): readonly Evidence[] {
+  return cells.flatMap((id) => evidence.filter((cell) => cell.id === id));
+}
+
+/** Each group that has cells in `evidence`, with a table of those cells. */
+function renderExplained(groups: readonly ExplainedCells[], evidence: readonly Evidence[]): readonly string[] {
+  return groups.flatMap((group) => {
+    const rows = selectCells(group, evidence).map(({ id, recording, today }) => [
+      `\`${recording.name}\`${recording.busyMachine ? " (busy machine)" : ""}`,
+      id.slice(recording.name.length + 2),
+      formatFigures(today.predicted),
+      formatFigures(today.real),
+      formatVerdict(today),
+    ]);
+    const table = formatTable(["Recording", "Failure", "Simulated", "Real", "Verdict"], rows);
+    return rows.length === 0 ? [] : [`**${group.title}.** ${group.explanation}`, table];
+  });
+}
+
+/** The score, the predictions and the misses of the database to which all `cells` belong. */
+function renderDatabaseScore(cells: readonly Evidence[]): string {
+  const { recording } = present(
+    cells.find((cell) => cell.recording.name.endsWith("-defaults")),
+    "a recording with the default settings",
+  );
+  const servers = Object.entries(recording.servers).map((server) => server.join(" "));
+  const rows = PRESETS.flatMap((preset) => {
+    const own = cells.filter((cell) => cell.preset === preset);
+    return own.length === 0 ? [] : [[`\`${preset.name}\``, ...listScores(own)]];
+  });
+  const predicted = cells.filter(({ kind }) => kind === "prediction");
   return [
-    `**${agreeing} of ${all} predictions held (${Math.round((100 * agreeing) / all)}%).** Of those, ${narrow.length} held only narrowly, and used more than nine tenths of the tolerance for time. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range.`,
-    formatTable(["Setup", "Failure", "Predicted", "Real, mean and range of three runs", "Verdict"], rows),
-    ...(fitted.length === 0
-      ? []
-      : [
-          `The model has since been fitted to ${fitted.length} of these cells. The verdicts above stay as they fell, and today's result for a fitted cell counts as calibration.`,
-          renderExplained(FITTED_CELLS, evidence),
-        ]),
+    "## Score against real servers",
+    `The rig ran ${servers.join(", ")}, with the client \`${recording.client}\`. The table counts the cells, each one failure in one configuration, in which the drill agrees, and [Validation](../concepts/validation.md#the-failover-drill-against-real-clusters) gives the method.`,
+    formatTable(["Preset", ...SCORE_COLUMNS], rows),
+    "### Predictions",
+    ...groupBy(predicted, (cell) => cell.recording.name).map(renderPredictions),
+    ...renderExplained(FITTED_CELLS, cells),
+    "### Where the drill is wrong",
+    ...renderExplained(KNOWN_MISSES, cells),
   ].join("\n\n");
 }
 
-function renderExplained(groups: readonly ExplainedCells[], evidence: readonly Evidence[]): string {
-  const renderGroup = ({ title, explanation, cells }: ExplainedCells): string => {
-    const rows = cells.map((id) => {
-      const { recording, today } = present(
-        evidence.find((cell) => cell.id === id),
-        `the cell ${id}`,
-      );
-      const name = `\`${recording.name}\`${recording.busyMachine ? " (busy machine)" : ""}`;
-      return [
-        name,
-        id.slice(recording.name.length + 2),
-        formatFigures(today.predicted),
-        formatFigures(today.real),
-        formatVerdict(today),
-      ];
-    });
-    return `**${title}.** ${explanation}\n\n${formatTable(["Recording", "Failure", "Simulated", "Real", "Verdict"], rows)}`;
-  };
-  return groups.map(renderGroup).join("\n\n");
+function groupByDatabase(evidence: readonly Evidence[]) {
+  return groupBy(evidence, ({ preset }) => preset.database.name);
+}
+
+function renderMissIndex(evidence: readonly Evidence[]): string {
+  const rows = groupByDatabase(evidence).map((cells) => {
+    const { database } = cells[0].preset;
+    const causes = KNOWN_MISSES.filter((group) => selectCells(group, cells).length > 0);
+    return [
+      `[${database.name}](../databases/${nameDatabasePage(database)}#where-the-drill-is-wrong)`,
+      causes.map(({ title }) => `${title}.`).join(" "),
+    ];
+  });
+  return formatTable(["Database", "Why the drill misses"], rows);
 }
 
 function renderHeadline(evidence: readonly Evidence[]): string {
@@ -137,9 +156,15 @@ export function renderScorePages(
   return {
     "README.md": { score: renderHeadline(evidence) },
     "docs/concepts/validation.md": {
-      scores: renderScores(evidence),
-      predictions: renderPredictions(evidence),
-      misses: renderExplained(KNOWN_MISSES, evidence),
+      scores: renderTotals(evidence),
+      predictions: renderPredictionSummary(evidence),
+      misses: renderMissIndex(evidence),
     },
+    ...Object.fromEntries(
+      groupByDatabase(evidence).map((cells) => [
+        `docs/databases/${nameDatabasePage(cells[0].preset.database)}`,
+        { score: renderDatabaseScore(cells) },
+      ]),
+    ),
   };
 }

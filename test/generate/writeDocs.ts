@@ -9,7 +9,9 @@ import { renderScorePages } from "./scorePages.ts";
 const ROOT = new URL("../../", import.meta.url);
 const evidence = collectEvidence();
 
-for (const [path, sections] of Object.entries({ ...GENERATED_PAGES, ...renderScorePages(evidence) })) {
+for (const [path, sections] of [GENERATED_PAGES, renderScorePages(evidence)].flatMap((pages) =>
+  Object.entries(pages),
+)) {
   const file = new URL(path, ROOT);
   writeFileSync(file, regenerateSections(readFileSync(file, "utf8"), sections));
 }

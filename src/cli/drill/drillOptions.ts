@@ -102,7 +102,7 @@ export const DRILL_HELP = formatHelpPage({
     "  2  invalid input",
     "  3  --max-lost or --max-outage was exceeded",
     "",
-    "See docs/reference/cli.md, docs/reference/presets.md and docs/reference/report.md.",
+    "See docs/reference/cli.md, docs/databases/README.md and docs/reference/report.md.",
   ].join("\n"),
 });
 

@@ -1,4 +1,4 @@
-// Every recorded cell in which the drill is wrong, by cause. The validation page prints these lists.
+// Every recorded cell in which the drill is wrong, by cause. The pages in docs/databases print these lists.
 
 export interface ExplainedCells {
   readonly title: string;
@@ -11,7 +11,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "A frozen leader of Patroni 3.0.2 can take the leadership back",
     explanation:
-      "When it wakes up, it overwrites the leader key, and its successor's writes are discarded, even in synchronous mode. The simulator leaves this defect out. With Patroni 4.0.7, which checks the key first, the predicted setup lost nothing in five freezes. Debian 12 ships 3.0.2.",
+      "The simulator [leaves this defect out](#differences-from-the-real-database). With Patroni 4.0.7, which checks the leader key first, the predicted setup lost nothing in five freezes.",
     cells: [
       "patroni-other-timeouts: leader-pause",
       "patroni-defaults: leader-pause",
@@ -34,17 +34,26 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   },
   {
     title: "Elections vary more than a few runs show",
+    explanation: "This run was just below the 1 s that counts as a pause.",
+    cells: ["etcd-defaults: leader-restart"],
+  },
+  {
+    title: "The wait for a silent primary is either short or long",
     explanation:
-      "The etcd run was just below the 1 s that counts as a pause. MongoDB's wait for a silent primary is either short or long, and these runs had the short wait. In `mongodb-defaults`, the other secondary was already replicating from the member that won.",
-    cells: ["etcd-defaults: leader-restart", "mongodb-defaults: leader-pause", "mongodb-w1: disk-loss"],
+      "These runs had the short wait. In `mongodb-defaults`, the other secondary was already replicating from the member that won.",
+    cells: ["mongodb-defaults: leader-pause", "mongodb-w1: disk-loss"],
+  },
+  {
+    title: "A busy machine starts servers slowly",
+    explanation:
+      "The simulator has the times of an idle machine, and restarts are instant. The rig's runs of the same failure agree, although their settings can differ. Expect such delays in an overloaded cluster.",
+    cells: ["etcd: rolling-restart", "mongodb-w1: follower-then-leader after 10 s"],
   },
   {
     title: "A busy machine starts servers and promotes replicas slowly",
     explanation:
       "The simulator has the times of an idle machine, and restarts are instant. The rig's runs of the same failures agree, although some had other settings, and none had only two OpenSearch nodes. Expect such delays in an overloaded cluster.",
     cells: [
-      "etcd: rolling-restart",
-      "mongodb-w1: follower-then-leader after 10 s",
       "opensearch: leader-crash, does not lead the controller",
       "opensearch: leader-crash, leads the controller",
       "opensearch: follower-then-leader after 24 s",
@@ -71,7 +80,7 @@ export const FITTED_CELLS: readonly ExplainedCells[] = [
   {
     title: "OpenSearch promotes a replica at once",
     explanation:
-      "The predicted pause after a crash was ten times too long, and held only because it was just below 1 s. The preset's `promotionTime` and `electionTime` now come from the rig's runs.",
+      "The predicted pause after a crash was ten times too long, and held only because it was just below 1 s. The preset's `promotionTime` and `electionTime` now come from the rig's runs, so today's result counts as calibration.",
     cells: ["opensearch-other-timeouts: leader-crash"],
   },
 ];

@@ -1,8 +1,7 @@
-// Renders the reference sections on equivalent settings in real databases.
+// Renders the part of a database's page that translates Replicascope's settings into the database's own.
 import { present } from "../../src/base/assert.ts";
 import { replicaIds } from "../../src/base/ids.ts";
-import { type Database, SOURCES_CHECKED_ON } from "../../src/data/databases/databaseEntry.ts";
-import { DATABASES } from "../../src/data/databases/databases.ts";
+import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type EquivalentSetting, listSettings } from "../../src/data/databases/equivalentSettings.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../src/model/protocol/config.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
@@ -60,23 +59,15 @@ function buildRows(database: Database): readonly (readonly string[])[] {
   });
 }
 
-function renderDatabase(database: Database): string {
+export function renderEquivalents(database: Database): string {
   const { name, version, traps, sources } = database;
-  return `## ${name}
-
-Version ${version}.
-
-${formatTable(["In Replicascope", `In ${name}`], buildRows(database))}
-
-Pitfalls:
-
-${traps.map((trap) => `- ${trap}`).join("\n")}
-
-Sources: ${sources.map(({ title, url }) => `[${title}](${url})`).join(", ")}.
-`;
-}
-
-export function renderDatabases(): string {
-  const introduction = `The sources were read on ${SOURCES_CHECKED_ON}.`;
-  return `${introduction}\n\n${DATABASES.map(renderDatabase).join("\n").trimEnd()}`;
+  return [
+    "## Equivalent settings",
+    `For version ${version}, with five replicas and [these assumptions](README.md#equivalent-settings).`,
+    formatTable(["In Replicascope", `In ${name}`], buildRows(database)),
+    "### Pitfalls",
+    traps.map((trap) => `- ${trap}`).join("\n"),
+    "## Sources",
+    `${sources.map(({ title, url }) => `[${title}](${url})`).join(", ")}.`,
+  ].join("\n\n");
 }

@@ -1,0 +1,97 @@
+// Renders the part of a database's page that describes its presets.
+import type { Database } from "../../src/data/databases/databaseEntry.ts";
+import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
+import { listRows } from "../../src/data/databases/settings/settingTable.ts";
+import { formatTable } from "./markdownTable.ts";
+
+/** The options as `path: value`, so that two presets can be compared. */
+function listOptions(path: string, value: unknown): readonly string[] {
+  if (value === undefined) return [];
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${path}: ${JSON.stringify(value)}`];
+  return Object.entries(value).flatMap(([key, inner]) => listOptions(path === "" ? key : `${path}.${key}`, inner));
+}
+
+/** The records hold plain text for the page, so identifiers get their code formatting here. */
+function formatList(sentences: readonly string[]): string {
+  const identifier = /\b[a-z]+(?:(?:[A-Z_=]\w+)(?:\.\w+)?|(?:-[a-z]+){2,})/g;
+  return sentences.map((sentence) => `- ${sentence.replace(identifier, "`$&`")}`).join("\n");
+}
+
+function renderSettings(database: Database): readonly string[] {
+  const { groups, notSimulated, fixed = {} } = database.settings;
+  const rows = listRows(...groups);
+  const refused = [
+    ...Object.entries(notSimulated).map(([key, why]) => [
+      key,
+      key in fixed ? `${why} Only \`${fixed[key]}\` is accepted.` : why,
+    ]),
+    ...rows.flatMap((row) =>
+      Object.entries(row.notSimulated ?? {}).map(([value, why]) => [`${row.name}=${value}`, why]),
+    ),
+  ];
+  return [
+    formatTable(
+      ["Setting", "Meaning", "Values", "Database’s default", "Sets"],
+      rows.map((row) => [
+        `${row.prefix ? `(\`${row.prefix}\`)` : ""}\`${row.name}\``,
+        row.about,
+        row.format.accepts,
+        row.default === undefined ? "varies" : `\`${row.format.spell?.(row.default) ?? row.default}\``,
+        row.options.map((path, at) => `\`${path}\`${at === 0 && row.formula ? ` (${row.formula})` : ""}`).join(", ") ||
+          "nothing",
+      ]),
+    ),
+    formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
+    formatTable(
+      ["Not simulated", "What it would change"],
+      refused.map(([setting, why]) => [`\`${setting}\``, `${why}`]),
+    ),
+  ];
+}
+
+export function formatPresetName({ name, alias }: Preset): string {
+  return alias === undefined ? `\`${name}\`` : `\`${name}\` (or \`${alias.toLowerCase()}\`)`;
+}
+
+/** The first preset is printed in full, and each further preset by the options in which it differs. */
+function renderOptions(first: Preset, others: readonly Preset[]): readonly string[] {
+  const listOptionsOf = ({ cluster, shards }: Preset) => listOptions("", { cluster, shards });
+  const json = JSON.stringify({ cluster: first.cluster, shards: first.shards }, undefined, 2);
+  return [
+    `\`${first.name}\` expands into these [scenario options](../reference/scenario.md#cluster):`,
+    `\`\`\`jsonc\n${json.replace(/\[\s+(".*"),\s+(".*")\s+\]/g, "[$1, $2]")}\n\`\`\``,
+    ...others.map((other) => {
+      const changes = listOptionsOf(other).filter((option) => !listOptionsOf(first).includes(option));
+      return `\`${other.name}\` differs in \`${changes.join("` and `")}\`.`;
+    }),
+  ];
+}
+
+/** Lists each sentence once, and names the preset of a sentence that does not hold for all of them. */
+function mergeSentences(presets: readonly Preset[], select: (preset: Preset) => readonly string[]): string {
+  return formatList(
+    [...new Set(presets.flatMap(select))].map((sentence) => {
+      const owners = presets.filter((preset) => select(preset).includes(sentence));
+      const names = owners.map(({ name }) => `\`${name}\``).join(", ");
+      return owners.length === presets.length ? sentence : `With ${names}: ${sentence}`;
+    }),
+  );
+}
+
+/** Describes the presets of one database. */
+export function renderPresets(first: Preset, others: readonly Preset[]): string {
+  const presets = [first, ...others];
+  return [
+    ...presets.map((preset) => {
+      const warning = preset.realScore === undefined ? ` **${presetLabel(preset)}.**` : "";
+      return `Preset ${formatPresetName(preset)}: ${preset.summary}${warning}`;
+    }),
+    "## Settings",
+    ...renderSettings(first.database),
+    "## Assumptions",
+    ...renderOptions(first, others),
+    mergeSentences(presets, ({ derivation, clients }) => [...derivation, clients.sticky ?? clients.following]),
+    "## Differences from the real database",
+    mergeSentences(presets, ({ differences }) => differences),
+  ].join("\n\n");
+}
