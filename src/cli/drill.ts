@@ -1,6 +1,7 @@
 /** The `drill` command, which runs the standard failures against one or more clusters on all cores. */
 import { formatList } from "../base/formatText.ts";
 import { groupBy } from "../base/groupBy.ts";
+import { removeControlCharacters } from "../data/controlCharacters.ts";
 import { formatDrillMarkdown } from "../data/drill/drillMarkdown.ts";
 import { planDrill } from "../data/drill/drillPlan.ts";
 import type { DrillTable, TrialRunner } from "../data/drill/drillTypes.ts";
@@ -13,7 +14,6 @@ import { type DrillOutcome, executeDrill } from "./drill/executeDrill.ts";
 import type { DrillReport } from "./drill/reportTypes.ts";
 import { runCommand, warn } from "./exit.ts";
 import { type ProcessPool, withProcessPool } from "./processPool.ts";
-import { removeControlCharacters } from "./textLayout.ts";
 
 /** Gives each warning once, with the names of its clusters unless it concerns all of them. */
 function listWarnings({ columns }: DrillTable): readonly string[] {

@@ -34,8 +34,3 @@ export function layOutTable(rows: readonly (readonly string[])[]): readonly stri
       .trimEnd(),
   );
 }
-
-/** Replaces the characters with which a user's text could move the cursor, change colours or reverse a line. */
-export function removeControlCharacters(text: string): string {
-  return text.replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]+/gu, " ");
-}

@@ -1,5 +1,6 @@
 /** Lays out a finished drill for a terminal. */
 import { present } from "../../base/assert.ts";
+import { removeControlCharacters } from "../../data/controlCharacters.ts";
 import {
   DIFFERENCES_TITLE,
   describeColumn,
@@ -12,7 +13,7 @@ import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { listExplanations, type TextSection } from "../../data/drill/explanationText.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../data/drill/failures.ts";
 import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
-import { removeControlCharacters, TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
+import { TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 
 /** More clusters are printed in several tables. */

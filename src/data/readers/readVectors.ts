@@ -2,6 +2,8 @@
  * Entry point for importing vector files. Selects a reader by the file's signature, or by its extension for formats
  * that have none.
  */
+
+import { removeControlCharacters } from "../controlCharacters.ts";
 import { arrowSheet } from "./arrow.ts";
 import { readBin, readVecs } from "./benchmarkFormats.ts";
 import { decodeLatin1, hasSignature, textStart } from "./bytes.ts";
@@ -115,7 +117,7 @@ export async function readVectors(
   } catch (error) {
     if (!(error instanceof VectorFileError)) throw error;
     // A message may quote names from the file, which can contain line breaks and other control characters.
-    const message = error.problem.message.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ");
+    const message = removeControlCharacters(error.problem.message);
     return { ok: false, problem: { ...error.problem, message } };
   }
 }

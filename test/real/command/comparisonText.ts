@@ -2,7 +2,7 @@
 import { formatList } from "../../../src/base/formatText.ts";
 import type { CheckedCluster } from "../../../src/cli/drill/drillLimits.ts";
 import type { DrillRequest } from "../../../src/cli/drill/drillOptions.ts";
-import { removeControlCharacters } from "../../../src/cli/textLayout.ts";
+import { removeControlCharacters } from "../../../src/data/controlCharacters.ts";
 import { formatAssignments } from "../../../src/data/databases/settings/settingTable.ts";
 import { escapeMarkdown } from "../../../src/data/markdown.ts";
 import { formatTable } from "../../generate/markdownTable.ts";
