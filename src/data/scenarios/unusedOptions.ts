@@ -11,6 +11,7 @@ import {
   anyMayAnswer,
   effectiveReadPolicy,
   minFollowersOf,
+  onlyLeaderAnswers,
   replicasToAcknowledge,
   waitsForR,
   waitsForW,
@@ -160,7 +161,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   [
     "loadBalancing",
     {
-      isUsed: ({ cluster: { readPolicy } }) => readPolicy !== "leader" && readPolicy !== "linearizable",
+      isUsed: ({ cluster }) => !onlyLeaderAnswers(cluster.readPolicy),
       why: 'The read policies "leader" and "linearizable" send every read and search to the leader',
     },
   ],

@@ -7,6 +7,7 @@
 import type { ReplicaId, Term } from "../../base/ids.ts";
 import { after, between, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import { DEFAULT_WORKLOAD } from "../protocol/config.ts";
+import { onlyLeaderAnswers } from "../protocol/effectiveConfig.ts";
 import { knownVoters } from "./replicaBackoff.ts";
 import type { ClientOperation, ClientRequest, ClientState } from "./state.ts";
 import { type ClientStepContext, getWriteRouting, sendTo } from "./stepContext.ts";
@@ -35,7 +36,7 @@ export function usesLeaderProbes(context: ClientStepContext): boolean {
 export function needsLeaderDiscovery(context: ClientStepContext, ask: ClientRequest): boolean {
   if (!usesLeaderProbes(context)) return false;
   const { readPolicy } = context.config.cluster;
-  return ask.kind === "write" || readPolicy === "leader" || readPolicy === "linearizable";
+  return ask.kind === "write" || onlyLeaderAnswers(readPolicy);
 }
 
 /**

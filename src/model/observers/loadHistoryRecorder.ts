@@ -4,6 +4,7 @@ import { committedMembers } from "../cluster/membership.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader, type Member } from "../cluster/world.ts";
+import { onlyLeaderAnswers } from "../protocol/effectiveConfig.ts";
 import {
   type LoadCounts,
   type LoadHistory,
@@ -21,7 +22,7 @@ const isRunning = ({ alive, conditions }: Member): boolean => alive && !conditio
 /** An upper bound on searches per second: it ignores the time that writes and heartbeats take. */
 function computeCapacity(state: ClusterState, running: readonly Member[]): number | undefined {
   const { cluster, workload } = state.config;
-  const needsLeader = cluster.readPolicy === "leader" || cluster.readPolicy === "linearizable";
+  const needsLeader = onlyLeaderAnswers(cluster.readPolicy);
   const total = running
     .filter((member) => !needsLeader || member === liveLeader(state))
     .map(({ id, conditions, status }) => {

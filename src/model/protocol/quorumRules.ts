@@ -16,6 +16,7 @@ import {
   leaderlessConfigOf,
   minFollowersOf,
   minimumInSync,
+  onlyLeaderAnswers,
   replicasToAcknowledge,
   scaleQuorum,
   usesRegionalQuorums,
@@ -109,7 +110,7 @@ function mayAnswer(
   reachable: Replicas,
   leader?: ReplicaId,
 ): boolean {
-  if (readPolicy === "leader" || readPolicy === "linearizable") return replica === leader;
+  if (onlyLeaderAnswers(readPolicy)) return replica === leader;
   return readPolicy !== "bounded" || (leader !== undefined && reachable.includes(leader));
 }
 

@@ -3,6 +3,7 @@
 import { replicaId } from "../../base/ids.ts";
 import { later, millis, seconds, ZERO } from "../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
+import { onlyLeaderAnswers } from "../../model/protocol/effectiveConfig.ts";
 import { REAL_RATE } from "../layout/playbackSpeeds.ts";
 import { configForNewRun } from "../store/membershipView.ts";
 import { createRunInputs } from "../store/runInputs.ts";
@@ -19,7 +20,7 @@ const QUORUM_UTILISATION = 0.4;
 const OPENS_AT = seconds(4);
 
 function chooseSearchRate({ readPolicy, replicaCount }: ClusterConfig): number {
-  const serving = readPolicy === "leader" || readPolicy === "linearizable" ? 1 : replicaCount;
+  const serving = onlyLeaderAnswers(readPolicy) ? 1 : replicaCount;
   const busy =
     readPolicy === "quorum" ? QUORUM_UTILISATION : Math.max(serving * MIN_UTILISATION, serving - SPARE_REPLICAS);
   return Math.round((busy * 1_000) / SEARCH_TIME_MS);

@@ -1,5 +1,6 @@
 /** The story while a replica's searches are slow because it rebuilds its index. */
 import { nameOf } from "../../base/ids.ts";
+import { onlyLeaderAnswers } from "../../model/protocol/effectiveConfig.ts";
 import { searchTime } from "../../model/protocol/searchTime.ts";
 import { formatShortDuration } from "../store/format.ts";
 import { isResponsive } from "./clusterHealth.ts";
@@ -9,7 +10,7 @@ import type { Story } from "./storyTypes.ts";
 
 /** Undefined unless an exact search is slower, and the read policy sends searches to a replica that is rebuilding. */
 export function narrateIndexRebuild({ health, facts, config, run }: StoryContext): Story | undefined {
-  const needsLeader = config.readPolicy === "leader" || config.readPolicy === "linearizable";
+  const needsLeader = onlyLeaderAnswers(config.readPolicy);
   const replica = health.alive.find(
     (one) => one.indexRebuild !== undefined && isResponsive(one) && !(needsLeader && one.role === "follower"),
   );

@@ -3,7 +3,7 @@
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type ReadPolicy } from "../../model/protocol/config.ts";
-import { mayWaitForRefresh } from "../../model/protocol/effectiveConfig.ts";
+import { mayWaitForRefresh, onlyLeaderAnswers } from "../../model/protocol/effectiveConfig.ts";
 import type { ClientFrame, Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
 import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../model/protocol/quorumRules.ts";
@@ -263,7 +263,7 @@ function addRefreshWait(
 function predictByPolicy(facts: PolicyFacts, client: ClientFrame): ReadPrediction {
   const { clientId } = client;
   const { readPolicy } = facts.config.cluster;
-  if (readPolicy === "leader" || readPolicy === "linearizable") {
+  if (onlyLeaderAnswers(readPolicy)) {
     return predictLeaderRead(facts, client, readPolicy === "linearizable");
   }
   if (readPolicy === "quorum") return predictQuorumRead(facts, client, pickMostUpToDate);

@@ -4,7 +4,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import { toSeconds } from "../../../../base/units.ts";
 import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
-import { replicasToAcknowledge } from "../../../../model/protocol/effectiveConfig.ts";
+import { onlyLeaderAnswers, replicasToAcknowledge } from "../../../../model/protocol/effectiveConfig.ts";
 import type { Puzzle } from "../../../../model/protocol/puzzle.ts";
 import { keepsWritesOnFailover } from "../../../../model/protocol/quorumRules.ts";
 import { meetsRequirement, type Requirement } from "../../../../model/protocol/requirement.ts";
@@ -80,7 +80,7 @@ function explainTooManyLosses({ health: { leaders }, reading }: FinalState): str
 }
 
 function explainLowGoodput({ health: { config }, reading }: FinalState): string {
-  if (config.readPolicy === "leader" || config.readPolicy === "linearizable")
+  if (onlyLeaderAnswers(config.readPolicy))
     return "Too few searches were answered in time. The leader gets every search, and the followers get none.";
   if (reading > 0 && config.queueTimeout)
     return "Some searches were answered in time during the last ten seconds, but not enough.";

@@ -1,5 +1,5 @@
 /** A dropdown for how clients pick the replica to query in each shard. */
-import { effectiveReadPolicy } from "../../../../../model/protocol/effectiveConfig.ts";
+import { effectiveReadPolicy, onlyLeaderAnswers } from "../../../../../model/protocol/effectiveConfig.ts";
 import type { Routing } from "../../../../../model/protocol/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { ROUTING_LABELS } from "../../../../narration/commandText.ts";
@@ -13,8 +13,7 @@ export function RoutingField() {
   const routing = useView(({ sharded }) => sharded?.config.routing);
   const policy = useView(({ config }) => config && effectiveReadPolicy(config.cluster));
   if (routing === undefined) return null;
-  if (policy === "leader" || policy === "linearizable")
-    return <p className="note">The leader of each shard answers.</p>;
+  if (onlyLeaderAnswers(policy)) return <p className="note">The leader of each shard answers.</p>;
   return (
     <SelectField
       label="Route searches to"
