@@ -1,4 +1,6 @@
 /** Tracks the size, pixel ratio, palette and motion preference that every canvas is painted with. */
+
+import { REDUCED_MOTION_QUERY } from "../../shared/browser/reducedMotion.ts";
 import { type Palette, readPalette } from "./palette.ts";
 
 /** Width and height in CSS pixels. */
@@ -88,8 +90,6 @@ export class CanvasSurface {
 }
 
 type Conditions = Pick<CanvasSurface, "size" | "resolution" | "palette" | "isStill">;
-
-export const REDUCED_MOTION_QUERY = "(prefers-reduced-motion: reduce)";
 
 /**
  * Calls `changed` when the page is zoomed or its window moves to another screen. Browsers have no event for this, only a

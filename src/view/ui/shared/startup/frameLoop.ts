@@ -4,6 +4,9 @@
  * immediately, so that text and graphics change together. A hidden tab still pulls about once a second, so that no
  * events are lost.
  *
+ * During playback, the frames that update the store and one frame between them are key frames. So is every frame after
+ * user input, so that hovering and dragging stay smooth.
+ *
  * The loop sleeps while the run is paused and the session has no work left. It wakes on session activity, a change of
  * the view store, a new frame subscriber, and user input.
  */
@@ -18,6 +21,7 @@ import { createFrameApplier } from "../../../store/applyFrame.ts";
 import { FrameCollector } from "../../../store/frameCollector.ts";
 import type { FrameSource } from "../../../store/frameSource.ts";
 import type { ViewStore } from "../../../store/viewStore.ts";
+import { REDUCED_MOTION_QUERY } from "../browser/reducedMotion.ts";
 import { retryWithBackoff } from "../browser/retry.ts";
 
 const TWEEN_DURATION_MS = 160;
@@ -56,6 +60,8 @@ export interface FrameClock {
 }
 
 export const STORE_UPDATE_INTERVAL_MS = 100;
+
+const KEY_FRAME_INTERVAL_MS = STORE_UPDATE_INTERVAL_MS / 2;
 
 const HIDDEN_POLL_INTERVAL_MS = 1_000;
 
@@ -99,7 +105,7 @@ const browserClock: FrameClock = {
     for (const type of INPUT_EVENTS) addEventListener(type, run, options);
     return () => listening.abort();
   },
-  isCalm: () => matchMedia("(prefers-reduced-motion: reduce)").matches,
+  isCalm: () => matchMedia(REDUCED_MOTION_QUERY).matches,
 };
 
 interface FrameLoopOptions {
@@ -151,6 +157,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
   let isStopped = false;
   let wasSought = false;
   let flushedAt = Number.NEGATIVE_INFINITY;
+  let keyFrameAt = Number.NEGATIVE_INFINITY;
   let isApplying = false;
   let activeAt = clock.now();
   /** The number of frames requested since the loop settled. */
@@ -170,11 +177,9 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
     return showsCommand(latest, frame) || (wasSought && !soughtBefore);
   };
 
-  const flushToStore = (atOnce: boolean) => {
-    if (!atOnce && clock.now() - flushedAt < STORE_UPDATE_INTERVAL_MS) return;
+  const flushToStore = () => {
     const batch = collector.take();
     if (batch === undefined) return;
-    flushedAt = clock.now();
     isApplying = true;
     try {
       apply(batch);
@@ -201,17 +206,22 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
       if (isStopped) return;
       if (session.isBusy || isInProgress(frame)) wake();
       // The frames collected until now belong to another history, so the store gets them before the new frame.
-      if (hasOtherHistory(frames.latest, frame)) flushToStore(true);
+      if (hasOtherHistory(frames.latest, frame)) flushToStore();
       // A new state object makes the components select their story again.
       if (frame.controller !== undefined && storyRequest === undefined)
         storyRequest = retryWithBackoff(controllerStories.load).then(() => store.setState({}));
       collector.add(frame);
-      const atOnce = needsImmediateUpdate(frame);
-      const moves = clock.isCalm?.() === false && !clock.isHidden();
+      const now = clock.now();
+      const updatesStore =
+        needsImmediateUpdate(frame) || finalFrames === 1 || now - flushedAt >= STORE_UPDATE_INTERVAL_MS;
+      const isKeyFrame = updatesStore || !frame.playing || now - keyFrameAt >= KEY_FRAME_INTERVAL_MS;
+      if (isKeyFrame) keyFrameAt = now;
+      if (updatesStore) flushedAt = now;
+      const moves = !frame.playing && clock.isCalm?.() === false && !clock.isHidden();
       const tween = moves ? createStepTween(frames.latest, frame) : undefined;
-      if (tween === undefined) frames.publish(frame);
+      if (tween === undefined) frames.publish(frame, isKeyFrame);
       else await move(tween, frame);
-      flushToStore(atOnce || finalFrames === 1);
+      if (updatesStore) flushToStore();
       if (finalFrames >= FINAL_FRAMES) sleep();
     } catch (error) {
       wake();
@@ -245,7 +255,10 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
   const subscriptions = [
     session.onActivity(wake),
     frames.onSubscription(wake),
-    clock.onInput(wake),
+    clock.onInput(() => {
+      keyFrameAt = Number.NEGATIVE_INFINITY;
+      wake();
+    }),
     store.subscribe(() => {
       if (!isApplying) wake();
     }),

@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { toSeconds } from "../../../../base/units.ts";
 import type { ComparedSpan } from "../../../../model/protocol/comparison.ts";
+import { REDUCED_MOTION_QUERY } from "../../shared/browser/reducedMotion.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { CompareStages } from "./CompareStages.tsx";
@@ -31,7 +32,7 @@ export function choosePlaybackRate({ from, to }: ComparedSpan): number {
 
 /** Plays the runs from the beginning. With reduced motion, it only rewinds them. */
 function useAutoplay({ playhead }: ComparisonResults): void {
-  const prefersReducedMotion = useMediaQuery("(prefers-reduced-motion: reduce)");
+  const prefersReducedMotion = useMediaQuery(REDUCED_MOTION_QUERY);
   useEffect(() => {
     const { rate, span } = playhead;
     playhead.seek(span.from);

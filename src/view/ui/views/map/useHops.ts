@@ -1,7 +1,7 @@
 /** Plays both searches hop by hop. */
 
 import { useEffect, useState } from "react";
-import { REDUCED_MOTION_QUERY } from "../../drawing/figures/canvasSurface.ts";
+import { REDUCED_MOTION_QUERY } from "../../shared/browser/reducedMotion.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 
 const LONGEST_HOP_MS = 700;

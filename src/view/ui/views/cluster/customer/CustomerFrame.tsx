@@ -3,6 +3,7 @@ import { X } from "lucide-react";
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from "react";
 import { closeStorefront } from "../../../../controllers/storefront.ts";
 import type { ViewportRect } from "../../../../store/uiState.ts";
+import { REDUCED_MOTION_QUERY } from "../../../shared/browser/reducedMotion.ts";
 import { IconButton } from "../../../shared/controls/IconButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { SearchField } from "../../parts/search/SearchField.tsx";
@@ -13,7 +14,7 @@ function useOpenAnimation(window: RefObject<HTMLElement | null>, pill: ViewportR
   useLayoutEffect(() => {
     const { current: element } = window;
     if (element === null || pill === undefined || typeof element.animate !== "function") return;
-    if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+    if (matchMedia(REDUCED_MOTION_QUERY).matches) return;
     const to = element.getBoundingClientRect();
     if (to.width === 0 || to.height === 0) return;
     const move = `translate(${pill.left - to.left}px, ${pill.top - to.top}px)`;
