@@ -1,7 +1,11 @@
 /** Publishes each frame directly to the drawing code, so that animation never triggers a React render. */
 import type { Frame } from "../../model/protocol/frame.ts";
 
-type FrameListener = (frame: Frame) => void;
+/**
+ * During playback, only some frames are key frames. Whatever changes the DOM should wait for one, because the browser
+ * recalculates styles, lays out and paints after every frame in which any element has changed.
+ */
+type FrameListener = (frame: Frame, isKeyFrame: boolean) => void;
 
 export class FrameSource {
   #latest: Frame | undefined;
@@ -25,7 +29,7 @@ export class FrameSource {
   subscribe(listener: FrameListener): () => void {
     this.#listeners.add(listener);
     for (const notify of this.#subscriptionListeners) notify();
-    if (this.#latest !== undefined) listener(this.#latest);
+    if (this.#latest !== undefined) listener(this.#latest, true);
     return () => this.#listeners.delete(listener);
   }
 
@@ -37,12 +41,12 @@ export class FrameSource {
 
   /** Publishes an interpolated frame without recording it as `latest`. */
   show(frame: Frame): void {
-    for (const listener of this.#listeners) listener(frame);
+    for (const listener of this.#listeners) listener(frame, true);
   }
 
-  publish(frame: Frame): void {
+  publish(frame: Frame, isKeyFrame = true): void {
     this.#latest = frame;
     if (frame.preview === undefined) this.#own = frame;
-    for (const listener of this.#listeners) listener(frame);
+    for (const listener of this.#listeners) listener(frame, isKeyFrame);
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Renders the stage in three layers: SVG for links and partitions, HTML for labels, clients and replicas, and a canvas
- * for messages. `draw` runs every frame and updates only what changed. The layout is cached until its inputs change.
+ * for messages. `draw` updates only what changed, and `moveMessages` only the canvas. The layout is cached until its
+ * inputs change.
  */
 
 import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
@@ -100,6 +101,8 @@ export class ClusterFigure {
   readonly #replicas: ReplicaFigures;
   readonly #changing: typeof LAZY_STAGE_FEATURES | undefined;
   readonly #movement: InstanceType<typeof LAZY_STAGE_FEATURES.RingMovement> | undefined;
+  /** Id of the message that has a ring. */
+  #chosen: number | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
@@ -179,12 +182,18 @@ export class ClusterFigure {
     this.#drawReplicas(frame, layout, interest, view, isUnhurried);
     this.#movement?.start();
     const selected = interest.selection?.kind === "message" ? interest.selection.flight : undefined;
-    this.#flights.draw(frame, layout, {
-      ...view,
-      tooQuick,
-      hues: stageHues(frame),
-      chosen: interest.message ?? selected,
-    });
+    this.#chosen = interest.message ?? selected;
+    this.#drawMessages(frame, layout, view);
+  }
+
+  /** Draws the messages of a frame in the layout of the last `draw`, without touching any other element. */
+  moveMessages(frame: Frame, view: StageView): void {
+    if (this.#layout !== undefined) this.#drawMessages(withCurrentMembers(frame), this.#layout, view);
+  }
+
+  #drawMessages(frame: Frame, layout: StageLayout, view: StageView): void {
+    const tooQuick = frame.playing && this.#traffic.tooQuick;
+    this.#flights.draw(frame, layout, { ...view, tooQuick, hues: stageHues(frame), chosen: this.#chosen });
   }
 
   #layoutFor(

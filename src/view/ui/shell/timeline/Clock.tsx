@@ -1,6 +1,5 @@
 /**
- * The virtual clock, which becomes a "go to time" field when clicked. It updates outside React and is throttled during
- * playback, because changing its text every frame would cost as much as drawing all lanes.
+ * The virtual clock, which becomes a "go to time" field when clicked. It updates outside React, with each key frame.
  */
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
@@ -11,9 +10,6 @@ import { formatShortcut } from "../../shared/actions/performAction.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
-/** Just under three frames at 60 Hz. While paused, the clock is always exact. */
-const UPDATE_INTERVAL_MS = 45;
-
 /** Number of characters up to which the clock's text has its usual size. Runs of a hundred hours have longer texts. */
 const MAX_FULL_SIZE_LENGTH = 11;
 
@@ -22,15 +18,13 @@ function RunningClock() {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     let shown = "";
-    let shownAt = Number.NEGATIVE_INFINITY;
-    return frames.subscribe(({ virtualNow, playing }) => {
-      const realNow = performance.now();
-      if (playing && realNow - shownAt < UPDATE_INTERVAL_MS) return;
+    return frames.subscribe(({ virtualNow }, isKeyFrame) => {
+      if (!isKeyFrame) return;
       const text = formatClock(virtualNow);
       if (text === shown || element.current === null) return;
       element.current.textContent = text;
       element.current.toggleAttribute("data-long", text.length > MAX_FULL_SIZE_LENGTH);
-      [shown, shownAt] = [text, realNow];
+      shown = text;
     });
   }, [frames]);
   return (

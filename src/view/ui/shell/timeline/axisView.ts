@@ -20,6 +20,7 @@ import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { listGreyTerms } from "../../drawing/figures/termHues.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { buildOutageBars, type OutageBars, selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
+import { dismissOnEscape } from "../../shared/browser/dismissTooltips.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { type AxisViewport, attachAxisGestures, cursorPosition } from "./axisGestures.ts";
 import { AxisInspector } from "./axisInspector.ts";
@@ -52,9 +53,6 @@ interface AxisViewParts {
   readonly axis: AxisStore;
   readonly rows: AxisRows;
 }
-
-/** Shortest real time in milliseconds between two drawings of the timeline while time runs. */
-const REDRAW_INTERVAL_MS = 30;
 
 /**
  * Reacts to frames, gestures and state changes. Repaints the canvas only when its data changes or it moves by a whole
@@ -105,6 +103,7 @@ export class AxisView {
         rowAt: (y) => this.#rowAt(y),
         services,
       }),
+      dismissOnEscape(this.#reader.dismiss),
       () => this.#plot.destroy(),
       axis.subscribe(this.#onAxis),
       services.store.subscribe(this.#onStoreChange),
@@ -209,15 +208,11 @@ export class AxisView {
     this.#reader.refresh();
   };
 
-  #drawnAt = Number.NEGATIVE_INFINITY;
-
-  /** Draws only some frames while time runs, and every frame while the run is paused, because each shows a step. */
-  readonly #onFrame = (frame: Frame): void => {
+  readonly #onFrame = (frame: Frame, isKeyFrame: boolean): void => {
+    if (!isKeyFrame) return;
     const before = this.#shown?.virtualNow;
     const wasInside = before !== undefined && this.#isInside(before);
     this.#shown = frame;
-    if (frame.playing && performance.now() - this.#drawnAt < REDRAW_INTERVAL_MS) return;
-    this.#drawnAt = performance.now();
     const { virtualNow } = frame;
     // Keep the playhead in view, unless the user has panned away from it during playback.
     const isCarried = virtualNow !== before && (!frame.playing || wasInside);

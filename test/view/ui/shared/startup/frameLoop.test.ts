@@ -93,6 +93,36 @@ describe("the frame loop", () => {
     expect(updates).toBeLessThanOrEqual(10);
   });
 
+  it("makes at most twenty key frames a second, and updates the state only with one", async () => {
+    const { store, frames, paint, settle } = aLoop(new FakeSession({ frame: { ...aFrame(), playing: true } }));
+    await settle();
+    const kinds: boolean[] = [];
+    frames.subscribe((_, isKeyFrame) => kinds.push(isKeyFrame));
+    kinds.length = 0;
+    const kindsAtUpdates = new Set<boolean | undefined>();
+    store.subscribe(() => kindsAtUpdates.add(kinds.at(-1)));
+    for (let frame = 0; frame < 60; frame += 1) await paint(1_000 / 60);
+    expect(kinds).toHaveLength(60);
+    expect(kinds.filter(Boolean).length).toBeGreaterThanOrEqual(16);
+    expect(kinds.filter(Boolean).length).toBeLessThanOrEqual(20);
+    expect([...kindsAtUpdates]).toEqual([true]);
+  });
+
+  it("makes a key frame after user input, and of every frame of a paused run", async () => {
+    const { session, frames, paint, settle, input } = aLoop(new FakeSession({ frame: { ...aFrame(), playing: true } }));
+    await settle();
+    const kinds: boolean[] = [];
+    frames.subscribe((_, isKeyFrame) => kinds.push(isKeyFrame));
+    await paint(1);
+    input();
+    await paint(1);
+    await paint(1);
+    session.show({ playing: false });
+    await paint(1);
+    await paint(1);
+    expect(kinds).toEqual([true, false, true, false, true, true]);
+  });
+
   it("updates the state immediately after a user action", async () => {
     const r1 = replicaId(1);
     const userActions: readonly ((frame: Frame) => Partial<Frame>)[] = [

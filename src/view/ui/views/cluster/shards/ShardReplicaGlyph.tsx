@@ -30,9 +30,9 @@ export function ShardReplicaGlyph({ shard, slot, isAsked, slide }: ShardReplicaG
     if (element === null) return undefined;
     const figure = createReplicaGlyph(element);
     figure.resize(SIZES);
-    const draw = ({ sharded, virtualNow }: Frame) => {
+    const draw = ({ sharded, virtualNow }: Frame, isKeyFrame: boolean) => {
       const copy = sharded?.shards[shard]?.copies[slot];
-      if (copy === undefined) return;
+      if (copy === undefined || !isKeyFrame) return;
       const { alive, status } = copy;
       const isPeer = status.role === "peer";
       const shape = shapeOfRole(copy);

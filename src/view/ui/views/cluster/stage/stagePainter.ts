@@ -45,9 +45,9 @@ export class StagePainter {
     this.#options = options;
     this.figure = new ClusterFigure(elements.surface, elements.canvas, options.changing);
     this.#field = new CanvasSurface(elements.field, () => this.draw(), { usual: FALLBACK_SIZE });
-    this.#unsubscribe = frames.subscribe((frame) => {
+    this.#unsubscribe = frames.subscribe((frame, isKeyFrame) => {
       this.#frame = frame;
-      this.draw();
+      this.draw(isKeyFrame);
     });
   }
 
@@ -73,7 +73,8 @@ export class StagePainter {
     this.draw();
   }
 
-  draw(): void {
+  /** Between key frames, only the messages move. */
+  draw(isKeyFrame = true): void {
     const { interestIn, onLayout } = this.#options;
     const frame = this.#frame;
     if (frame === undefined) return;
@@ -86,7 +87,8 @@ export class StagePainter {
       isTouch: this.isTouch,
       realNow: performance.now(),
     };
-    this.figure.draw(frame, view, interestIn(frame));
+    if (isKeyFrame) this.figure.draw(frame, view, interestIn(frame));
+    else this.figure.moveMessages(frame, view);
     const { layout } = this.figure;
     if (layout !== undefined && layout !== this.#shownLayout) {
       this.#shownLayout = layout;

@@ -46,6 +46,17 @@ describe("the stage", () => {
     services.frames.publish(electionOfFive);
     expect(left()).toBe(before);
   });
+
+  it("changes its elements only with a key frame", async () => {
+    const { services } = await renderStage({ frame: electionOfFive });
+    const arc = () => inside(figure(/replica r5/), ".stage-countdown").getAttribute("stroke-dasharray");
+    const before = arc();
+    const later = { ...electionOfFive, playing: true, virtualNow: micros(electionOfFive.virtualNow + 10_000) };
+    services.frames.publish(later, false);
+    expect(arc()).toBe(before);
+    services.frames.publish(later, true);
+    expect(arc()).not.toBe(before);
+  });
 });
 
 describe("a replica on the stage", () => {
