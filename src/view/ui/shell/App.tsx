@@ -1,7 +1,7 @@
 /** The root component. Provides the app's services and lays out the toolbar, stage, side panel and timeline. */
 
 import { CSPProvider } from "@base-ui/react/csp-provider";
-import { useEffect, useState } from "react";
+import { useEffect, useLayoutEffect, useState } from "react";
 import { isDiagramName } from "../../../model/protocol/diagrams.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
@@ -25,6 +25,7 @@ import { useKeyboardShortcuts } from "../shared/actions/keyboard.ts";
 import { usePaletteShortcut } from "../shared/actions/paletteShortcut.ts";
 import { listenForBackButton } from "../shared/browser/backButton.ts";
 import { CRAMPED_VIEWPORT, LARGE_VIEWPORT } from "../shared/browser/breakpoints.ts";
+import { listenForTooltipDismissal } from "../shared/browser/dismissTooltips.ts";
 import { isEmbedded } from "../shared/browser/embedUrl.ts";
 import { syncPanelPreferences } from "../shared/browser/panelPreferences.ts";
 import { useTheme } from "../shared/browser/theme.ts";
@@ -336,6 +337,8 @@ const queryParams = new URLSearchParams(globalThis.location?.search);
 
 /** Renders the full app, or the embedded version inside an iframe. */
 export function App({ services }: { readonly services: AppServices }) {
+  // A layout effect runs before the effects in which the other key listeners are added.
+  useLayoutEffect(listenForTooltipDismissal, []);
   return (
     <CSPProvider disableStyleElements>
       <AppContext value={services}>{isEmbedded() ? <EmbeddedApp /> : <Page services={services} />}</AppContext>

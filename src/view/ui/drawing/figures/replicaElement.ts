@@ -100,6 +100,7 @@ function createFaultBadge(parent: Element) {
     writeBox(room, { ...plate, x: plate.x - x, y: plate.y - y });
     writeAttribute(room, "data-align", plate.align);
     most = BADGE_TEXT_WIDTHS.filter((width) => plate.width >= width).length;
+    writeAttribute(room, "data-icon-only", most === 0 ? "" : undefined);
   };
 
   /** With `isOpen`, shows the text even if only the icon fits. */

@@ -1,4 +1,5 @@
 import { cloneElement, type ReactElement, type SyntheticEvent, useId } from "react";
+import { dismissTooltip } from "../browser/dismissTooltips.ts";
 
 interface TooltipProps {
   readonly text: string;
@@ -16,6 +17,11 @@ function positionTooltip({ currentTarget }: SyntheticEvent<HTMLElement>): void {
   currentTarget.dataset.side = top > innerHeight / 2 ? "above" : "below";
 }
 
+/** A button that has acted needs no explanation, and the next Escape should close what the button has opened. */
+function dismissAfterPress({ currentTarget }: SyntheticEvent<HTMLElement>): void {
+  if (currentTarget.querySelector(".tip-sign, [aria-disabled=true]") === null) dismissTooltip(currentTarget);
+}
+
 /**
  * A CSS tooltip shown on hover and focus. Base UI's tooltip would enlarge the initial bundle. Anything that a tooltip
  * explains must also be explained elsewhere.
@@ -24,7 +30,12 @@ export function Tooltip({ text, children }: TooltipProps) {
   const id = useId();
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: nothing can be done here, it only finds room
-    <span className="tip-anchor relative" onPointerOver={positionTooltip} onFocus={positionTooltip}>
+    <span
+      className="tip-anchor relative"
+      onPointerOver={positionTooltip}
+      onFocus={positionTooltip}
+      onClickCapture={dismissAfterPress}
+    >
       {cloneElement(children, { "aria-describedby": id })}
       <span className="tip box small ink pad-y-2 pad-x-3" id={id} role="tooltip">
         {text}

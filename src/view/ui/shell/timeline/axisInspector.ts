@@ -117,6 +117,14 @@ export class AxisInspector {
     this.#showCard();
   };
 
+  /** Hides the tooltip and ends the inspection. Returns false if no tooltip was shown. */
+  readonly dismiss = (): boolean => {
+    if ((this.#markCard ?? this.#laneCard) === undefined) return false;
+    this.labelMark(undefined, 0);
+    this.#parts.axis.getState().read(undefined);
+    return true;
+  };
+
   /** Changes the replica that is highlighted on the page, but keeps a highlight from another part of the page. */
   #hover(replicaId: ReplicaId | undefined): void {
     if (replicaId === this.#ownHover) return;

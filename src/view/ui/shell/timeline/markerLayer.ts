@@ -69,7 +69,6 @@ export class MarkerLayer {
   #clusters: readonly Cluster[] = [];
   #words: MarkerLabel[] = [];
   #picture: MarksPicture | undefined;
-  #shown: Cluster | undefined;
 
   constructor(group: SVGSVGElement, callbacks: MarksCallbacks) {
     this.#svg = select(group);
@@ -162,7 +161,6 @@ export class MarkerLayer {
 
   #show(cluster: Cluster): void {
     if (this.#picture === undefined) return;
-    this.#shown = cluster;
     const { window, width } = this.#picture;
     this.#callbacks.label(this.#lines(cluster), timeToX(window, width, cluster.chief.at));
   }
@@ -174,7 +172,6 @@ export class MarkerLayer {
   };
 
   readonly #onLeave = (): void => {
-    this.#shown = undefined;
     this.#callbacks.label(undefined, 0);
   };
 
@@ -186,7 +183,6 @@ export class MarkerLayer {
     if (next !== undefined) this.#focus(elements, next);
     else if ((event.key === "Enter" || event.key === " ") && cluster !== undefined)
       this.#callbacks.choose(cluster.chief);
-    else if (event.key === "Escape" && this.#shown !== undefined) this.#onLeave();
     else return;
     event.preventDefault();
     event.stopPropagation();

@@ -8,6 +8,7 @@ import { type Box, clampBetween, distance, type Point } from "../../../layout/ge
 import { applyZoom, itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";
 import { selectLessonProgress, selectSceneItem } from "../../../store/lessonProgress.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
+import { dismissOnEscape } from "../../shared/browser/dismissTooltips.ts";
 import { AreaLabels } from "./areaLabels.ts";
 import { fitMapToWindow } from "./homeFit.ts";
 import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
@@ -188,16 +189,20 @@ export class InteractiveMap {
     listen("pointerup", release);
     listen("pointercancel", release);
     listen("pointerleave", () => this.#point(undefined));
+    this.#stops.push(dismissOnEscape(() => this.#point(undefined)));
     listen("click", (event) => {
       // A click on the cross, or the end of dragging it, does not select anything.
       if (!this.#isOnCross(event)) this.#chooseAt(this.#offset(event), HIT_RADIUS_PX);
     });
   }
 
-  #point(position: number | undefined): void {
+  /** Returns true if the labelled item has changed. */
+  #point(position: number | undefined): boolean {
     const { model, services } = this.#parts.scene;
     const pointedItem = position === undefined ? undefined : model.ids[position];
-    if (services.store.getState().pointedItem !== pointedItem) services.store.setState({ pointedItem });
+    if (services.store.getState().pointedItem === pointedItem) return false;
+    services.store.setState({ pointedItem });
+    return true;
   }
 
   #hold(at: Point): void {

@@ -24,6 +24,7 @@ import {
 } from "../../../layout/spacetimeLayout.ts";
 import { CanvasSurface, prepareCanvas } from "../../drawing/figures/canvasSurface.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
+import { dismissOnEscape } from "../../shared/browser/dismissTooltips.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { buildDisplayList, type DiagramHighlights } from "./displayList.ts";
 import { EventLoader } from "./eventLoader.ts";
@@ -184,6 +185,11 @@ export class DiagramView {
     surface.addEventListener("click", (event) => this.#choose(event), { signal });
     this.#ends.push(
       () => attached.abort(),
+      dismissOnEscape(() => {
+        if (this.#pointed === undefined) return false;
+        this.#pointAt(undefined);
+        return true;
+      }),
       () => this.#surface.destroy(),
       services.frames.subscribe(redraw),
       services.store.subscribe((now, before) => {

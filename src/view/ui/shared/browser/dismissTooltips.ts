@@ -1,0 +1,59 @@
+/** Lets Escape hide what appears on hover or focus, without moving the pointer or the focus (WCAG 1.4.13). */
+
+/** Elements whose style sheet reveals more of them on hover or focus, unless they have `data-dismissed`. */
+const ANCHOR_SELECTOR = ".tip-anchor, .stage-replica, .stage-client";
+
+const dismissers = new Set<() => boolean>();
+
+/**
+ * Registers a tooltip that a script shows. `dismiss` hides the tooltip, and returns false if none was shown. Returns a
+ * function that ends the registration.
+ */
+export function dismissOnEscape(dismiss: () => boolean): () => void {
+  dismissers.add(dismiss);
+  return () => void dismissers.delete(dismiss);
+}
+
+/** Hides the tooltip of `anchor` until the pointer or the focus enters the anchor again. */
+export function dismissTooltip(anchor: Element): void {
+  if (anchor.hasAttribute("data-dismissed")) return;
+  anchor.setAttribute("data-dismissed", "");
+  const dismissal = new AbortController();
+  const end = () => {
+    anchor.removeAttribute("data-dismissed");
+    dismissal.abort();
+  };
+  for (const type of ["pointerenter", "focusin"]) anchor.addEventListener(type, end, { signal: dismissal.signal });
+}
+
+function countVisibleParts(anchor: Element): number {
+  return [...anchor.querySelectorAll("*")].filter(
+    (part) => part.getClientRects().length > 0 && getComputedStyle(part).visibility !== "hidden",
+  ).length;
+}
+
+/** Only the style sheets know whether an anchor reveals anything in the current layout. */
+function hidesSomething(anchor: Element): boolean {
+  const before = countVisibleParts(anchor);
+  dismissTooltip(anchor);
+  return countVisibleParts(anchor) < before;
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  // While the pointer is pressed, Escape cancels the drag.
+  if (event.key !== "Escape" || event.isComposing || document.querySelector(":active") !== null) return;
+  const anchors = [...document.querySelectorAll(ANCHOR_SELECTOR)].filter((one) => one.matches(":hover, :focus-within"));
+  const results = [...anchors.map(hidesSomething), ...[...dismissers].map((dismiss) => dismiss())];
+  if (!results.includes(true)) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+/**
+ * Call this before anything else listens for keys, so that an Escape that hides a tooltip closes nothing else. Returns
+ * a function that stops listening.
+ */
+export function listenForTooltipDismissal(): () => void {
+  addEventListener("keydown", onKeyDown, true);
+  return () => removeEventListener("keydown", onKeyDown, true);
+}
