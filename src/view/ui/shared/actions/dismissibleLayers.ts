@@ -99,12 +99,11 @@ const ORDERED_LAYERS: readonly Layer[] = [
 const OUTER_LAYERS: readonly Layer[] = [
   {
     isOpen: isExploringLesson,
-    close: (services) =>
-      notifyOnError(services, async () => (await import("../../teaching/lessons/sandbox.ts")).leaveSandbox(services)),
+    close: async (services) => (await import("../../teaching/lessons/sandbox.ts")).leaveSandbox(services),
   },
   {
     isOpen: ({ lesson }) => lesson !== undefined && lesson.drillResult === undefined,
-    close: (services) => notifyOnError(services, () => leaveLessons(services)),
+    close: (services) => leaveLessons(services),
   },
   { isOpen: ({ endsSteps }) => !endsSteps, close: ({ store }) => store.setState({ endsSteps: true }), isSubtle: true },
 ];
@@ -149,13 +148,15 @@ export function countBackLayers(store: ViewStore): number {
   return listOpenLayers(store).filter(({ isSubtle }) => !isSubtle).length;
 }
 
-/** Resolves when the layer is gone. */
+/** Resolves when the layer is gone, or when a notice says why it could not be closed. Never rejects. */
 export async function closeLayerOnBack(services: AppServices): Promise<void> {
-  await listOpenLayers(services.store)
-    .find(({ isSubtle }) => !isSubtle)
-    ?.close(services);
+  await notifyOnError(services, () =>
+    listOpenLayers(services.store)
+      .find(({ isSubtle }) => !isSubtle)
+      ?.close(services),
+  );
 }
 
 export function closeTopmostLayer(services: AppServices): void {
-  void listOpenLayers(services.store)[0]?.close(services);
+  void notifyOnError(services, () => listOpenLayers(services.store)[0]?.close(services));
 }

@@ -73,6 +73,22 @@ it("adds entries as layers open, because browsers skip entries added after Back"
   expect(isLeft()).toBe(false);
 });
 
+it("shows an error that occurs while a layer closes, and keeps working", async () => {
+  const { store, go, isLeft, expectState } = await renderWithHistory();
+  const close = vi.fn(() => store.setState({ overlays: [] }));
+  close.mockImplementationOnce(() => {
+    throw new Error("The menu is stuck.");
+  });
+  act(() => store.setState({ overlays: [close] }));
+  await go(-1);
+  await screen.findByText("That did not work: The menu is stuck.");
+  // The layer is still open, so it gets its entry back.
+  await waitFor(() => expect(history.state).toMatchObject({ "replicascope-layer": 1 }));
+  await go(-1);
+  await expectState({ overlays: [] });
+  expect(isLeft()).toBe(false);
+});
+
 it("returns from a replayed violation", async () => {
   const { store, go, isLeft, expectState } = await renderWithHistory();
   const lookBack = { verdict: "AcknowledgedWritesKept", at: ZERO, message: "", from: ZERO, wasPlaying: false } as const;
