@@ -84,20 +84,23 @@ describe("a bulk delete", () => {
 });
 
 describe("a restore", () => {
-  it.each(listSeeds(5))("brings back the data of the restore point and discards the writes since (seed %i)", (seed) => {
-    for (const [replayLog, point, discarded] of [
-      [false, "20050ms", 70],
-      [true, "26050ms", 40],
-    ] as const) {
-      const actions = [{ ...RESTORE, replayLog }];
-      const [before, restored] = [point, "34051ms"].map((until) => run(badImport(actions, { seed, until })));
-      expect(restored?.report.replicas.r2?.digest).toBe(before?.report.replicas.r1?.digest);
-      const { report, tents, anomalies, lines } = run(badImport(actions, { seed }));
-      expect(Math.abs((report.backups?.discardedWrites ?? 0) - discarded)).toBeLessThanOrEqual(1);
-      expect([report.writes.lost, report.reads.stale, anomalies, tents]).toEqual([0, 0, [], before?.tents]);
-      expect(checkExported(lines)).toBe(true);
-    }
-  });
+  it.each(listSeeds(caseCount(5, 1)))(
+    "brings back the data of the restore point and discards the writes since (seed %i)",
+    (seed) => {
+      for (const [replayLog, point, discarded] of [
+        [false, "20050ms", 70],
+        [true, "26050ms", 40],
+      ] as const) {
+        const actions = [{ ...RESTORE, replayLog }];
+        const [before, restored] = [point, "34051ms"].map((until) => run(badImport(actions, { seed, until })));
+        expect(restored?.report.replicas.r2?.digest).toBe(before?.report.replicas.r1?.digest);
+        const { report, tents, anomalies, lines } = run(badImport(actions, { seed }));
+        expect(Math.abs((report.backups?.discardedWrites ?? 0) - discarded)).toBeLessThanOrEqual(1);
+        expect([report.writes.lost, report.reads.stale, anomalies, tents]).toEqual([0, 0, [], before?.tents]);
+        expect(checkExported(lines)).toBe(true);
+      }
+    },
+  );
 
   it("does not help on one follower, or from the newest backup", () => {
     const alone = run(badImport([{ ...RESTORE, only: "r3" }]));
@@ -201,7 +204,7 @@ describe("a restore", () => {
 });
 
 describe("restores among random faults", () => {
-  it.each(listSeeds(caseCount(300, 12)))("violate no guarantee, and export the same verdict (seed %i)", (seed) => {
+  it.each(listSeeds(caseCount(300, 4)))("violate no guarantee, and export the same verdict (seed %i)", (seed) => {
     const options = randomRestoreScenario(seed);
     expect(run(options).violations).toEqual([]);
     // The export has no line for an acknowledgement that arrives after its timeout, so clients must wait for it.
@@ -210,7 +213,7 @@ describe("restores among random faults", () => {
     expect(checkExported(lines)).toBe(report.verdicts.Linearizability?.holds);
   });
 
-  it.each(listSeeds(caseCount(60, 4)))("make no linearizable read or search stale (seed %i)", (seed) => {
+  it.each(listSeeds(caseCount(60, 2)))("make no linearizable read or search stale (seed %i)", (seed) => {
     const random = randomRestoreScenario(seed);
     const actions = random.actions.filter((action) => !("only" in action));
     const options = { ...random, actions, cluster: { readPolicy: "linearizable" } };
@@ -219,7 +222,7 @@ describe("restores among random faults", () => {
     expect(monitorOf(inPage.state).customers?.counts.stale).toBe(0);
   });
 
-  it.each(listSeeds(caseCount(30, 2)))("cost what the diagram predicts (seed %i)", (seed) => {
+  it.each(listSeeds(caseCount(30, 1)))("cost what the diagram predicts (seed %i)", (seed) => {
     const start = () => replay(compileInputs(randomRestoreScenario(seed)), datasetByName("products"), millis(7_950));
     const { backups, writes } = new BackupRecorder(start().state).result("Tents");
     expect(backups).not.toEqual([]);
@@ -237,7 +240,7 @@ describe("restores among random faults", () => {
     }
   });
 
-  it.each(listSeeds(caseCount(20, 2)))("give the same hash over channels and after export (seed %i)", async (seed) => {
+  it.each(listSeeds(caseCount(20, 1)))("give the same hash over channels and after export (seed %i)", async (seed) => {
     const options = randomRestoreScenario(seed);
     const exported = compileRun(runToScenario(compileInputs(options), { at: seconds(8), speed: 1 }));
     expect((await runScenarioOverChannels(exported)).report.runHash).toBe(run(options).report.runHash);

@@ -14,6 +14,7 @@ import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../src/data/drill/failures.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { listCodeBlocks, readRepositoryFile } from "../docs/markdown.ts";
+import { isLongSuite } from "../support/cases.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";
 import { inlineRunner } from "../support/drills.ts";
 
@@ -81,7 +82,9 @@ describe("replicascope drill", () => {
 
   it("gives scenarios for which sim reports the same lost writes and outage", async () => {
     const { report } = await runSharedDrill();
-    for (const { id, scenario, worst, lostWrites, isolatedClients } of report.clusters[0]?.failures ?? []) {
+    const failures = report.clusters[0]?.failures.filter(({ id }) => isLongSuite || id === "leader-isolated") ?? [];
+    expect(failures).not.toEqual([]);
+    for (const { id, scenario, worst, lostWrites, isolatedClients } of failures) {
       const { writes, clients } = await simulate(id, scenario);
       const counted = Object.entries(clients.byClient).filter(([name]) => !isolatedClients.includes(name));
       expect([writes.lost, writes.lost], id).toEqual([worst.lostWrites, lostWrites.max]);
@@ -112,7 +115,7 @@ describe("replicascope drill", () => {
     expect(out).toMatch(/FAILED \(exit code 3\)\n {2}.*: leader-crash: writes stopped for .* --max-outage is 0.01 s/);
   });
 
-  it("fits four clusters into 100 columns", async () => {
+  it.runIf(isLongSuite)("fits four clusters into 100 columns", async () => {
     const { out } = await runCommand("drill", ["--seeds", "1", "--set", "workload.clientTimeout=1s,2s,3s,4s"]);
     expect(out.match(/^Failure /gm)).toHaveLength(2);
     expect(out.split("\n").filter(({ length }) => length > 100)).toEqual([]);
@@ -127,7 +130,7 @@ describe("replicascope drill", () => {
     expect(err).toMatch(/^Warning: The drill runs its own failures, and ignores the scenario's "actions"\.[^\n]*\n$/);
   });
 
-  it("prints what the README shows", async () => {
+  it.runIf(isLongSuite)("prints what the README shows", async () => {
     const blocks = listCodeBlocks(readRepositoryFile("README.md"));
     const at = blocks.findIndex(({ code }) => code.startsWith("npm run -s drill -- "));
     const { out } = await runCommand("drill", blocks[at]?.code.trim().split(" ").slice(5) ?? []);

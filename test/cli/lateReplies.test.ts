@@ -129,7 +129,7 @@ describe.each([
 });
 
 it("exports each acknowledged write as ok, and keeps linearizable runs linearizable", () => {
-  for (let seed = 1; seed <= caseCount(150, 6); seed += 1) {
+  for (let seed = 1; seed <= caseCount(150, 3); seed += 1) {
     const pick = createPicker(seed, 10);
     const atomic = { mode: "leaderless", leaderless: { readRepair: "blocking", askBeforeWriting: true } };
     const scenario = compileTestScenario({

@@ -12,7 +12,7 @@ import { runToScenario } from "../../src/data/scenarios/exportScenario.ts";
 import { DiagramRecorder } from "../../src/model/history/diagramRecorder.ts";
 import { Replay } from "../../src/model/history/replay.ts";
 import type { LoadHistory } from "../../src/model/protocol/overload.ts";
-import { caseCount } from "../support/cases.ts";
+import { caseCount, isLongSuite } from "../support/cases.ts";
 import { compileInputs, compileRun } from "../support/compileInputs.ts";
 import { randomOverloadScenario } from "../support/outageScenarios.ts";
 
@@ -61,16 +61,19 @@ function expectNear(actual: number, expected: number, tolerance: number) {
 }
 
 describe("three replicas at rush hour", () => {
-  it.each(listSeeds(5))("stay down with or without backoff, and recover with either cure (seed %i)", (seed) => {
-    for (const retryBackoff of ["0s", "2s"]) {
-      const load = record(rushHour({ seed, workload: { retryBackoff } }), 50);
-      expectNear(finalRate(load, "attempts"), 48, 1);
-      expect(finalRate(load, "answered")).toBe(0);
-    }
-    const cure = [{ at: "25s", do: "setQueueTimeout", queueTimeout: "500ms" }];
-    for (const change of [{ cure }, { workload: { retryBudget: 0.1 } }])
-      expectNear(finalRate(record(rushHour({ seed, ...change }), 50), "answered"), 24, 1);
-  });
+  it.each(listSeeds(caseCount(5, 1)))(
+    "stay down with or without backoff, and recover with either cure (seed %i)",
+    (seed) => {
+      for (const retryBackoff of ["0s", "2s"]) {
+        const load = record(rushHour({ seed, workload: { retryBackoff } }), 50);
+        expectNear(finalRate(load, "attempts"), 48, 1);
+        expect(finalRate(load, "answered")).toBe(0);
+      }
+      const cure = [{ at: "25s", do: "setQueueTimeout", queueTimeout: "500ms" }];
+      for (const change of [{ cure }, { workload: { retryBudget: 0.1 } }])
+        expectNear(finalRate(record(rushHour({ seed, ...change }), 50), "answered"), 24, 1);
+    },
+  );
 
   it("recover in a second with a queue timeout, and after more than a minute with a late budget", () => {
     const measure = (cure: object) => recoveredAt(record(rushHour({ cure: [{ at: "25s", ...cure }] }), 120)) - 25;
@@ -112,7 +115,7 @@ describe("a capacity of 300 searches a second", () => {
     expect(finalRate(load, "answered")).toBe(0);
   });
 
-  it("recovers without retries, or at a lower load", () => {
+  it.runIf(isLongSuite)("recovers without retries, or at a lower load", () => {
     expectNear(recoveredAt(record(published({ retries: 0 }), 150)) - 15, 125, 3);
     expectNear(recoveredAt(record(published({ searchesPerSecond: 100 }), 40)) - 15, 16, 2);
   });
@@ -173,12 +176,12 @@ describe("the overload options", () => {
     );
   });
 
-  it.each(listSeeds(caseCount(300, 12)))("violate no guarantee among faults (seed %i)", (seed) => {
+  it.each(listSeeds(caseCount(300, 4)))("violate no guarantee among faults (seed %i)", (seed) => {
     const { verdicts } = runScenario(compileRun(randomOverloadScenario(seed))).report;
     expect(Object.entries(verdicts).filter(([, { brokenPromise }]) => brokenPromise)).toEqual([]);
   });
 
-  it.each(listSeeds(caseCount(20, 2)))("give the same hash over channels and after export (seed %i)", async (seed) => {
+  it.each(listSeeds(caseCount(20, 1)))("give the same hash over channels and after export (seed %i)", async (seed) => {
     const options = randomOverloadScenario(seed);
     const exported = compileRun(runToScenario(compileInputs(options), { at: seconds(8), speed: 1 }));
     expect((await runScenarioOverChannels(exported)).report.runHash).toBe(

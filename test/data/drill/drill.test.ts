@@ -93,7 +93,7 @@ describe("a cell's scenario", () => {
   it("gives the cell's figures in sim, for any kind of cluster", async () => {
     await fc.assert(
       fc.asyncProperty(setups, async (setup) => expectReproducible(await drillSetup(setup))),
-      { seed: 11, numRuns: caseCount(30, 3), endOnFailure: true },
+      { seed: 11, numRuns: caseCount(30, 1), endOnFailure: true },
     );
   });
 
@@ -147,7 +147,7 @@ describe("a column", () => {
       fc.asyncProperty(clusters, clusters, clusters, async (left, own, right) => {
         expect(await drill([left, own, right], 1)).toEqual(await drill([own], 0));
       }),
-      { seed: 12, numRuns: caseCount(300, 30) },
+      { seed: 12, numRuns: caseCount(300, 10) },
     );
   });
 });

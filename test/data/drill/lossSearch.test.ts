@@ -15,27 +15,32 @@ function columnOf(setup: ClusterSetup) {
 }
 
 describe("the search for the shortest way to lose a write", () => {
-  it.each<[string, ClusterSetup, boolean, number]>([
+  const cases: readonly [string, ClusterSetup, boolean, number][] = [
     ["three asynchronous replicas", { cluster: { mode: "async" } }, false, 1],
     ["Patroni", { cluster: { preset: "patroni" } }, false, 1],
     ["five replicas with W = 2", { cluster: { replicas: 5, writeQuorum: 2 } }, false, 1],
-    ["three replicas with W = 2 and disk loss", {}, true, 3],
     ["OpenSearch with disk loss", { cluster: { preset: "opensearch" } }, true, 2],
     ["a leaderless cluster with W = 1 and disk loss", { cluster: { mode: "leaderless", writeQuorum: 1 } }, true, 2],
     ["asynchronous shards", { cluster: { mode: "async" }, shards: { count: 3, machines: 4 } }, false, 1],
-  ])("finds a run for %s that loses the same writes in sim", async (_, setup, includesDiskLoss, length) => {
-    const search = await findShortestLoss(columnOf(setup), includesDiskLoss, inlineRunner);
-    if (search.status !== "found") throw new Error(describeLossSearch(search));
-    expect(search.trial.faults).toHaveLength(length);
-    const compiled = compileScenario(search.trial.scenario);
-    if (!compiled.ok) throw new Error(compiled.problem);
-    const { report, leftOut } = runScenario(compiled.value);
-    expect(report.writes.lost).toBe(search.trial.lostWrites);
-    expect(report.writes.lost).toBeGreaterThan(0);
-    expect(leftOut).toEqual([]);
-  });
+    ["three replicas with W = 2 and disk loss", {}, true, 3],
+  ];
+  // Sequences of three steps take seconds to reach.
+  it.each(cases.filter(([, , , length]) => isLongSuite || length < 3))(
+    "finds a run for %s that loses the same writes in sim",
+    async (_, setup, includesDiskLoss, length) => {
+      const search = await findShortestLoss(columnOf(setup), includesDiskLoss, inlineRunner);
+      if (search.status !== "found") throw new Error(describeLossSearch(search));
+      expect(search.trial.faults).toHaveLength(length);
+      const compiled = compileScenario(search.trial.scenario);
+      if (!compiled.ok) throw new Error(compiled.problem);
+      const { report, leftOut } = runScenario(compiled.value);
+      expect(report.writes.lost).toBe(search.trial.lostWrites);
+      expect(report.writes.lost).toBeGreaterThan(0);
+      expect(leftOut).toEqual([]);
+    },
+  );
 
-  it("finds nothing for a majority quorum, and says how much it tried", async () => {
+  it.runIf(isLongSuite)("finds nothing for a majority quorum, and says how much it tried", async () => {
     const search = await findShortestLoss(columnOf({}), false, inlineRunner);
     expect(describeLossSearch(search)).toMatch(
       /^Nothing found in \d{3} sequences of up to 3 steps, without disk loss$/,

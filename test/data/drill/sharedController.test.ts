@@ -65,7 +65,7 @@ describe("a machine's fault", () => {
         }
       },
     );
-    fc.assert(property, { seed: 3, numRuns: caseCount(200, 20) });
+    fc.assert(property, { seed: 3, numRuns: caseCount(200, 6) });
   });
 
   it("shows both cases, and its range, recovery and limits cover both", async () => {

@@ -13,8 +13,8 @@ const cluster = { preset: "opensearch" } as const;
 const shards = { count: 2, machines: 4 };
 
 const SETUPS: readonly ClusterSetup[] = [
-  { cluster, shards: { count: 13, machines: 10 } },
   { cluster, shards: { ...shards, zones: 2 } },
+  { cluster, shards: { count: 13, machines: 10 } },
   { cluster, shards: { count: 3, machines: 2 } },
   { cluster, shards: { count: 6, machines: 6, zones: 3, placement: "ring", by: "nearness", nprobe: 2 } },
   { cluster, shards: { ...shards, partialAnswers: false, routing: "random" } },

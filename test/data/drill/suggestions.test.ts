@@ -22,7 +22,7 @@ import {
 } from "../../../src/data/drill/suggestions/suggestionText.ts";
 import type { SuggestionSearch } from "../../../src/data/drill/suggestions/suggestionTypes.ts";
 import { withWorkloadSection } from "../../../src/data/scenarios/defaults.ts";
-import { caseCount } from "../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { createReversingRunner, drillSetup, inlineRunner } from "../../support/drills.ts";
 import { createRandomSetup } from "../../support/randomClusters.ts";
 import { createPicker } from "../../support/seededPicker.ts";
@@ -49,7 +49,7 @@ async function suggest(setup: ClusterSetup, failure: FailureId) {
 }
 
 describe("a suggestion for a random cluster", () => {
-  it.each(Array.from({ length: caseCount(60, 5) }, (_, at) => at + 1))(
+  it.each(Array.from({ length: caseCount(60, 2) }, (_, at) => at + 1))(
     "gives the promised figures when its arguments are drilled on their own, with seed %i",
     async (seed) => {
       const setup = createRandomSetup(seed);
@@ -79,7 +79,13 @@ describe("a suggestion for a random cluster", () => {
 
 describe("the changes that are tried", () => {
   it.each([
-    ...PRESETS.flatMap(({ name }) => [[name], [name, "shards.count=2", "shards.machines=3", "shards.zones=2"]]),
+    ...PRESETS.map(({ name }) => [name]),
+    ...PRESETS.slice(0, caseCount(PRESETS.length, 1)).map(({ name }) => [
+      name,
+      "shards.count=2",
+      "shards.machines=3",
+      "shards.zones=2",
+    ]),
     ["opensearch", "number_of_replicas=1"],
     ["cassandra", "replication_factor={'east': 2, 'west': 2}"],
     ["mongodb", "cluster.writeQuorum=1"],
@@ -138,7 +144,7 @@ describe("the gain and the price", () => {
     );
   });
 
-  it("do not count a shorter fault as a gain", async () => {
+  it.runIf(isLongSuite)("do not count a shorter fault as a gain", async () => {
     const redis = (wait: number): ClusterSetup => ({
       cluster: { preset: "redis-sentinel", settings: { "down-after-milliseconds": wait } },
     });
@@ -150,7 +156,7 @@ describe("the gain and the price", () => {
     expect(search.tried).toContainEqual({ title: "Lower down-after-milliseconds to 3000", verdict: "noGain" });
   });
 
-  it("lead two Patroni machines with etcd to a setup that survives a dead machine", async () => {
+  it.runIf(isLongSuite)("lead two Patroni machines with etcd to a setup that survives a dead machine", async () => {
     const two: ClusterSetup = { cluster: { preset: "patroni", controller: { members: "shared" } } };
     const first = await suggest(two, "disk-loss");
     expect(first.texts[0]).toMatchObject({
@@ -175,7 +181,7 @@ describe("the gain and the price", () => {
     );
   });
 
-  it("do not count an earlier fault as a gain", async () => {
+  it.runIf(isLongSuite)("do not count an earlier fault as a gain", async () => {
     const { search } = await suggest({ cluster: { preset: "patroni", replicas: 1 } }, "disk-loss");
     expect(search.tried).toContainEqual({ title: "Lower loop_wait to 5", verdict: "noGain" });
   });

@@ -86,15 +86,15 @@ function expectRecovery(file: object): void {
   }
 }
 
-it.each(seedsUpTo(caseCount(1_000, 12)))("keeps its guarantees and recovers, seed %i", (seed) => {
+it.each(seedsUpTo(caseCount(1_000, 4)))("keeps its guarantees and recovers, seed %i", (seed) => {
   expectRecovery(randomControllerScenario(seed));
 });
 
-it.each(seedsUpTo(caseCount(500, 12)))("keeps its guarantees and recovers with members, seed %i", (seed) => {
+it.each(seedsUpTo(caseCount(500, 3)))("keeps its guarantees and recovers with members, seed %i", (seed) => {
   expectRecovery(randomMemberScenario(seed));
 });
 
-it.each(seedsUpTo(caseCount(300, 12)))("fails over if a majority and an eligible replica are left, seed %i", (seed) => {
+it.each(seedsUpTo(caseCount(300, 4)))("fails over if a majority and an eligible replica are left, seed %i", (seed) => {
   const { file, failed, hasMajority, isAlone } = randomLastingOutage(seed);
   const { run, isWriting } = runChecked(file);
   for (const [shard, { state }] of run.clusters.entries()) {
@@ -107,7 +107,7 @@ it.each(seedsUpTo(caseCount(300, 12)))("fails over if a majority and an eligible
   }
 });
 
-it.each(seedsUpTo(caseCount(40, 4)))(
+it.each(seedsUpTo(caseCount(40, 1)))(
   "has the same hash inline and over channels with members, seed %i",
   async (seed) => {
     const scenario = compileTestScenario(randomMemberScenario(seed), seconds(7));
@@ -115,7 +115,7 @@ it.each(seedsUpTo(caseCount(40, 4)))(
   },
 );
 
-it.each(seedsUpTo(caseCount(40, 4)))("has the same hash inline and over channels, seed %i", async (seed) => {
+it.each(seedsUpTo(caseCount(40, 1)))("has the same hash inline and over channels, seed %i", async (seed) => {
   const scenario = compileTestScenario(randomControllerScenario(seed), seconds(7));
   expect((await runScenarioOverChannels(scenario)).report.runHash).toBe(runScenario(scenario).report.runHash);
 });

@@ -8,7 +8,7 @@ import {
   quorumRulesOf,
   tallyQuorum,
 } from "../../../src/model/protocol/quorumRules.ts";
-import { isLongSuite } from "../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { r1, r2, r3, r4, r5 } from "../../support/frameBuilders.ts";
 import {
   buildCluster,
@@ -23,7 +23,7 @@ it("enumerates every partition of three to five replicas", () => {
   expect([3, 4, 5].map((size) => listDistinctPartitions(buildCluster(size, {})).length)).toEqual([4, 7, 12]);
 });
 
-describe.each([3, 4, 5])("with %i replicas", (size) => {
+describe.each([3, 4, 5].slice(0, caseCount(3, 2)))("with %i replicas", (size) => {
   const ids = replicaIds(size);
   const families = listSettings(size);
 

@@ -111,7 +111,7 @@ it("makes entries searchable before compaction removes them", () => {
   expect(checkSearchableItems({ ...FILE, cluster, workload }, 10_500, 10_500)).toBe(LOG_CAPACITY / 2);
 });
 
-it.each(Array.from({ length: caseCount(60, 4) }, (_, at) => at + 1))(
+it.each(Array.from({ length: caseCount(60, 1) }, (_, at) => at + 1))(
   "survives random faults, seed %i",
   async (seed) => {
     const random = randomControllerScenario(seed);

@@ -20,6 +20,7 @@ import { ReferenceLosses } from "./referenceLosses.ts";
 import { DOOMED_IN_SNAPSHOT, PARTITION_ENDS_WHILE_IDLE } from "./regressionScenarios.ts";
 
 const SEEDS = Array.from({ length: caseCount(100, 26) }, (_, at) => at + 1);
+const COMPARED_SEEDS = SEEDS.slice(0, caseCount(100, 5));
 
 /** Runs a scenario one instant at a time, and samples the references after each. */
 function runWithReferences(file: object) {
@@ -64,7 +65,7 @@ it("uses every action in the random runs", () => {
   expect(ACTION_NAMES.filter((name) => !used.includes(name))).toEqual([]);
 });
 
-it.each(SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
+it.each(COMPARED_SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
   const {
     report,
     shards: [reference],
@@ -75,7 +76,7 @@ it.each(SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
   expect.soft(report.writes.lost, "lost").toBe(reference?.losses.sample());
 });
 
-it.each(SEEDS.slice(0, caseCount(100, 6)))(
+it.each(SEEDS.slice(0, caseCount(100, 2)))(
   "reports the reference's outage and losses with a controller, seed %i",
   (seed) => {
     const { report, shards } = runWithReferences({ ...randomControllerScenario(seed, false), until: "9s" });
@@ -85,7 +86,7 @@ it.each(SEEDS.slice(0, caseCount(100, 6)))(
   },
 );
 
-it.each(SEEDS)("reports the reference's figures for a sharded cluster, seed %i", (seed) => {
+it.each(COMPARED_SEEDS)("reports the reference's figures for a sharded cluster, seed %i", (seed) => {
   const { report, shards, intervals, busy } = runWithReferences(randomScenario(seed, true));
   const reports = Object.values(report.shards ?? {});
   for (const [at, { unavailable, losses }] of shards.entries()) {

@@ -53,12 +53,12 @@ describe("a recount from the trace", () => {
     expect(new Set(files.flatMap(({ actions }) => actions.map((action) => action.do)))).toEqual(new Set(ACTION_NAMES));
   });
 
-  it.each(seeds)("agrees with and without shards, seed %i", (seed) => {
+  it.each(seeds.slice(0, caseCount(200, 5)))("agrees with and without shards, seed %i", (seed) => {
     for (const isSharded of [false, true])
       expect(runAndRecount(randomClientScenario(seed, isSharded)).clients.writes.requests).toBeGreaterThan(0);
   });
 
-  it.each(seeds.slice(0, caseCount(60, 5)))("agrees under overload and across restores, seed %i", (seed) => {
+  it.each(seeds.slice(0, caseCount(60, 2)))("agrees under overload and across restores, seed %i", (seed) => {
     for (const file of [randomOverloadScenario(seed), randomRestoreScenario(seed)]) {
       const { load, reads, clients } = runAndRecount(file);
       const attempts = clients.reads.attempts + clients.searches.attempts;

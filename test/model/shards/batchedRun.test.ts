@@ -40,7 +40,7 @@ function createCase(seed: number) {
 }
 
 describe("a sharded run in batches", () => {
-  const seeds = Array.from({ length: caseCount(300, 20) }, (_, at) => at + 1);
+  const seeds = Array.from({ length: caseCount(300, 8) }, (_, at) => at + 1);
   it.each(seeds)("has the same history as event by event, with seed %i", (seed) => {
     const { setup, failure } = createCase(seed);
     const script = new ScriptedRun(setup, seed);

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { REAL_PRESETS } from "../adapters/realDatabases.ts";
 import { nameCell, readRecording } from "../scoring/recording.ts";
 import { buildPrediction, checkNewFile, explainMismatch } from "./evidenceFiles.ts";
@@ -19,13 +20,16 @@ const planOne = (line: string) => present(plan(line).runs[0], "a run").plan;
 const names = (hosts: readonly { name: string }[]) => hosts.map(({ name }) => name);
 
 describe("the real runs of a drill", () => {
-  it.each(REAL_PRESETS)("are all in the recording of %s with its defaults", (preset) => {
-    const batch = plan(`--preset ${preset}`);
-    const recording = readRecording(`${preset.replace("-sentinel", "")}-defaults`);
-    expect(recording.cells.map(nameCell)).toEqual(batch.runs.map(({ cell }) => nameCell(cell)));
-    expect(recording.settings).toEqual(batch.control.plan.layout.settings);
-    expect(batch.control.plan.steps).toEqual([]);
-  });
+  it.each(REAL_PRESETS.slice(0, caseCount(REAL_PRESETS.length, 2)))(
+    "are all in the recording of %s with its defaults",
+    (preset) => {
+      const batch = plan(`--preset ${preset}`);
+      const recording = readRecording(`${preset.replace("-sentinel", "")}-defaults`);
+      expect(recording.cells.map(nameCell)).toEqual(batch.runs.map(({ cell }) => nameCell(cell)));
+      expect(recording.settings).toEqual(batch.control.plan.layout.settings);
+      expect(batch.control.plan.steps).toEqual([]);
+    },
+  );
 
   it.each([
     ["leader-crash", "kill r1, restart r1"],
@@ -73,7 +77,7 @@ describe("the real runs of a drill", () => {
     expect(runs.map(({ longer }) => longer && toSeconds(longer.faultLength))).toEqual([30, 30, 30]);
   });
 
-  it("place shards, and say which failure a built-in controller cannot have", () => {
+  it.runIf(isLongSuite)("place shards, and say which failure a built-in controller cannot have", () => {
     const batch = plan(
       "--preset opensearch --set number_of_shards=2 --set shards.machines=3 --set cluster.controller.members=shared",
     );

@@ -7,6 +7,7 @@ import { readRepositoryFile } from "../../docs/markdown.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "../../generate/outagePlot.ts";
 import { regenerateSections } from "../../generate/referenceSections.ts";
 import { renderScorePages } from "../../generate/scorePages.ts";
+import { isLongSuite } from "../../support/cases.ts";
 import { collectEvidence, collectEvidenceOf, listChangedCells, scorePreset } from "./evidence.ts";
 import { FITTED_CELLS, KNOWN_MISSES } from "./knownMisses.ts";
 import { PREDICTIONS_FOLDER, readPrediction, scorePrediction } from "./prediction.ts";
@@ -14,7 +15,11 @@ import { listRecordingNames, readRecording } from "./recording.ts";
 
 const knownMisses = KNOWN_MISSES.flatMap(({ cells }) => cells);
 
-describe.each(listRecordingNames())("the drill against the recording %s", (name) => {
+/** `npm test` scores each database with its defaults, and all recordings of etcd, which are quick to simulate. */
+const RECORDINGS = listRecordingNames().filter((name) => isLongSuite || /^etcd|-defaults$/.test(name));
+const FULLY_SCORED_PRESETS = PRESETS.filter(({ name }) => isLongSuite || name === "etcd");
+
+describe.each(RECORDINGS)("the drill against the recording %s", (name) => {
   it("agrees in every cell but the known misses", () => {
     expect(listChangedCells(collectEvidenceOf(readRecording(name)), knownMisses)).toEqual([]);
   });
@@ -61,11 +66,11 @@ describe("the predictions", () => {
 });
 
 describe("the published scores", () => {
-  it("keep the 78 cells from the busy machine", () => {
+  it.runIf(isLongSuite)("keep the 78 cells from the busy machine", () => {
     expect(collectEvidence().filter(({ kind }) => kind === "busy")).toHaveLength(78);
   });
 
-  it("explain each miss once, including each prediction that missed", () => {
+  it.runIf(isLongSuite)("explain each miss once, including each prediction that missed", () => {
     const evidence = collectEvidence();
     const missed = evidence.filter(({ today }) => today.misses.length > 0);
     expect(knownMisses.toSorted()).toEqual(missed.map(({ id }) => id).toSorted());
@@ -73,11 +78,12 @@ describe("the published scores", () => {
     expect(FITTED_CELLS.flatMap(({ cells }) => cells)).toEqual(expect.arrayContaining(repaired.map(({ id }) => id)));
   });
 
-  it.each(PRESETS)("are in the label of $name", (preset) => {
-    expect(preset.realScore).toEqual(scorePreset(collectEvidence(), preset));
+  it.each(FULLY_SCORED_PRESETS)("are in the label of $name", (preset) => {
+    const evidence = RECORDINGS.map(readRecording).flatMap(collectEvidenceOf);
+    expect(preset.realScore).toEqual(scorePreset(evidence, preset));
   });
 
-  it("are up to date in the manual", () => {
+  it.runIf(isLongSuite)("are up to date in the manual", () => {
     const evidence = collectEvidence();
     for (const [path, sections] of Object.entries(renderScorePages(evidence))) {
       const page = readRepositoryFile(path);

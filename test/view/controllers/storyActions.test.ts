@@ -10,6 +10,7 @@ import { redoRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts"
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";
 import { type Story, selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
+import { isLongSuite } from "../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
 import { advanceBy, currentStory, seekAndWait } from "../../support/pagePlayback.ts";
 
@@ -84,7 +85,7 @@ describe("story buttons", () => {
     );
   });
 
-  it("lead through the same tour if the user waits a minute at each step", async () => {
+  it.runIf(isLongSuite)("lead through the same tour if the user waits a minute at each step", async () => {
     const page = await createHeadlessPage();
     await seekAndWait(page, seconds(5));
     for (const expected of GUIDED_TOUR) {

@@ -91,7 +91,7 @@ function findContradiction(
 }
 
 describe("after a long wait", () => {
-  const seeds = [...new Set([...Array(caseCount(90, 4)).keys(), 14, 38, 50, 58])];
+  const seeds = [...new Set([...Array(caseCount(90, 1)).keys(), 14, 38, 50, 58])];
 
   it.each(seeds)("the headline agrees with the clients and does not flicker, seed %i", (seed) => {
     const rng = rngStream(seed, Stream.faults, 22);

@@ -172,7 +172,7 @@ describe("shards whose machines run the controller", () => {
     }
   });
 
-  it.each(Array.from({ length: caseCount(60, 4) }, (_, index) => index + 1))(
+  it.each(Array.from({ length: caseCount(60, 2) }, (_, index) => index + 1))(
     "get true stories, with seed %i",
     (seed) => {
       const pick = createPicker(seed, 32);

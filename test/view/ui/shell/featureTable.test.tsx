@@ -22,6 +22,7 @@ import SettingsPanel from "../../../../src/view/ui/shell/panels/settings/Setting
 import { Toolbar } from "../../../../src/view/ui/shell/toolbar/Toolbar.tsx";
 import CompareView from "../../../../src/view/ui/views/compare/CompareView.tsx";
 import { Diagram } from "../../../../src/view/ui/views/Diagram.tsx";
+import { isLongSuite } from "../../../support/cases.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { compareInline } from "../../../support/renderApp.tsx";
 import { readScenario } from "../../../support/scenarioText.ts";
@@ -216,31 +217,36 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   phoneRuns: [exercise],
 };
 
-describe.each(Object.entries(CLUSTERS))("a %s cluster", (_name, cluster) => {
-  it.each(Object.keys(FEATURES) as Feature[])("runs %s, or refuses with the table's reason", async (feature) => {
-    const { config } = compile(cluster);
-    for (const attempt of ATTEMPTS[feature]) {
-      // The page opens a shard for a feature that needs one, but a lesson cannot.
-      const opensShard = "perShard" in FEATURES[feature] && pageAttempts.has(attempt);
-      const reason = whyUnsupported(feature, opensShard ? { cluster: config.cluster } : config);
-      expect(await attempt(cluster)).toEqual(reason && expect.stringContaining(reason));
-    }
-  });
+const EVERY_COMMIT = ["Raft", "leaderless", "sharded with a controller"];
 
-  it("refuses a user's command for a missing feature with the table's reason", async () => {
-    const { session } = await openPage(cluster);
-    const { config } = compile(cluster);
-    for (const { command, shard } of listTriedCommands()) {
-      const feature = featureOfCommand(command);
-      const message = feature && whyUnsupported(feature, config);
-      if (message === undefined || command.kind === "aimed" || command.kind === "leftOut") continue;
-      expect(await session.command(command, config.shards && shard)).toMatchObject({
-        taken: false,
-        problem: { message },
-      });
-    }
-  });
-});
+describe.each(Object.entries(CLUSTERS).filter(([name]) => isLongSuite || EVERY_COMMIT.includes(name)))(
+  "a %s cluster",
+  (_name, cluster) => {
+    it.each(Object.keys(FEATURES) as Feature[])("runs %s, or refuses with the table's reason", async (feature) => {
+      const { config } = compile(cluster);
+      for (const attempt of ATTEMPTS[feature]) {
+        // The page opens a shard for a feature that needs one, but a lesson cannot.
+        const opensShard = "perShard" in FEATURES[feature] && pageAttempts.has(attempt);
+        const reason = whyUnsupported(feature, opensShard ? { cluster: config.cluster } : config);
+        expect(await attempt(cluster)).toEqual(reason && expect.stringContaining(reason));
+      }
+    });
+
+    it("refuses a user's command for a missing feature with the table's reason", async () => {
+      const { session } = await openPage(cluster);
+      const { config } = compile(cluster);
+      for (const { command, shard } of listTriedCommands()) {
+        const feature = featureOfCommand(command);
+        const message = feature && whyUnsupported(feature, config);
+        if (message === undefined || command.kind === "aimed" || command.kind === "leftOut") continue;
+        expect(await session.command(command, config.shards && shard)).toMatchObject({
+          taken: false,
+          problem: { message },
+        });
+      }
+    });
+  },
+);
 
 /** The commands of the tried actions, compiled for the last cluster that supports them. */
 function listTriedCommands() {

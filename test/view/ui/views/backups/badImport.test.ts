@@ -15,6 +15,7 @@ import {
   listOfferedPoints,
 } from "../../../../../src/view/ui/views/backups/restorePoints.ts";
 import { containsWrite } from "../../../../../src/view/ui/views/backups/stripLayout.ts";
+import { caseCount } from "../../../../support/cases.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 
 async function openAndDelete(deleteAt = 26.1) {
@@ -32,20 +33,23 @@ async function openAndDelete(deleteAt = 26.1) {
   return { page, ask, seek, restore, noticed: await seek(deleteAt + 8) };
 }
 
-it.each([26.1, 106.1, 206.1, 326.1])("restores at the cost shown after a delete at %d s", async (deleteAt) => {
-  const { seek, restore, noticed } = await openAndDelete(deleteAt);
-  expect(noticed.at - (noticed.backups.at(-1)?.to ?? 0)).toBeLessThan(seconds(10));
-  const best = present(
-    listOfferedPoints(noticed, true).findLast(({ items }) => items > 0),
-    "a good point",
-  );
-  expect(Math.abs(best.discarded - 40)).toBeLessThanOrEqual(1);
-  expect(await restore(best)).toBe(true);
-  const after = await seek(deleteAt + 10);
-  expect(after.discarded).toBe(best.discarded);
-  expect(after.replicas.map(({ items }) => items)).toEqual([best.items, best.items, best.items]);
-  expect(narrateBackups(after).sentence).toBe(`The restore brought back ${best.items} tents.`);
-});
+it.each([26.1, 106.1, 206.1, 326.1].slice(0, caseCount(4, 2)))(
+  "restores at the cost shown after a delete at %d s",
+  async (deleteAt) => {
+    const { seek, restore, noticed } = await openAndDelete(deleteAt);
+    expect(noticed.at - (noticed.backups.at(-1)?.to ?? 0)).toBeLessThan(seconds(10));
+    const best = present(
+      listOfferedPoints(noticed, true).findLast(({ items }) => items > 0),
+      "a good point",
+    );
+    expect(Math.abs(best.discarded - 40)).toBeLessThanOrEqual(1);
+    expect(await restore(best)).toBe(true);
+    const after = await seek(deleteAt + 10);
+    expect(after.discarded).toBe(best.discarded);
+    expect(after.replicas.map(({ items }) => items)).toEqual([best.items, best.items, best.items]);
+    expect(narrateBackups(after).sentence).toBe(`The restore brought back ${best.items} tents.`);
+  },
+);
 
 it("narrates one restored replica, the newest backup, a second restore and the past", async () => {
   const { page, ask, seek, restore, noticed } = await openAndDelete();

@@ -92,20 +92,20 @@ function listBarLabels({ state }: Screen): readonly string[] {
 const PATRONI: ClusterSetup = { cluster: { preset: "patroni", replicas: 3 } };
 const SHARDED_REDIS: ClusterSetup = { cluster: { preset: "redis-sentinel" }, shards: { count: 3, machines: 3 } };
 const RAFT: ClusterSetup = { cluster: { mode: "async" } };
+const LEADERLESS: ClusterSetup = { cluster: { mode: "leaderless" } };
 
 const SETUPS: readonly ClusterSetup[] = isLongSuite
   ? [
       PATRONI,
       RAFT,
+      LEADERLESS,
       ...PRESET_NAMES.flatMap((preset) => [
         { cluster: { preset } },
         { cluster: { preset }, shards: { count: 3, machines: 3 } },
       ]),
     ]
-  : [PATRONI, SHARDED_REDIS, RAFT, { cluster: { preset: "etcd" } }, { cluster: { mode: "leaderless" } }];
-const FAILURES: readonly FailureId[] = isLongSuite
-  ? FAILURE_IDS
-  : ["leader-isolated", "leader-pause", "follower-pause", "follower-then-leader"];
+  : [PATRONI, SHARDED_REDIS, RAFT, LEADERLESS];
+const FAILURES: readonly FailureId[] = isLongSuite ? FAILURE_IDS : ["leader-isolated", "follower-pause"];
 
 beforeAll(() => controllerStories.load());
 
