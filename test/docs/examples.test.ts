@@ -35,8 +35,8 @@ describe("scenarios and lessons", () => {
     expect(() => checkScenarioExample(`${start}, "actions": [{ "at": "2s", "do": "heal" }] }`)).toThrow(
       "never happens",
     );
-    const lesson = listCodeBlocks(readRepositoryFile("docs/reference/lesson.md"))[0]?.code ?? "";
-    expect(() => checkScenarioExample(lesson.replace('"tempting": 1', '"tempting": 2'))).toThrow("scene 1");
+    const lesson = listCodeBlocks(readRepositoryFile("docs/guides/writing-lessons.md"))[0]?.code ?? "";
+    expect(() => checkScenarioExample(lesson.replace('"tempting": 1', '"tempting": 2'))).toThrow("scene 2");
   });
 });
 

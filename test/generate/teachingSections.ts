@@ -28,13 +28,12 @@ export function renderCatalog(): string {
   return catalogParts
     .map((part) => {
       const table = formatTable(
-        ["Entry", "Topic", "Question or task", "Length", "Name"],
+        ["Entry", "Topic", "Length", "Name"],
         rows
           .filter((row) => row.part === part)
-          .map(({ kind, number, title, summary, length = "", name }) => [
+          .map(({ kind, number, title, length = "", name }) => [
             kind === "cornerCase" ? "Corner case" : `${capitalize(kind)} ${number}`,
             title,
-            summary,
             length,
             `\`${name}\``,
           ]),
