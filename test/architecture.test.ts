@@ -171,7 +171,10 @@ const foundationFolders = ["shared/actions", "shared/browser", "shared/hooks", "
 
 function uiLayer(path: string, imported: readonly string[]): Layer {
   // Forms are an edge: what users type is checked there with a schema.
-  return { path, layers: [...belowUi, ...imported], packages: [...pagePackages, "zod", "uqr"] };
+  const packages = [...pagePackages, "zod", "uqr"];
+  // The map is the only part of the interface that starts workers of its own.
+  if (path === `${ui}/views/map`) packages.push("comlink");
+  return { path, layers: [...belowUi, ...imported], packages };
 }
 
 const inUi = (name: string) => `${ui}/${name}`;

@@ -1,6 +1,6 @@
 /** Computes the map's PCA projection in a worker, falling back to short time slices on the main thread. */
 import { computePcaPlane, type PcaPlane } from "../../../layout/pca.ts";
-import { type ProjectionTask, runWorkerTask, WorkerFailedError } from "./workerTask.ts";
+import { type OnProgress, type ProjectionTask, runWorkerTask, WorkerFailedError } from "./workerTask.ts";
 
 /** How long the main thread works before yielding. */
 const TIME_SLICE_MS = 12;
@@ -18,8 +18,6 @@ export function sampledRows(rows: Float32Array, dimension: number): Float32Array
   }
   return kept;
 }
-
-type OnProgress = (share: number) => void;
 
 async function runOnMainThread(
   { rows, dimension }: ProjectionTask,

@@ -1,7 +1,5 @@
-/** A protocol for one-shot workers: the worker receives a task, reports progress, then sends its result. */
-type WorkerMessage<Result> =
-  /** `share` is the part of the work that is done, from 0 to 1. */
-  { readonly kind: "progress"; readonly share: number } | { readonly kind: "result"; readonly result: Result };
+/** Runs one projection in a worker of its own, through Comlink. */
+import { expose, proxy, releaseProxy, transfer, wrap } from "comlink";
 
 /** Vectors to project onto the map, concatenated in `rows`. */
 export interface ProjectionTask {
@@ -9,44 +7,52 @@ export interface ProjectionTask {
   readonly dimension: number;
 }
 
-/** The error when the script of a worker could not be loaded, or has failed. */
+/** `share` is the part of the work that is done, from 0 to 1. */
+export type OnProgress = (share: number) => void;
+
+type Projection<Result> = (task: ProjectionTask, onProgress: OnProgress) => Result;
+
+/** The error when the script of a worker could not be loaded or started. */
 export class WorkerFailedError extends Error {}
 
-/** The worker's side: waits for the task and runs `work`, which yields its progress from 0 to 1. */
-export function serveWorkerTask<Result>(work: (order: ProjectionTask) => Generator<number, Result>): void {
-  const tell = (news: WorkerMessage<Result>) => postMessage(news);
-  const begin = ({ data }: MessageEvent<ProjectionTask>) => {
-    const steps = work(data);
+/** The worker's side: offers `work`, which yields its progress from 0 to 1. */
+export function serveWorkerTask<Result>(work: (task: ProjectionTask) => Generator<number, Result>): void {
+  const project: Projection<Result> = (task, onProgress) => {
+    const steps = work(task);
     let step = steps.next();
-    while (step.done !== true) {
-      tell({ kind: "progress", share: step.value });
-      step = steps.next();
-    }
-    tell({ kind: "result", result: step.value });
+    for (; step.done !== true; step = steps.next()) onProgress(step.value);
+    return step.value;
   };
-  addEventListener("message", begin, { once: true });
+  expose(project);
 }
 
 /**
  * Runs a task and then terminates the worker. The task's buffer is transferred, not copied. Rejects if `end` aborts.
  */
-export function runWorkerTask<Result>(
+export async function runWorkerTask<Result>(
   worker: Worker,
-  order: ProjectionTask,
-  onProgress: (share: number) => void,
+  task: ProjectionTask,
+  onProgress: OnProgress,
   end: AbortSignal,
-): Promise<Result> {
-  const found = new Promise<Result>((resolve, reject) => {
-    worker.addEventListener("message", ({ data }: MessageEvent<WorkerMessage<Result>>) => {
-      if (data.kind === "progress") onProgress(data.share);
-      else resolve(data.result);
-    });
+) {
+  const project = wrap<Projection<Result>>(worker);
+  // Comlink never settles a call that gets no answer.
+  const interrupted = new Promise<never>((_, reject) => {
     worker.addEventListener("error", ({ message }) => {
       reject(new WorkerFailedError(message || "the worker script could not be loaded"));
     });
     end.addEventListener("abort", () => reject(end.reason), { once: true });
-    // `postMessage` throws when there is not enough memory. The promise is then rejected.
-    worker.postMessage(order, [order.rows.buffer]);
   });
-  return found.finally(() => worker.terminate());
+  // Progress has a channel of its own, so it can arrive after the result.
+  let isRunning = true;
+  const reportProgress: OnProgress = (share) => {
+    if (isRunning) onProgress(share);
+  };
+  try {
+    return await Promise.race([project(transfer(task, [task.rows.buffer]), proxy(reportProgress)), interrupted]);
+  } finally {
+    isRunning = false;
+    project[releaseProxy]();
+    worker.terminate();
+  }
 }

@@ -1,5 +1,7 @@
 // Tests loading and laying out the embedding map, including worker failure and cancellation.
+import { expose } from "comlink";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import { type Holdings, REPLICA_ITEM_STATES } from "../../../../../src/model/protocol/replicaContents.ts";
@@ -10,7 +12,7 @@ import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { MapLoader } from "../../../../../src/view/ui/views/map/mapLoader.ts";
 import { createMapStore } from "../../../../../src/view/ui/views/map/mapStore.ts";
-import type { ProjectionTask } from "../../../../../src/view/ui/views/map/workerTask.ts";
+import type { OnProgress, ProjectionTask } from "../../../../../src/view/ui/views/map/workerTask.ts";
 import { computePlaneSync } from "../../../../support/computePlaneSync.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";
 import { healthyTrio, r1 } from "../../../../support/frames.ts";
@@ -46,19 +48,33 @@ const two: Holdings = {
   ],
 };
 
-/** Replaces `Worker` with a stub that passes each task to `answer`. Returns the list of terminated workers. */
-function stubWorkers(answer: (worker: EventTarget, order: ProjectionTask) => void) {
+const never = new Promise<never>(() => undefined);
+
+/** Replaces `Worker` with a stub that exposes `answer` through Comlink. Returns the list of terminated workers. */
+function stubWorkers(answer: (worker: EventTarget, task: ProjectionTask, onProgress: OnProgress) => unknown) {
   const ended: unknown[] = [];
   class StubWorker extends EventTarget {
-    postMessage(order: ProjectionTask) {
-      answer(this, order);
+    readonly #channel = new MessageChannel();
+    constructor() {
+      super();
+      expose((task: ProjectionTask, onProgress: OnProgress) => answer(this, task, onProgress), this.#channel.port2);
+      this.#channel.port1.onmessage = ({ data }) => this.dispatchEvent(new MessageEvent("message", { data }));
+    }
+    postMessage(message: unknown, transferred: Transferable[]) {
+      this.#channel.port1.postMessage(message, transferred);
     }
     terminate() {
+      this.#channel.port1.close();
       ended.push(this);
     }
   }
   vi.stubGlobal("Worker", StubWorker);
   return ended;
+}
+
+function failToLoad(worker: EventTarget) {
+  worker.dispatchEvent(new Event("error"));
+  return never;
 }
 
 afterEach(() => vi.unstubAllGlobals());
@@ -94,15 +110,9 @@ async function openFeed(holdings: Holdings = two, frame: Partial<Frame> = {}) {
 
 describe("MapLoader", () => {
   it("reports a failed projection and retries on the next update", async () => {
-    let orders = 0;
-    const ended = stubWorkers((worker, { rows, dimension }) => {
-      orders += 1;
-      if (orders === 1) throw new Error("out of memory");
-      queueMicrotask(() =>
-        worker.dispatchEvent(
-          new MessageEvent("message", { data: { kind: "result", result: computePlaneSync(rows, dimension) } }),
-        ),
-      );
+    const ended = stubWorkers((_, { rows, dimension }) => computePlaneSync(rows, dimension));
+    vi.spyOn(Worker.prototype, "postMessage").mockImplementationOnce(() => {
+      throw new Error("out of memory");
     });
     const { feed, mapStore, emit } = await openFeed();
     await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "failed", problem: "out of memory" }));
@@ -115,7 +125,7 @@ describe("MapLoader", () => {
   });
 
   it("computes the projection on the main thread if the worker fails to load", async () => {
-    const ended = stubWorkers((worker) => queueMicrotask(() => worker.dispatchEvent(new Event("error"))));
+    const ended = stubWorkers(failToLoad);
     const { feed, mapStore } = await openFeed();
     await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
     expect(feed.model.isLaidOut).toBe(true);
@@ -124,7 +134,7 @@ describe("MapLoader", () => {
   });
 
   it("asks again at once after a seek", async () => {
-    stubWorkers((worker) => queueMicrotask(() => worker.dispatchEvent(new Event("error"))));
+    stubWorkers(failToLoad);
     const { feed, mapStore, emit, session } = await openFeed(two, { playing: false });
     await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
     const holdings = vi.spyOn(session.answers, "holdings");
@@ -134,7 +144,7 @@ describe("MapLoader", () => {
   });
 
   it("terminates the worker when the map closes", async () => {
-    const ended = stubWorkers(() => undefined);
+    const ended = stubWorkers(() => never);
     const { feed, mapStore } = await openFeed();
     await vi.waitFor(() => expect(mapStore.getState().stage).toMatchObject({ kind: "laying" }));
     feed.close();
@@ -179,33 +189,51 @@ const thirty: Holdings = {
 };
 
 describe("neighbour-preserving layouts", () => {
-  /** The PCA worker responds immediately. The layout worker responds when the test calls `tell`. */
+  /** The PCA worker responds immediately. The layout worker responds when the test settles its call. */
   function twoWorkers() {
-    const asked: EventTarget[] = [];
-    const ended = stubWorkers((worker, { rows, dimension }) => {
-      if (asked.length === 0) {
-        const data = { kind: "result", result: computePlaneSync(rows, dimension) };
-        queueMicrotask(() => worker.dispatchEvent(new MessageEvent("message", { data })));
-      }
-      asked.push(worker);
-    });
-    const tell = (data: unknown) => asked[1]?.dispatchEvent(new MessageEvent("message", { data }));
-    return { asked, ended, tell };
+    const asked: {
+      onProgress: OnProgress;
+      resolve: (result: unknown) => void;
+      reject: (error: Error) => void;
+    }[] = [];
+    const ended = stubWorkers(
+      (_, { rows, dimension }, onProgress) =>
+        new Promise((resolve, reject) => {
+          if (asked.length === 0) resolve(computePlaneSync(rows, dimension));
+          // A failed assertion cannot print Comlink's proxy, so the list holds a plain function.
+          asked.push({ onProgress: (share) => onProgress(share), resolve, reject });
+        }),
+    );
+    return { asked, ended, layout: () => present(asked[1], "the layout worker") };
   }
 
   it("replace the PCA layout when ready, and report their accuracy", async () => {
-    const { asked, tell } = twoWorkers();
+    const { asked, layout } = twoWorkers();
     const { feed, mapStore } = await openFeed(thirty);
     await vi.waitFor(() => expect(asked).toHaveLength(2));
     expect(feed.model.isLaidOut).toBe(true);
     expect(feed.model.isArranged).toBe(false);
-    tell({ kind: "progress", share: 0.5 });
+    await layout().onProgress(0.5);
     expect(mapStore.getState().arrangement).toEqual({ kind: "working", share: 0.5 });
     const places = Float64Array.from({ length: 60 }, (_, at) => at);
-    tell({ kind: "result", result: { places, kept: 0.8 } });
+    layout().resolve({ places, kept: 0.8 });
     await vi.waitFor(() => expect(mapStore.getState().arrangement).toEqual({ kind: "there", kept: 0.8 }));
     expect(feed.model.isArranged).toBe(true);
     expect(feed.model.places.subarray(0, 60)).toEqual(places);
+    await layout().onProgress(0.9);
+    expect(mapStore.getState().arrangement).toEqual({ kind: "there", kept: 0.8 });
+    feed.close();
+  });
+
+  it("report an error that the worker throws", async () => {
+    const { asked, ended, layout } = twoWorkers();
+    const { feed, mapStore } = await openFeed(thirty);
+    await vi.waitFor(() => expect(asked).toHaveLength(2));
+    layout().reject(new RangeError("too many items"));
+    await vi.waitFor(() =>
+      expect(mapStore.getState().arrangement).toEqual({ kind: "failed", problem: "too many items" }),
+    );
+    expect(ended).toHaveLength(2);
     feed.close();
   });
 
