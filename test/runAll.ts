@@ -67,8 +67,8 @@ const regularSteps = (): readonly Step[] => [
   build,
   vitest("view", ["--project=view", HALF_THE_CORES]),
   vitest("unit", ["--project=unit", HALF_THE_CORES], builtCommand),
-  vitest("browser", ["--project=browser"]),
   playwright([]),
+  vitest("browser", ["--project=browser"]),
   // The compiler frees little memory, so collect garbage less often.
   script("types", "typecheck", { GOGC: "400" }),
   script("lint", "lint"),

@@ -102,7 +102,9 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await expect(table(page)).toBeHidden();
 });
 
-test("a phone shows where the controller runs, which client is assumed, and a quick restart", async ({ page }) => {
+test("a phone shows where the controller runs, which client is assumed, and a quick restart", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const clusters: readonly DrillCluster[] = [
     { name: "Shared", setup: { cluster: { replicas: 3, controller: { members: "shared" } } } },
@@ -123,9 +125,9 @@ test("a phone shows where the controller runs, which client is assumed, and a qu
   await expect(runCard(page)).toContainText("The leader restarts at once");
 });
 
-test("a phone opens the drill from the menu, and shows three pasted clusters without scrolling sideways", async ({
-  page,
-}) => {
+test("a phone opens the drill from the menu, and shows three pasted clusters without scrolling sideways", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./");
   await chooseFromMainMenu(page, "Test my cluster");
@@ -151,7 +153,9 @@ test("a phone opens the drill from the menu, and shows three pasted clusters wit
 });
 
 for (const colorScheme of ["light", "dark"] as const)
-  test(`the keyboard takes a suggestion into a column, in the ${colorScheme} theme`, async ({ page }) => {
+  test(`the keyboard takes a suggestion into a column, in the ${colorScheme} theme`, {
+    tag: colorScheme === "dark" ? [] : "@long",
+  }, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.emulateMedia({ colorScheme });
     await page.goto(`./#${drillLinkFragment([ASYNC])}`);

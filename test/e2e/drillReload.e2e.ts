@@ -9,9 +9,9 @@ const CLUSTER: LinkedCluster = {
   selected: "leader-crash",
 };
 
-test("a reload during a run shows the finished table, search and suggestions without starting the drill's workers", async ({
-  page,
-}) => {
+test("a reload during a run shows the finished table, search and suggestions without starting the drill's workers", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.addInitScript(() => {
     globalThis.Worker = class extends Worker {
       constructor(url: string | URL, options?: WorkerOptions) {

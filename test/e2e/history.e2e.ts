@@ -39,7 +39,7 @@ test("a lesson shows no dots and no verdict before it explains them", async ({ p
   await expect(diagram.getByRole("slider").first()).toBeVisible();
 });
 
-test("a lesson's sandbox keeps the history of the product in question", async ({ page }) => {
+test("a lesson's sandbox keeps the history of the product in question", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?lesson=new-then-old");
   const product = page.getByRole("combobox", { name: "Product" });
   await playUntil(page, page.getByRole("heading", { name: /Is this history linearizable/ }));
@@ -57,7 +57,7 @@ test("a lesson's sandbox keeps the history of the product in question", async ({
   await expect(product).toHaveValue("p-102");
 });
 
-test("a question shows no single replica, and the cure shows no old warning", async ({ page }) => {
+test("a question shows no single replica, and the cure shows no old warning", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?lesson=deposed-leader");
   const diagram = page.getByRole("region", { name: "History of a product" });
   await playUntil(page, page.getByRole("heading", { name: /c1 asks r1/ }));
@@ -73,7 +73,9 @@ test("a question shows no single replica, and the cure shows no old warning", as
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 360, height: 800 }, hasTouch: true });
 
-  test("an embedded history that is too wide starts at its newest bar, and responds to taps", async ({ page }) => {
+  test("an embedded history that is too wide starts at its newest bar, and responds to taps", { tag: "@long" }, async ({
+    page,
+  }) => {
     await page.goto("./?lesson=lost-reply&embed=1");
     await playUntil(page, page.getByRole("heading", { name: /share one dot/ }));
     await expect(page.locator(".history-label", { hasText: "reads" }).last()).toBeInViewport({ ratio: 1 });

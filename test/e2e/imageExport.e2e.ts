@@ -119,8 +119,8 @@ const CASES: readonly (readonly [name: string, scenario: object, views: Readonly
   ["the conflict rules", CONFLICT, { "Conflict resolution": "Last write wins" }],
 ];
 
-for (const [name, scenario, views] of CASES) {
-  test(`${name} are saved as they look`, async ({ page }) => {
+for (const [index, [name, scenario, views]] of CASES.entries()) {
+  test(`${name} are saved as they look`, { tag: index === 0 ? [] : "@long" }, async ({ page }) => {
     await openRun(page, scenario);
     for (const [title, text] of Object.entries(views)) {
       await chooseView(page, title);
@@ -129,7 +129,7 @@ for (const [name, scenario, views] of CASES) {
   });
 }
 
-test("a lesson's message diagram is saved as it looks", async ({ page }) => {
+test("a lesson's message diagram is saved as it looks", { tag: "@long" }, async ({ page }) => {
   const json = {
     format: "replicascope-scenario",
     version: 1,

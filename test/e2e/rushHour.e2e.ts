@@ -38,7 +38,9 @@ test("the rush hour opens during a presentation", async ({ still: page }) => {
   await expect(page.getByRole("button", { name: "Kill r3" })).toBeVisible();
 });
 
-test("the lesson's sandbox keeps and narrates the diagram, which fits a phone and a projector", async ({ page }) => {
+test("the lesson's sandbox keeps and narrates the diagram, which fits a phone and a projector", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("./?lesson=retry-storm");
   await playUntil(page, page.getByRole("heading", { name: /drops the backlog/ }));
   await page.getByRole("button", { name: "What if…" }).click();

@@ -37,7 +37,7 @@ test("the Search panel leads to two searches side by side, which the keyboard op
   await expect(page.getByRole("application", { name: "Main map" })).toBeVisible();
 });
 
-test("two searches can be compared on imported vectors", async ({ page }) => {
+test("two searches can be compared on imported vectors", { tag: "@long" }, async ({ page }) => {
   await openWeakIndex(page);
   await chooseFromMainMenu(page, "Data", "Import vectors…");
   const dialog = page.getByRole("dialog", { name: "Import vectors" });

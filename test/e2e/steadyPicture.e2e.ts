@@ -9,7 +9,9 @@ function measurePlaces(page: Page): Promise<readonly string[]> {
 }
 
 for (const address of ["./", "./?show=all"]) {
-  test(`replicas, labels and logs keep their places during faults at ${address}`, async ({ page }) => {
+  test(`replicas, labels and logs keep their places during faults at ${address}`, {
+    tag: address === "./" ? [] : "@long",
+  }, async ({ page }) => {
     await openPaused(page, address);
     await resize(page, 1280, 720);
     const before = await measurePlaces(page);

@@ -6,6 +6,7 @@ import { seconds } from "../../src/base/units.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { isShardView } from "../../src/view/store/shardSelection.ts";
 import { isPageView, VIEW_NAMES, VIEWS, type ViewName } from "../../src/view/store/views.ts";
+import { caseCount, isLongSuite } from "../support/cases.ts";
 import { readScenario } from "../support/scenarioText.ts";
 import {
   chooseView,
@@ -38,15 +39,17 @@ const SHARDS = { count: 2, machines: 4, placement: "ring" };
 const WITH_LOG = ["cluster", "logs", "history", "spacetime", "map", "load", "backups", "compare", "drill"];
 const WITH_SHARDS = ["cluster", "logs", "history", "spacetime", "map", "ring", "drill"];
 
+/** `npm test` tries only the views in `everyCommit`. The views that no cluster lists there have files of their own. */
 const CLUSTERS = [
-  { kind: "Raft", file: {}, views: WITH_LOG },
-  { kind: "controller", file: { cluster: { controller: {} } }, views: WITH_LOG },
+  { kind: "Raft", file: {}, views: WITH_LOG, everyCommit: ["cluster", "logs", "compare"] },
+  { kind: "controller", file: { cluster: { controller: {} } }, views: WITH_LOG, tag: "@long" },
   {
     kind: "leaderless",
     file: { cluster: { mode: "leaderless" } },
     views: ["cluster", "history", "spacetime", "map", "conflicts", "compare", "drill"],
+    everyCommit: ["conflicts"],
   },
-  { kind: "sharded Raft", file: { shards: SHARDS }, views: WITH_SHARDS },
+  { kind: "sharded Raft", file: { shards: SHARDS }, views: WITH_SHARDS, everyCommit: ["spacetime", "ring"] },
   {
     kind: "sharded controller",
     file: { cluster: { controller: {} }, shards: SHARDS },
@@ -101,7 +104,7 @@ async function copyLink(page: Page, name: ViewName): Promise<string> {
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"], viewport: { width: 1280, height: 720 } });
 
-for (const { kind, file, views, tag = [] } of CLUSTERS) {
+for (const { kind, file, views, everyCommit = views, tag = [] } of CLUSTERS) {
   test(`every view of a ${kind} cluster opens, seeks, is shared, reloads and closes`, { tag }, async ({
     page,
     otherUserPage,
@@ -116,7 +119,8 @@ for (const { kind, file, views, tag = [] } of CLUSTERS) {
     await page.goBack();
     await expect(page.getByRole("menu")).toHaveCount(0);
 
-    for (const [index, name] of VIEW_NAMES.filter((other) => views.includes(other)).entries()) {
+    const tried = isLongSuite ? views : everyCommit;
+    for (const [index, name] of VIEW_NAMES.filter((other) => tried.includes(other)).entries()) {
       await test.step(name, async () => {
         await chooseView(page, titleOf(name));
         if (name === "drill") await page.getByRole("button", { name: "Run the drill" }).click();
@@ -156,14 +160,14 @@ for (const { kind, file, views, tag = [] } of CLUSTERS) {
   });
 }
 
-for (const { kind, file, views } of CLUSTERS.filter((cluster) => "shards" in cluster.file)) {
-  test(`an opened shard of a ${kind} cluster keeps its views and its machines' names`, async ({
+for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shards" in cluster.file)) {
+  test(`an opened shard of a ${kind} cluster keeps its views and its machines' names`, { tag }, async ({
     page,
     otherUserPage,
   }) => {
     await openCluster(page, { ...file, actions: [{ at: "2s", do: "crash", machine: "m2" }] });
     const shardViews = VIEW_NAMES.filter((name) => views.includes(name) && isShardView(VIEWS[name].picture));
-    for (const [index, name] of shardViews.entries()) {
+    for (const [index, name] of shardViews.slice(0, caseCount(shardViews.length, 1)).entries()) {
       await test.step(name, async () => {
         await chooseView(page, titleOf(name));
         await expectView(page, name);

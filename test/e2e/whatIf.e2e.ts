@@ -155,7 +155,7 @@ test.describe("on a phone", () => {
   });
 });
 
-test("the maps of two replicas follow a what-if value", async ({ page }) => {
+test("the maps of two replicas follow a what-if value", { tag: "@long" }, async ({ page }) => {
   await openAtWhatIf(page, "one-search-twice");
   const maps = page.locator(".app-stage");
   await expect(maps).toContainText("r2 finds 0 of the 5 best matches");

@@ -56,7 +56,9 @@ test("a lost write leads to its explanation, and to a moment at which it was onl
   await expect((await openList(page, /^\d+ at risk/)).first()).toContainText("At risk.");
 });
 
-test("a failed write has an outcome and a cause, and the run waits while the list is open", async ({ page }) => {
+test("a failed write has an outcome and a cause, and the run waits while the list is open", { tag: "@long" }, async ({
+  page,
+}) => {
   await openRun(page);
   const failed = await openList(page, /^\d+ failed writes/);
   await expect(failed.last()).toContainText(/Outcome unknown\. [A-Z].*\./);
