@@ -13,7 +13,8 @@ export function RoutingField() {
   const routing = useView(({ sharded }) => sharded?.config.routing);
   const policy = useView(({ config }) => config && effectiveReadPolicy(config.cluster));
   if (routing === undefined) return null;
-  if (onlyLeaderAnswers(policy)) return <p className="note">The leader of each shard answers.</p>;
+  if (policy !== undefined && onlyLeaderAnswers(policy))
+    return <p className="note">The leader of each shard answers.</p>;
   return (
     <SelectField
       label="Route searches to"
