@@ -4,7 +4,7 @@ import { committedMembers } from "../cluster/membership.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader, type Member } from "../cluster/world.ts";
-import { onlyLeaderAnswers } from "../protocol/effectiveConfig.ts";
+import { onlyLeaderAnswers, scaleQuorum } from "../protocol/effectiveConfig.ts";
 import {
   type LoadCounts,
   type LoadHistory,
@@ -19,19 +19,47 @@ import { createLoadCounts, observeLoad } from "./loadCounts.ts";
 
 const isRunning = ({ alive, conditions }: Member): boolean => alive && !conditions.paused;
 
+/** The messages that ask another replica to search for a quorum read, in its first round and in its second. */
+interface QuorumSearches {
+  readProbe: number;
+  readWait: number;
+}
+
+/**
+ * Every replica searches for every quorum read, and the R-th fastest one completes the read. Replicas that must first
+ * apply a write search again.
+ */
+function computeQuorumCapacity(
+  state: ClusterState,
+  rates: readonly number[],
+  { readProbe, readWait }: QuorumSearches,
+): number {
+  const { cluster } = state.config;
+  const voters = committedMembers(state).voters.length;
+  const rate = rates.toSorted((a, b) => b - a)[scaleQuorum(cluster, cluster.readQuorum, voters) - 1] ?? 0;
+  if (rate === 0 || readProbe === 0) return rate;
+  const repeatsPerRead = (readWait * (voters - 1)) / readProbe;
+  return rate / (1 + repeatsPerRead / rates.length);
+}
+
 /** An upper bound on searches per second: it ignores the time that writes and heartbeats take. */
-function computeCapacity(state: ClusterState, running: readonly Member[]): number | undefined {
+function computeCapacity(
+  state: ClusterState,
+  running: readonly Member[],
+  searches: QuorumSearches,
+): number | undefined {
   const { cluster, workload } = state.config;
-  const needsLeader = onlyLeaderAnswers(cluster.readPolicy);
-  const total = running
-    .filter((member) => !needsLeader || member === liveLeader(state))
+  const rates = running
+    .filter((member) => !onlyLeaderAnswers(cluster.readPolicy) || member === liveLeader(state))
     .map(({ id, conditions, status }) => {
       const search = searchTime(cluster, id, workload.k, status.indexRebuild !== undefined);
-      return (search + cluster.processingCost) * conditions.slowFactor;
-    })
-    .reduce((sum, time) => sum + seconds(1) / time, 0);
-  const replicasPerSearch = cluster.readPolicy === "quorum" ? cluster.readQuorum : 1;
-  return Number.isFinite(total) ? total / replicasPerSearch : undefined;
+      return seconds(1) / ((search + cluster.processingCost) * conditions.slowFactor);
+    });
+  const capacity =
+    cluster.readPolicy === "quorum"
+      ? computeQuorumCapacity(state, rates, searches)
+      : rates.reduce((sum, rate) => sum + rate, 0);
+  return Number.isFinite(capacity) ? capacity : undefined;
 }
 
 export function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQueue[] {
@@ -55,28 +83,40 @@ export interface SavedLoad {
   readonly samples: readonly LoadSample[];
   /** The counts of the unfinished second. */
   readonly counts: LoadCounts;
+  readonly searches: Readonly<QuorumSearches>;
 }
+
+const NO_SEARCHES: Readonly<QuorumSearches> = { readProbe: 0, readWait: 0 };
 
 export class LoadHistoryRecorder {
   readonly #cluster: LocalCluster;
   readonly #samples: LoadSample[];
   #counts: Record<keyof LoadCounts, number>;
+  #searches: QuorumSearches;
 
   readonly observer: Observer = {
     ...observeLoad((name, _at, amount) => {
       this.#counts[name] += amount;
     }),
+    sent: ({ message }) => {
+      if ((message.kind === "readProbe" || message.kind === "readWait") && message.question.kind === "search")
+        this.#searches[message.kind] += 1;
+    },
     second: (at) => this.#takeSample(at),
   };
 
-  constructor(cluster: LocalCluster, saved: SavedLoad = { samples: [], counts: createLoadCounts() }) {
+  constructor(
+    cluster: LocalCluster,
+    saved: SavedLoad = { samples: [], counts: createLoadCounts(), searches: NO_SEARCHES },
+  ) {
     this.#cluster = cluster;
     this.#samples = [...saved.samples];
     this.#counts = { ...saved.counts };
+    this.#searches = { ...saved.searches };
   }
 
   save(): SavedLoad {
-    return { samples: [...this.#samples], counts: { ...this.#counts } };
+    return { samples: [...this.#samples], counts: { ...this.#counts }, searches: { ...this.#searches } };
   }
 
   result(): LoadHistory {
@@ -88,9 +128,10 @@ export class LoadHistoryRecorder {
     const voters = state.members.filter(({ id }) => committedMembers(state).voters.includes(id));
     const stopped = voters.filter((member) => !isRunning(member)).map(({ id }) => id);
     const paused = voters.filter(({ alive, conditions }) => alive && conditions.paused).map(({ id }) => id);
-    const capacity = computeCapacity(state, voters.filter(isRunning));
+    const capacity = computeCapacity(state, voters.filter(isRunning), this.#searches);
     this.#samples.push({ at, stopped, paused, capacity, remedies: listRemedies(state.config), ...this.#counts });
     if (this.#samples.length > MAX_LOAD_SAMPLES) this.#samples.shift();
     this.#counts = createLoadCounts();
+    this.#searches = { ...NO_SEARCHES };
   }
 }

@@ -20,7 +20,8 @@ it.each([
   [{}, 30, 24],
   [{ replicas: 9 }, 90, 84],
   [{ readPolicy: "linearizable" }, 10, 8],
-  [{ readPolicy: "quorum" }, 15, 4],
+  [{ readPolicy: "quorum", readQuorum: 1 }, 10, 4],
+  [{ readPolicy: "quorum" }, 10, 4],
   [{ mode: "sync", controller: {} }, 30, 24],
 ])("gives %j a capacity of %i, and a load of %i that it can carry", async (cluster, capacity, requests) => {
   const page = await open(cluster);
