@@ -42,6 +42,13 @@ const LEGACY_CLUSTER = {
 } as const satisfies ScenarioFile["cluster"];
 const LEGACY_SHARDS = { routing: "next", onJoin: "wait" } as const satisfies ShardsFile;
 
+/** True if a `cluster` or `workload` option with this value asks for the behaviour from before the option existed. */
+export function isLegacyValue(option: string, value: unknown): boolean {
+  return Object.entries({ ...LEGACY_CLUSTER, ...LEGACY_WORKLOAD }).some(
+    ([key, old]) => key === option && old === value,
+  );
+}
+
 type HistoryKey = keyof typeof LEGACY_WORKLOAD;
 
 /** Workload options that the app writes even when they have their default value. */

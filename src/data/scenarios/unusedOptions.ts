@@ -21,8 +21,9 @@ import { isSetting } from "../../model/protocol/settingParts.ts";
 import { currentSpelling, isRandomFaults } from "./aliases.ts";
 import { NEUTRAL_CONTROLLER_OPTIONS } from "./controllerOptions.ts";
 import { parseDuration } from "./duration.ts";
+import { isLegacyValue } from "./legacyDefaults.ts";
 import { RULE_NAMES } from "./modelNames.ts";
-import { formatScenarioProblem, type JsonPath, problemAt } from "./scenarioProblem.ts";
+import { formatScenarioProblem, type JsonPath, problemAt, valueAt } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 
 /** What may happen at some time in a run. */
@@ -45,6 +46,19 @@ const noController: OptionCondition = {
   isUsed: ({ cluster }) => !hasController(cluster),
   why: "A cluster with a controller does not use it",
 };
+const notLeaderless: OptionCondition = { ...leaders, why: 'Mode "leaderless" does not use it' };
+
+/** The drill's scenarios keep the legacy values of an old run, whatever its mode is. */
+function unlessLegacy(option: string, { isUsed, why }: OptionCondition): readonly [string, OptionCondition] {
+  return [
+    option,
+    {
+      isUsed: (config, run, given) => isLegacyValue(option, valueAt(given, [option])) || isUsed(config, run, given),
+      why,
+    },
+  ];
+}
+
 const controllerMembers: OptionCondition = {
   isUsed: ({ cluster }) => cluster.controller?.members !== undefined,
   why: 'It applies only to a controller with "members"',
@@ -100,6 +114,19 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     "changeCounts",
     ...RULE_NAMES.filter((rule) => featureOfRule(rule) === "votingRules"),
   ].map((option) => [option, noController] as const),
+  ...[
+    "membershipChange",
+    "changeCounts",
+    // A replica that joins a leaderless cluster can be a learner too.
+    ...RULE_NAMES.filter((rule) => featureOfRule(rule) !== undefined && rule !== "learnersFirst"),
+  ].map((option) => [option, notLeaderless] as const),
+  ...["quorumCheck", "recovery", "wipedLeader", "leaderProbes", "readFailover"].map((option) =>
+    unlessLegacy(option, notLeaderless),
+  ),
+  unlessLegacy("copying", {
+    isUsed: ({ cluster, shards }) => hasLeader(cluster) || shards !== undefined,
+    why: 'Mode "leaderless" uses it only to move the replicas of shards',
+  }),
   ["minInSync", followersInSync],
   [
     "maxFailoverLag",

@@ -6,6 +6,8 @@ import { describe, expect, it } from "vitest";
 import { compareExperiment } from "../../../src/cli/experiments/compare.ts";
 import { findScenario } from "../../../src/cli/findScenario.ts";
 import { parseScenario, run } from "../../../src/cli/library.ts";
+import { RULE_NAMES } from "../../../src/data/scenarios/modelNames.ts";
+import { DEFAULT_RULES, type Rules } from "../../../src/model/protocol/config.ts";
 
 function runParts(parts: object): ReturnType<typeof run> {
   const file = { format: "replicascope-scenario", version: 1, until: "1s", ...parts };
@@ -36,6 +38,51 @@ describe("a setting without effect", () => {
   it("gets no warning if a later action makes it apply", () => {
     const actions = [{ at: "500ms", do: "setMode", mode: "quorum" }];
     expect(warningsOf({ cluster: { mode: "async", writeQuorum: 2 }, actions })).toEqual([]);
+  });
+});
+
+describe("an option of Raft in a leaderless cluster", () => {
+  const actions = [
+    { at: "200ms", do: "crash", replica: "r1", for: "200ms" },
+    { at: "500ms", do: "wipe", replica: "r2" },
+    { at: "600ms", do: "addReplica" },
+  ];
+  const runLeaderless = (cluster: object, workload: object = {}, more: object = {}) =>
+    runParts({
+      cluster: { mode: "leaderless", ...cluster },
+      workload: { dataset: "colours", writesPerSecond: 20, searchesPerSecond: 10, ...workload },
+      until: "8s",
+      actions,
+      ...more,
+    });
+  const USED_RULES = ["persistLog", "checksum", "learnersFirst"];
+  const withOtherValue = (rule: keyof Rules) => ({ rules: { [rule]: !DEFAULT_RULES[rule] } });
+
+  it.each<readonly [string, object, object]>([
+    ...RULE_NAMES.filter((rule) => !USED_RULES.includes(rule)).map(
+      (rule) => [`cluster.rules.${rule}`, withOtherValue(rule), {}] as const,
+    ),
+    ["cluster.membershipChange", { membershipChange: "atOnce" }, {}],
+    ["cluster.changeCounts", { changeCounts: "committed" }, {}],
+    ["cluster.quorumCheck", { quorumCheck: "interval" }, {}],
+    ["cluster.copying", { copying: "pipelined" }, {}],
+    ["cluster.recovery", { recovery: "replay" }, {}],
+    ["cluster.wipedLeader", { wipedLeader: "rejoins" }, {}],
+    ["workload.leaderProbes", {}, { leaderProbes: "whenSilent" }],
+    ["workload.readFailover", {}, { readFailover: "allReplicas" }],
+  ])("gets a warning, and leaves the run unchanged: %s", (path, cluster, workload) => {
+    const { warnings, report } = runLeaderless(cluster, workload);
+    expect(warnings).toEqual([expect.stringContaining(`${path}: has no effect. `)]);
+    expect(report.runHash).toBe(runLeaderless({}).report.runHash);
+  });
+
+  it("gets no warning if the cluster uses it, or in a file that the app has written", () => {
+    expect(runLeaderless({ rules: { persistLog: false, checksum: false, learnersFirst: false } }).warnings).toEqual([]);
+    expect(runLeaderless({ copying: "pipelined" }, {}, { shards: {}, actions: [] }).warnings).toEqual([]);
+    expect(runLeaderless(withOtherValue("preVote"), {}, { inclusive: true }).warnings).toEqual([]);
+    // The drill writes the legacy values of an old run into its scenarios.
+    const legacy = { quorumCheck: "silence", copying: "repeated", recovery: "waitForLeader", wipedLeader: "stalls" };
+    expect(runLeaderless(legacy, { leaderProbes: "whenOverdue", readFailover: "once" }).warnings).toEqual([]);
   });
 });
 
