@@ -1,8 +1,6 @@
 /** The story of an unchanged run from the failover drill: it names the cell's cause, and follows the experiment. */
 import { selectDrillResult } from "../store/drillResult.ts";
-import { countWritesAtRisk } from "../store/lostWrites.ts";
 import type { ViewState } from "../store/viewStore.ts";
-import { formatWriteCount } from "./storyPhrases.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
 
 const TABLE_BUTTON: StoryButton = { label: "Return to the table", action: { kind: "showDrill" } };
@@ -21,11 +19,8 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   // The phases belong to one shard's outage, and an opened shard gives its own reason.
   const phase =
     outage && state.shard === undefined && now >= outage.from ? outage.phases.find(({ to }) => now < to) : undefined;
-  // The run pauses at the repair, just before the rollback that the ordinary story already reports.
-  const atRisk = countWritesAtRisk(state);
-  const isAhead = atRisk > 0 && /(was|were) lost\.$/.test(story.sentence);
   return {
-    sentence: isAhead ? `${formatWriteCount(atRisk, "acknowledged")} will be rolled back.` : story.sentence,
+    sentence: story.sentence,
     reason: phase?.text ?? story.reason,
     ...(story.warnsOfLoss && { warnsOfLoss: true }),
     ...link,

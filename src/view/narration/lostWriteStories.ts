@@ -6,6 +6,7 @@ import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { defaultQuorumSize, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
 import { formatCount } from "../store/format.ts";
+import { areLossesPending } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {
@@ -87,23 +88,24 @@ function buildLossTrace({ past, facts, losses }: StoryContext, holder: ReplicaId
   return { trace: { ...(cut === undefined ? {} : { cut }), ...(gone === undefined ? {} : { gone }) } };
 }
 
-/** The story for writes that no replica will keep. */
+/** The story for writes that no replica will keep, from just before their rollback on. */
 function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof suggestNextStep): Story {
   const lost = context.losses.total;
   const heldBy = findDurabilityVerdict(context)?.heldBy;
   const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
   const [were, them] = lost === 1 ? ["was", "it"] : ["were", "them"];
+  const [fate, had] = areLossesPending(context.facts) ? ["will be rolled back", "has"] : [`${were} lost`, "had"];
   const chosen = holder === undefined ? undefined : findSuccessor(context, holder);
 
   return {
-    sentence: `${formatWriteCount(lost, "acknowledged")} ${were} lost.`,
+    sentence: `${formatWriteCount(lost, "acknowledged")} ${fate}.`,
     readsLogs: true,
     ...buildLossTrace(context, holder),
     reason:
       holder === undefined
         ? (describeLateLosses(context.facts.requests, lost) ?? TOLD_TEXT)
         : withLateLosses(
-            `Only ${nameOf(holder)} had ${them}${chosen === undefined ? "" : ", and the new leader's log wins"}.`,
+            `Only ${nameOf(holder)} ${had} ${them}${chosen === undefined ? "" : ", and the new leader's log wins"}.`,
             context.facts.requests,
             lost,
           ),

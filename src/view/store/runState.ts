@@ -120,6 +120,8 @@ export type MarkKind =
   | "stalled"
   | "broken"
   | "lost"
+  /** A write that no leader will keep, but that an old leader has not rolled back yet. */
+  | "atRisk"
   /** One of two conflicting writes made on opposite sides of a partition. */
   | "text";
 

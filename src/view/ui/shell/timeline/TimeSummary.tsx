@@ -6,6 +6,7 @@ import { machineName, shardName } from "../../../../model/protocol/shards.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeTimelineMark } from "../../../narration/shardedEventText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
+import { selectTimelineMarks } from "../../../store/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
@@ -42,7 +43,7 @@ export function TimeSummary() {
   const leaderships = useView((state) => state.lanes.leaderships);
   const allShards = useView((state) => state.allShards);
   const { hasTerms } = useView(axisKindOf);
-  const marks = useView((state) => state.allShards?.marks ?? state.lanes.marks);
+  const marks = useView(selectTimelineMarks);
   return (
     <div className="only-read">
       <table hidden={!hasTerms}>

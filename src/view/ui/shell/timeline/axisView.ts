@@ -14,6 +14,7 @@ import { getEventContext } from "../../../store/clusterKind.ts";
 import type { OutageHistory } from "../../../store/outageHistory.ts";
 import type { ShardOverviewState } from "../../../store/runState.ts";
 import { getShownShard } from "../../../store/shardSelection.ts";
+import { selectTimelineMarks } from "../../../store/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { CanvasSurface, fitCanvas } from "../../drawing/figures/canvasSurface.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
@@ -232,8 +233,8 @@ export class AxisView {
     const { window, width, now, playhead } = place;
     const playheadX = timeToX(window, width, playhead);
     this.#paint(window, Math.min(width, timeToX(window, width, now)), playheadX);
-    const { lanes, travelled, allShards } = this.#state;
-    const { marks } = allShards ?? lanes;
+    const { travelled, allShards } = this.#state;
+    const marks = selectTimelineMarks(this.#state);
     const last = allShards === undefined ? travelled.fact : marks.filter(({ at }) => at <= playhead).length - 1;
     const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
     // In an axis without a ruler, as on a phone, marks can be touched in its whole height.

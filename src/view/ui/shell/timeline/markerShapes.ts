@@ -14,6 +14,7 @@ interface MarkShape {
 /** The word beside each kind of mark, if there is enough space. */
 export const MARKER_LABELS: Readonly<Record<MarkKind, string>> = {
   lost: "lost",
+  atRisk: "at risk",
   broken: "violation",
   crash: "crash",
   partition: "partition",
@@ -47,6 +48,7 @@ export const MARKER_SHAPES: Readonly<Record<MarkKind, MarkShape>> = {
     filled: "M-6 -6H6V6H-6Z",
     cross: "M-2.75 -2.75L2.75 2.75M2.75 -2.75L-2.75 2.75",
   },
+  atRisk: { rank: 0.6, filled: "M-6 -6H6V6H-6Z", cross: "M0 -3.5V0.5M0 2.5V3.5" },
   broken: {
     rank: 0.5,
     filled: "M-2.5 -6H2.5L6 -2.5V2.5L2.5 6H-2.5L-6 2.5V-2.5Z",

@@ -1,0 +1,81 @@
+// Between a failover and the rollback, the counter, the headline and the timeline all call the same writes at risk.
+import { beforeAll, expect, it } from "vitest";
+import { type Micros, millis, seconds } from "../../../src/base/units.ts";
+import { datasetByName } from "../../../src/data/dataset.ts";
+import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
+import { createRun, replay } from "../../../src/model/history/replay.ts";
+import { PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
+import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
+import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
+import { selectStory } from "../../../src/view/narration/selectStory.ts";
+import { describeTimelineMark } from "../../../src/view/narration/shardedEventText.ts";
+import { selectShardedStory } from "../../../src/view/narration/shardedStories.ts";
+import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
+import { selectLossFigures } from "../../../src/view/store/lostWrites.ts";
+import { selectTimelineMarks } from "../../../src/view/store/timelineMarks.ts";
+import { createViewStore } from "../../../src/view/store/viewStore.ts";
+import { compileInputs } from "../../support/compileInputs.ts";
+import { captureRunFrame } from "../../support/narrationChecker.ts";
+import { captureShardedFrame } from "../../support/shardedClusters.ts";
+
+beforeAll(() => controllerStories.load());
+
+/** The leader and one client are cut off from 1 s to 8 s. Returns the screen at the heal and after the rollback. */
+function watchHeal(cluster: object, leader: string, others: readonly string[], more: object = {}) {
+  const inputs = compileInputs({
+    cluster: { mode: "async", leader: "r1", ...cluster },
+    workload: { dataset: "colours", writesPerSecond: 20, clients: 2 },
+    actions: [
+      {
+        at: "1s",
+        do: "partition",
+        groups: [
+          [leader, "c1"],
+          [...others, "c2"],
+        ],
+        for: "7s",
+      },
+    ],
+    ...more,
+  });
+  const dataset = datasetByName("colours");
+  const run = createRun(inputs, dataset, PAGE_MONITORING);
+  const store = createViewStore();
+  const apply = createFrameApplier(store);
+  const look = (at: Micros) => {
+    replay(inputs, dataset, at, run);
+    const frame =
+      run instanceof ShardedRun ? captureShardedFrame(run) : run instanceof InlineRun && captureRunFrame(run);
+    if (frame === false) throw new Error("The run is of an unknown kind.");
+    apply({ ...frame, frame, cut: undefined });
+    const state = store.getState();
+    const marks = selectTimelineMarks(state).filter(({ event }) => event.fact.kind === "writeLost");
+    return {
+      ...selectLossFigures(state),
+      sentence: (selectShardedStory(state) ?? selectStory(state)).sentence,
+      kinds: [...new Set(marks.map(({ kind }) => kind))],
+      words: marks.map((mark) => describeTimelineMark(mark, { leaderships: [] })).join(),
+    };
+  };
+  return { healed: look(millis(8_001)), rolledBack: look(seconds(10)) };
+}
+
+it("calls writes at risk until the old leader rolls them back", () => {
+  const { healed, rolledBack } = watchHeal({}, "r1", ["r2", "r3"]);
+  expect(healed).toMatchObject({
+    lost: 0,
+    kinds: ["atRisk"],
+    sentence: expect.stringMatching(/will be rolled back\.$/),
+  });
+  expect(healed.words).toContain("is at risk");
+  expect(healed.words).not.toContain("lost");
+  expect(rolledBack).toMatchObject({ kinds: ["lost"], sentence: `${rolledBack.lost} acknowledged writes were lost.` });
+});
+
+it("does so for the shards of a machine too", () => {
+  const { healed, rolledBack } = watchHeal({ leader: undefined }, "m1", ["m2", "m3"], {
+    shards: { count: 3, machines: 3 },
+  });
+  expect(healed).toMatchObject({ lost: 0, sentence: expect.stringMatching(/^Shard A will lose /) });
+  expect(rolledBack.sentence).toContain(`lost ${rolledBack.lost} acknowledged writes`);
+});
