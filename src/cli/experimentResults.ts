@@ -2,7 +2,7 @@
 import { type CsvValue, formatCsv } from "../data/csv.ts";
 import type { OutputFormat } from "./experimentOptions.ts";
 import type { ExperimentReporter, ReportedCase, ResultTable, Trial } from "./experiments/experiment.ts";
-import { formatMarkdownTable, formatTextTable } from "./resultTable.ts";
+import { formatMarkdownResult, formatTextTable } from "./resultTable.ts";
 import type { ExperimentSpec } from "./trialMessages.ts";
 
 interface Result {
@@ -95,6 +95,6 @@ export function formatExperimentResults(
   if (format === "text" && isTerminal && tabulateForTerminal !== undefined)
     return { text: formatTextTable(tabulateForTerminal(byCase)) };
   const table = tabulate?.(byCase);
-  if (format === "markdown") return { text: formatMarkdownTable(table ?? tabulatePlainly(results)) };
+  if (format === "markdown") return { text: formatMarkdownResult(table ?? tabulatePlainly(results)) };
   return { text: table === undefined ? formatPlain(results) : formatTextTable(table) };
 }

@@ -1,5 +1,5 @@
 /** Formats the table of an experiment for a terminal or as Markdown. */
-import { escapeMarkdown } from "../data/markdown.ts";
+import { escapeMarkdown, formatMarkdownTable } from "../data/markdown.ts";
 import type { ResultTable } from "./experiments/experiment.ts";
 import { layOutTable, TEXT_COLUMNS, wrapAtSpaces } from "./textLayout.ts";
 
@@ -22,10 +22,13 @@ export function formatTextTable({ header, rows, notes, conclusion, findings }: R
 }
 
 /** Markdown allows only one header row, so the options share it. */
-export function formatMarkdownTable({ header, rows, notes, conclusion, findings }: ResultTable): string {
+export function formatMarkdownResult({ header, rows, notes, conclusion, findings }: ResultTable): string {
   const titles = (header[0] ?? []).map((_, column) => header.map((row) => row[column]).join(" / "));
-  const alignments = titles.map((_, column) => (column === 0 ? "---" : "---:"));
-  const lines = [titles, alignments, ...rows].map((row) => `| ${row.map(escapeMarkdown).join(" | ")} |`);
+  const table = formatMarkdownTable(
+    titles.map(escapeMarkdown),
+    rows.map((row) => row.map(escapeMarkdown)),
+    "right",
+  );
   const list = findings.map((finding) => `- ${escapeMarkdown(finding)}`).join("\n");
-  return `${[lines.join("\n"), ...[...notes, conclusion].map(escapeMarkdown), list].filter(Boolean).join("\n\n")}\n`;
+  return `${[table, ...[...notes, conclusion].map(escapeMarkdown), list].filter(Boolean).join("\n\n")}\n`;
 }

@@ -10,3 +10,21 @@ export function formatMarkdownCode(text: string): string {
   const padding = longestRun === 0 ? "" : " ";
   return `${fence}${padding}${text.replace(/[\r\n]+/g, " ")}${padding}${fence}`;
 }
+
+/** Markdown that stays inside its cell: on one line, and with every "|" escaped once. */
+function confineToCell(markdown: string): string {
+  return markdown.replace(/[\r\n]+/g, " ").replace(/\\.|\|/g, (found) => (found === "|" ? "\\|" : found));
+}
+
+/**
+ * The cells are Markdown, so pass users' text through {@link escapeMarkdown}. `alignment` applies to all columns but
+ * the first, which names the rows.
+ */
+export function formatMarkdownTable(
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+  alignment: "left" | "right" = "left",
+): string {
+  const rule = header.map((_, column) => (column > 0 && alignment === "right" ? "---:" : "---"));
+  return [header, rule, ...rows].map((cells) => `| ${cells.map(confineToCell).join(" | ")} |`).join("\n");
+}

@@ -2,8 +2,8 @@
 import { type Database, SOURCES_CHECKED_ON } from "../../src/data/databases/databaseEntry.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
 import { PRESETS, type Preset } from "../../src/data/databases/presets.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { renderEquivalents } from "./equivalentsSection.ts";
-import { formatTable } from "./markdownTable.ts";
 import { formatPresetName, renderPresets } from "./presetSections.ts";
 
 /** The file is named after the first word, so "OpenSearch and Elasticsearch" is in `opensearch.md`. */

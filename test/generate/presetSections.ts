@@ -2,7 +2,7 @@
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
 import { listRows } from "../../src/data/databases/settings/settingTable.ts";
-import { formatTable } from "./markdownTable.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 
 /** The options as `path: value`, so that two presets can be compared. */
 function listOptions(path: string, value: unknown): readonly string[] {

@@ -9,6 +9,7 @@ import { SEARCH_OPTIONS } from "../../src/cli/searchOptions.ts";
 import { SERVE_OPTIONS } from "../../src/cli/serve.ts";
 import { SIM_OPTIONS } from "../../src/cli/simOptions.ts";
 import { buildGuaranteeTables, type GuaranteeGrid } from "../../src/data/guaranteeTables.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { ALIASES } from "../../src/data/scenarios/aliases.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations.ts";
 import { ACTIONS } from "../../src/view/ui/shared/actions/actions.ts";
@@ -17,7 +18,6 @@ import { GLOSSARY_ROWS } from "../../src/view/ui/teaching/glossary/searchGlossar
 import { REAL_OPTIONS } from "../real/command/realOptions.ts";
 import { renderDatabasePages } from "./databasePages.ts";
 import { renderFeatureMatrix } from "./featureMatrix.ts";
-import { formatTable } from "./markdownTable.ts";
 import { renderCatalog, renderLectures } from "./teachingSections.ts";
 
 /** Markdown by section name. */

@@ -4,13 +4,13 @@ import { present } from "../../src/base/assert.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
 import { formatAssignments } from "../../src/data/databases/settings/settingTable.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { type Evidence, type EvidenceKind, listCalibrated, listPredicted, toScore } from "../real/scoring/evidence.ts";
 import { type ExplainedCells, FITTED_CELLS, KNOWN_MISSES } from "../real/scoring/knownMisses.ts";
 import { type CellScore, countAgreements, countOptimistic } from "../real/scoring/scoreRecording.ts";
 import { formatFigures, formatVerdict } from "../real/scoring/scoreText.ts";
 import { findTolerance } from "../real/scoring/scoringRule.ts";
 import { nameDatabasePage } from "./databasePages.ts";
-import { formatTable } from "./markdownTable.ts";
 
 function formatScore(scores: readonly CellScore[]): string {
   return scores.length === 0 ? "–" : toScore(scores).join(" of ");

@@ -2,9 +2,9 @@
 import { capitalize } from "../../src/base/formatText.ts";
 import { catalogParts } from "../../src/data/lessons/catalog.ts";
 import { suggestedLectures } from "../../src/data/lessons/suggestedLectures.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { loadCatalogRows } from "../../src/view/ui/teaching/catalog/catalogRows.ts";
 import { scheduleLecture } from "../../src/view/ui/teaching/lessons/lectureSchedule.ts";
-import { formatTable } from "./markdownTable.ts";
 
 export function renderLectures(): string {
   return formatTable(

@@ -1,6 +1,6 @@
 /** The drill as Markdown for a design review or a pull request. Users' names appear as literal text. */
 import { listSettings, type NamedSetting } from "../databases/equivalentSettings.ts";
-import { escapeMarkdown, formatMarkdownCode } from "../markdown.ts";
+import { escapeMarkdown, formatMarkdownCode, formatMarkdownTable } from "../markdown.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { DIFFERENCES_TITLE, describeColumn, describeMethod, listColumnSentences } from "./drillAssumptions.ts";
 import { summarizeDrill } from "./drillHeadline.ts";
@@ -18,10 +18,6 @@ interface MarkdownOptions {
   readonly suggestions?: readonly ColumnSuggestions[] | undefined;
   /** The address that reopens the table. */
   readonly link?: string | undefined;
-}
-
-function formatRow(cells: readonly string[]): string {
-  return `| ${cells.join(" | ")} |`;
 }
 
 function formatCell(cell: DrillCell, column: DrillColumn): string {
@@ -47,7 +43,7 @@ function formatTable({ columns }: DrillTable, searches: NonNullable<MarkdownOpti
   if (searches.some((search) => search !== undefined))
     rows.push(["Shortest way to lose a write", ...columns.map((_, at) => formatSearch(searches[at]))]);
   const header = ["Failure", ...columns.map(({ name }) => escapeMarkdown(name))];
-  return [header, header.map(() => "---"), ...rows].map(formatRow).join("\n");
+  return formatMarkdownTable(header, rows);
 }
 
 function formatSetting([name, { kind, text, note }]: NamedSetting): string {

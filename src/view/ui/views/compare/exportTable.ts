@@ -2,7 +2,7 @@
 import { toSeconds } from "../../../../base/units.ts";
 import { formatFindings } from "../../../../data/comparisonSummary.ts";
 import { formatCsv } from "../../../../data/csv.ts";
-import { escapeMarkdown } from "../../../../data/markdown.ts";
+import { escapeMarkdown, formatMarkdownTable } from "../../../../data/markdown.ts";
 import { NOT_MEASURED } from "../../../../data/metricText.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
 import { COMPARISON_METRICS, EXPORTED_SETTINGS, selectComparisonMetrics } from "./comparisonMetrics.ts";
@@ -80,16 +80,19 @@ export function tableAsMarkdown(
   const conclusion = concludeRuns(runs, order);
   const findings = formatFindings(conclusion).map((finding) => `- ${finding}`);
   const paragraphs = [notes, conclusion.verdict, findings.join("\n"), formatRunLinks(runs, order, page)];
-  const row = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(" | ")} |\n`;
-  const span = `Virtual seconds ${toSeconds(from)} to ${toSeconds(to)}`;
-  return [
-    row([span, ...runs.map(({ title }) => title)]),
-    row(["---", ...runs.map(() => "---:")]),
-    ...COMPARISON_METRICS.map(({ name, words }) => row([name, ...runs.map(({ run }) => words(run.measures))])),
-    ...EXPORTED_SETTINGS.map(({ name, value }) =>
-      row([name, ...runs.map(({ run }) => String(value(run.settings) ?? NOT_MEASURED))]),
-    ),
-    row(["Run hash", ...runs.map(({ run }) => run.runHash)]),
-    ...paragraphs.filter(Boolean).map((paragraph) => `\n${paragraph}\n`),
-  ].join("");
+  const header = [`Virtual seconds ${toSeconds(from)} to ${toSeconds(to)}`, ...runs.map(({ title }) => title)];
+  const rows = [
+    ...COMPARISON_METRICS.map(({ name, words }) => [name, ...runs.map(({ run }) => words(run.measures))]),
+    ...EXPORTED_SETTINGS.map(({ name, value }) => [
+      name,
+      ...runs.map(({ run }) => String(value(run.settings) ?? NOT_MEASURED)),
+    ]),
+    ["Run hash", ...runs.map(({ run }) => run.runHash)],
+  ];
+  const table = formatMarkdownTable(
+    header.map(escapeMarkdown),
+    rows.map((row) => row.map(escapeMarkdown)),
+    "right",
+  );
+  return `${[table, ...paragraphs.filter(Boolean)].join("\n\n")}\n`;
 }
