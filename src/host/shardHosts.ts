@@ -1,7 +1,7 @@
 /** Manages one `ReplicaHost` per shard, and reuses them for another run if the replica placement still matches. */
 import { present } from "../base/assert.ts";
 import { type ReplicaId, slotOf } from "../base/ids.ts";
-import type { PlacementTable } from "../model/protocol/placement.ts";
+import { machinesOfShard, type PlacementTable } from "../model/protocol/placement.ts";
 import type { MachineId } from "../model/protocol/shards.ts";
 import type { ShardedRun } from "../model/shards/shardedRun.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
@@ -28,8 +28,10 @@ export class ShardHosts {
     this.#state = state;
     const isInPlace = (host: ReplicaHost, shard: number) =>
       host.running().every((replica) => {
-        const machine = state.table[shard]?.[slotOf(replica)];
-        return machine !== undefined && (this.#placements[shard]?.get(replica) ?? machine) === machine;
+        const machine = machinesOfShard(state.table, shard)[slotOf(replica)];
+        return (
+          machine !== undefined && (present(this.#placements[shard], "a shard").get(replica) ?? machine) === machine
+        );
       });
     if (this.#hosts.length === state.table.length && this.#hosts.every(isInPlace)) return this.#hosts;
     this.close();
@@ -38,7 +40,7 @@ export class ShardHosts {
     this.#placements = places;
     this.#hosts = places.map((own, shard) =>
       make((replica) => {
-        const machine = present(this.#state.table[shard]?.[slotOf(replica)], "a copy's machine");
+        const machine = present(machinesOfShard(this.#state.table, shard)[slotOf(replica)], "a copy's machine");
         own.set(replica, machine);
         return machine;
       }),

@@ -9,7 +9,7 @@ import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
 import { listMemberMachines } from "../../model/protocol/controllerMembers.ts";
 import { firstAssignmentOf, usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
-import { computePlacement } from "../../model/protocol/placement.ts";
+import { computePlacement, machinesOfShard } from "../../model/protocol/placement.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
@@ -29,7 +29,7 @@ export function listRoles(run: Run): readonly (readonly MemberRole[])[] {
     return committedMembers(state).voters.flatMap((id): readonly MemberRole[] => {
       const role = id === leader ? "leader" : inSync.includes(id) ? "inSync" : "follower";
       if (table === undefined) return [{ member: nameOf(id), role }];
-      const machine = table[shard]?.[slotOf(id)];
+      const machine = machinesOfShard(table, shard)[slotOf(id)];
       return machine === undefined ? [] : [{ member: machineName(machine), role }];
     });
   });

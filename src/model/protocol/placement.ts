@@ -22,6 +22,11 @@ export type ShardPlacement = readonly (MachineId | undefined)[];
 /** The placement of all shards. */
 export type PlacementTable = readonly ShardPlacement[];
 
+/** Throws if there is no such shard. Users' shard numbers are checked before they reach the model. */
+export function machinesOfShard(table: PlacementTable, shard: number): ShardPlacement {
+  return present(table[shard], "the machines of a shard");
+}
+
 /** The machines of each shard, without gaps for removed replicas. */
 export type FullPlacementTable = readonly (readonly MachineId[])[];
 

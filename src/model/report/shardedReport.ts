@@ -9,6 +9,7 @@ import type { ReadQuality } from "../observers/readQuality.ts";
 import { buildClientsReport } from "../observers/requestFigures.ts";
 import { bytesOfDisk } from "../protocol/byteSizes.ts";
 import type { RebuildEvent } from "../protocol/healing.ts";
+import { machinesOfShard } from "../protocol/placement.ts";
 import type { Recall, Report } from "../protocol/report.ts";
 import { type MergedAnswer, type MoveEvent, machineName, shardName, shareOfItemsSearched } from "../protocol/shards.ts";
 import { worstVerdict } from "../shards/combinedVerdicts.ts";
@@ -255,7 +256,7 @@ function machinesOf({ clusters, state: { now, table, machines } }: ShardedCluste
   return Object.fromEntries(
     machines.map(({ id: machine, isUp, processor }) => {
       const members = clusters.flatMap(({ members: all }, shard) => {
-        const member = all[table[shard]?.indexOf(machine) ?? -1];
+        const member = all[machinesOfShard(table, shard).indexOf(machine)];
         return member === undefined ? [] : [{ member, name: `${shardName(shard)}.${nameOf(member.id)}` }];
       });
       const leads = members.filter(({ member }) => member.alive && member.status.role === "leader");

@@ -8,6 +8,7 @@ import { isDisconnected, type Network, type PartitionGroups } from "../network/n
 import { hasController } from "../protocol/clusterTraits.ts";
 import type { ControllerStatus } from "../protocol/controller.ts";
 import { placeControllerBeside } from "../protocol/controllerMembers.ts";
+import { machinesOfShard } from "../protocol/placement.ts";
 import { isPaused, machineOf } from "./machines.ts";
 import type { ShardedState, ShardedWorld } from "./state.ts";
 
@@ -31,7 +32,7 @@ export function reviewSharedGroup({ state, clusters }: ShardedWorld): void {
   const review = reviewGroup(group, options, machines, state.controllerView);
   state.controllerView = review.view;
   for (const [shard, cluster] of clusters.entries())
-    followGroup(cluster, machines, review, (id) => state.table[shard]?.[slotOf(id)]);
+    followGroup(cluster, machines, review, (id) => machinesOfShard(state.table, shard)[slotOf(id)]);
 }
 
 /** The machines' network, in which the controller has the links of its leading member. */

@@ -7,7 +7,7 @@ import { nextBelow } from "../../base/rng.ts";
 import { liveLeader } from "../cluster/world.ts";
 import type { Command, SelectorCommand, UntargetedCommand } from "../protocol/commands.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
-import type { LeaderMachines } from "../protocol/placement.ts";
+import { type LeaderMachines, machinesOfShard } from "../protocol/placement.ts";
 import type { MachineId } from "../protocol/shards.ts";
 import type { ShardedWorld } from "./state.ts";
 
@@ -53,7 +53,7 @@ function pickRandomMachine(
 export function leaderMachinesOf({ clusters, state: { table } }: ShardedWorld): LeaderMachines {
   return clusters.map((cluster, shard) => {
     const leader = liveLeader(cluster);
-    return leader && table[shard]?.[slotOf(leader.id)];
+    return leader && machinesOfShard(table, shard)[slotOf(leader.id)];
   });
 }
 
@@ -74,7 +74,9 @@ function machineWithMostLeaders(sharded: ShardedWorld): MachineId | undefined {
 function lastWriter({ clusters, state: { table } }: ShardedWorld): MachineId | undefined {
   const stamps = clusters.flatMap(({ items }, shard) => {
     const stamp = items.last?.stamp;
-    return stamp === undefined ? [] : [{ at: stamp.at, machine: table[shard]?.[slotOf(stamp.coordinator)] }];
+    return stamp === undefined
+      ? []
+      : [{ at: stamp.at, machine: machinesOfShard(table, shard)[slotOf(stamp.coordinator)] }];
   });
   return stamps.sort((a, b) => b.at - a.at)[0]?.machine;
 }

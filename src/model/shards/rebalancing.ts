@@ -9,7 +9,7 @@ import { recordMemberFault } from "../cluster/controllerGroup.ts";
 import { nextEventAt } from "../cluster/lookaheadWindow.ts";
 import { nextScheduledFaultAt } from "../cluster/randomFaults.ts";
 import type { Command, FaultIds } from "../protocol/commands.ts";
-import { computeTargetPlacement } from "../protocol/placement.ts";
+import { computeTargetPlacement, machinesOfShard } from "../protocol/placement.ts";
 import type { MachineId, ReplicaMove } from "../protocol/shards.ts";
 import { reviewSharedGroup } from "./controllerMachines.ts";
 import { placementRulesOf, placementStateOf } from "./failureDetection.ts";
@@ -53,10 +53,12 @@ export function planRebalancing(sharded: ShardedWorld): readonly ShardLifecycle[
   const { state } = sharded;
   const { moves, table } = state;
   const aim = computeTargetPlacement(placementRulesOf(state), placementStateOf(sharded));
-  const wanted = table.map((places, shard) => places.map((machine, slot) => aim[shard]?.[slot] ?? machine));
+  const wanted = table.map((places, shard) =>
+    places.map((machine, slot) => machinesOfShard(aim, shard)[slot] ?? machine),
+  );
   state.wanted = deepEqual(wanted, table) ? table : wanted;
   const isInVain = ({ shard, copy, to, phase }: Move) =>
-    phase !== "stopped" && state.wanted[shard]?.[slotOf(copy)] !== to;
+    phase !== "stopped" && machinesOfShard(state.wanted, shard)[slotOf(copy)] !== to;
   return moves.filter(isInVain).flatMap((move) => cancelMove(sharded, move, false));
 }
 
@@ -78,7 +80,7 @@ function listUnstartedMoves({
 }: ShardedState): readonly Pick<ReplicaMove, "shard" | "copy" | "from" | "to">[] {
   return table.flatMap((copies, shard) =>
     copies.flatMap((from, slot) => {
-      const [copy, to] = [replicaId(slot + 1), wanted[shard]?.[slot] ?? from];
+      const [copy, to] = [replicaId(slot + 1), machinesOfShard(wanted, shard)[slot] ?? from];
       if (from === undefined || to === undefined) return [];
       const isUnderWay = moves.some((move) => move.shard === shard && move.copy === copy);
       return to === from || isUnderWay ? [] : [{ shard, copy, from, to }];
@@ -97,7 +99,8 @@ export function settleMachines(sharded: ShardedWorld): void {
   if (state.wanted === state.table) return;
   for (const way of listUnstartedMoves(state)) {
     const { shard, from, to } = way;
-    const isFree = !state.moves.some((move) => move.shard === shard) && state.table[shard]?.includes(to) === false;
+    const isFree =
+      !state.moves.some((move) => move.shard === shard) && !machinesOfShard(state.table, shard).includes(to);
     if (isFree && hasCapacity(state, to) && reaches(state, from, to)) beginMove(sharded, way);
   }
 }

@@ -23,6 +23,7 @@ import { createLink, transmit } from "../network/link.ts";
 import { isDisconnected, qualityOf, replaceDisconnections } from "../network/network.ts";
 import { bytesOfDisk, bytesOfEmbedding, HEADER_BYTES, RECORD_BYTES } from "../protocol/byteSizes.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
+import { machinesOfShard } from "../protocol/placement.ts";
 import type { MachineId, MoveEvent, ReplicaMove } from "../protocol/shards.ts";
 import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK, SMALL_CHUNK } from "../replica/snapshotTransfer.ts";
 import { disconnectionsForShard, networkForShard } from "./commandTranslation.ts";
@@ -207,7 +208,7 @@ function handOver(sharded: ShardedWorld, cluster: ClusterState, move: Move): voi
     .filter(({ id, alive, conditions }) => id !== copy && alive && !conditions.paused && !lacksController(cluster, id))
     .filter(({ id }) => !isDisconnected(cluster.network, copy, id) && !isDisconnected(cluster.network, id, copy))
     .map(({ id }) => {
-      const machine = present(state.table[shard]?.[slotOf(id)], "a copy's machine");
+      const machine = present(machinesOfShard(state.table, shard)[slotOf(id)], "a copy's machine");
       const isLeaving = machineOf(state, machine)?.isLeaving === true;
       const burden = leads.filter((one) => one === machine).length + (isLeaving ? leads.length : 0);
       return { id, machine, burden };
@@ -267,7 +268,7 @@ function completeMove(sharded: ShardedWorld, cluster: ClusterState, move: Move):
 
 /** Updates a shard's links and partitions to match the machines that host its replicas. */
 export function syncShardNetwork(state: ShardedState, shard: number, cluster: ClusterState): void {
-  const copies = present(state.table[shard], "the machines of a shard");
+  const copies = machinesOfShard(state.table, shard);
   cluster.config = { ...cluster.config, network: networkForShard(copies, state.config) };
   replaceDisconnections(cluster.network, disconnectionsForShard(copies, state.network, cluster.network));
   dropPartitionedMessages(cluster);
@@ -288,7 +289,7 @@ export function startMovedReplica(
 /** Applies a machine's faults to a replica that is about to start on it. */
 export function inheritMachineFaults(state: ShardedState, cluster: ClusterState, shard: number, copy: ReplicaId): void {
   const machine = present(
-    machineOf(state, present(state.table[shard]?.[slotOf(copy)], "a copy's machine")),
+    machineOf(state, present(machinesOfShard(state.table, shard)[slotOf(copy)], "a copy's machine")),
     "a machine",
   );
   const member = memberOf(cluster, copy);

@@ -7,7 +7,7 @@ import { type ClientState, READS_PER_HEDGE } from "../client/state.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { linkKey } from "../network/network.ts";
 import type { WorkloadConfig } from "../protocol/config.ts";
-import type { PlacementTable } from "../protocol/placement.ts";
+import { machinesOfShard, type PlacementTable } from "../protocol/placement.ts";
 import type { MachineId } from "../protocol/shards.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import type { ReportedLoad, RouterState } from "./scatterGather.ts";
@@ -75,7 +75,7 @@ function countOpenByMachine({ state: { router, table } }: RoutingContext, client
     if (question.client !== client) continue;
     for (const { shard, outcome, asked } of question.parts) {
       const last = outcome === "open" ? asked.at(-1) : undefined;
-      const machine = last && table[shard]?.[slotOf(last.copy)];
+      const machine = last && machinesOfShard(table, shard)[slotOf(last.copy)];
       if (machine !== undefined) open.set(machine, (open.get(machine) ?? 0) + 1);
     }
   }
@@ -103,14 +103,14 @@ export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: re
     if (client === undefined) return;
     const { home, readsAt = home } = client;
     const prompt = routing === "next" ? [] : responsiveReplicas(client, now, config.workload);
-    const copies = prompt.filter((copy) => table[shard]?.[slotOf(copy)] !== undefined);
+    const copies = prompt.filter((copy) => machinesOfShard(table, shard)[slotOf(copy)] !== undefined);
     if (routing === "nearest" && !copies.includes(home)) {
       client.readsAt = copies.find((copy) => copy > readsAt) ?? copies[0];
     } else if (routing === "random") {
       client.readsAt = copies[nextBelow(rng, copies.length)];
     } else if (routing === "leastBusy") {
       const waits = copies.map((copy) => {
-        const machine = present(table[shard]?.[slotOf(copy)], "a copy's machine");
+        const machine = present(machinesOfShard(table, shard)[slotOf(copy)], "a copy's machine");
         const wait = expectedWait(told.get(linkKey(id, machine)), open.get(machine) ?? 0, now);
         return { copy, machine, wait };
       });

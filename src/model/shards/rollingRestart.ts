@@ -20,6 +20,7 @@ import { problem } from "../cluster/valueChecks.ts";
 import { hasController } from "../protocol/clusterTraits.ts";
 import { type Command, type CommandProblem, createKillCommand } from "../protocol/commands.ts";
 import { wouldLoseMajority } from "../protocol/controllerMembers.ts";
+import { machinesOfShard } from "../protocol/placement.ts";
 import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards.ts";
 import { machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
@@ -93,7 +94,9 @@ function remainingBatches(
 }
 
 function votersOn(state: ShardedState, cluster: ClusterState, shard: number, turn: readonly MachineId[]): ReplicaId[] {
-  return committedMembers(cluster).voters.filter((id) => turn.some((one) => one === state.table[shard]?.[slotOf(id)]));
+  return committedMembers(cluster).voters.filter((id) =>
+    turn.some((one) => one === machinesOfShard(state.table, shard)[slotOf(id)]),
+  );
 }
 
 /** True if every shard can spare these machines, now or, with `mayTransfer`, after a leadership transfer. */
@@ -118,7 +121,7 @@ function handOver(sharded: ShardedWorld, { plan, turn, open }: RollingRestartSta
     const isRequired = plan.caughtUp && mustTransferFirst(cluster, votersOn(state, cluster, shard, turn));
     if (!plan.handOver && !isRequired) return false;
     const able = committedMembers(cluster).voters.flatMap((replicaId) => {
-      const machine = state.table[shard]?.[slotOf(replicaId)];
+      const machine = machinesOfShard(state.table, shard)[slotOf(replicaId)];
       if (machine === undefined || turn.includes(machine) || !reaches(state, lead, machine)) return [];
       if (cannotBeAppointed(cluster, replicaId)) return [];
       return [{ replicaId, isRestarted: !open.includes(machine) }];

@@ -20,6 +20,7 @@ import { hasController } from "../protocol/clusterTraits.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { DisconnectedLink, Frame, MessageFrame, ShardedClusterFrame, ShardFrame } from "../protocol/frame.ts";
 import type { MissingReplica } from "../protocol/healing.ts";
+import { machinesOfShard } from "../protocol/placement.ts";
 import { machineName, nameReplicaAt, renameReplicas, withoutAddedMachines } from "../protocol/shards.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { worstVerdict } from "./combinedVerdicts.ts";
@@ -59,14 +60,15 @@ function listMarkedCommands(
 
 /** A machine can get a new replica of a shard after it has lost one. The lost replica is then called "old m2". */
 function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: number): readonly string[] {
-  const lastHosts = present(table[shard], "the machines of a shard").map((machine, slot) => {
+  const lastHosts = machinesOfShard(table, shard).map((machine, slot) => {
     const id = replicaId(slot + 1);
     const last = healing.rebuilt.findLast((one) => one.shard === shard && (one.lost === id || one.copy === id));
     return machine ?? (last?.lost === id ? last.from : last?.to);
   });
   return lastHosts.map((host, slot) => {
     if (host === undefined) return "a former replica";
-    const isReplaced = table[shard]?.[slot] === undefined && table[shard]?.includes(host);
+    const isReplaced =
+      machinesOfShard(table, shard)[slot] === undefined && machinesOfShard(table, shard).includes(host);
     return isReplaced ? `old ${machineName(host)}` : machineName(host);
   });
 }
@@ -77,7 +79,7 @@ function shardFrame(
   shard: number,
 ): { readonly frame: ShardFrame; readonly verdicts: readonly Verdict[] } {
   const cluster = present(clusters[shard], "a shard");
-  const machines = present(state.table[shard], "the machines of a shard");
+  const machines = machinesOfShard(state.table, shard);
   const monitor = monitorOf(cluster);
   const losses = computeLosses(cluster, monitor);
   const names = listReplicaNames(state, shard);
@@ -101,7 +103,9 @@ function shardFrame(
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),
     ...buildCounts(cluster, losses),
-    savedLately: (state.savedAt[shard] ?? []).filter((at) => between(at, state.now) <= seconds(1)).length,
+    savedLately: present(state.savedAt[shard], "the saves of a shard").filter(
+      (at) => between(at, state.now) <= seconds(1),
+    ).length,
     doomedWrites: losses.doomed.size,
     broken: verdicts.filter(({ count }) => count > 0),
   };
@@ -196,7 +200,9 @@ export function buildShardedFrame(
       lastMachine,
       moves: listPendingMoves(sharded.state),
       arrived: arrived.slice(),
-      missing: findMissingReplicas(sharded).map((one) => postponeUntilFailover(one, shards[one.shard]?.frame)),
+      missing: findMissingReplicas(sharded).map((one) =>
+        postponeUntilFailover(one, present(shards[one.shard], "a shard").frame),
+      ),
       rebuilds: sharded.state.healing.rebuilds,
       rebuilt: sharded.state.healing.rebuilt.slice(),
       ...(restarts && { restarts: { open: restarts.open, turn: restarts.turn, phase: restarts.phase } }),

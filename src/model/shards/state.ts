@@ -18,7 +18,7 @@ import type { DatasetContent } from "../protocol/dataset.ts";
 import { healingTime } from "../protocol/effectiveConfig.ts";
 import type { Rebuild, RebuildEvent } from "../protocol/healing.ts";
 import type { RestartPlan } from "../protocol/membership.ts";
-import { computePlacement, type PlacementTable } from "../protocol/placement.ts";
+import { computePlacement, machinesOfShard, type PlacementTable } from "../protocol/placement.ts";
 import type {
   MachineId,
   MergedAnswer,
@@ -279,6 +279,6 @@ export function configOfShard(
     ...config,
     seed: ownSeed,
     cluster: { ...cluster, ...scanTime, shard, initialLeader: cluster.initialLeader ?? first },
-    network: networkForShard(table[shard] ?? [], config),
+    network: networkForShard(machinesOfShard(table, shard), config),
   };
 }

@@ -25,6 +25,19 @@ function firstOf(dataset: DatasetContent): DatasetContent {
   return byMeaning === undefined ? cut : { ...cut, byMeaning: firstOf(byMeaning) };
 }
 
+describe("a command for a shard that does not exist", () => {
+  const promote: Command = { kind: "promote", replicaId: replicaId(1) };
+
+  it.each([6, -1, 0.5])("is refused, and fails if it is executed anyway: shard %d", (shard) => {
+    const run = new ShardedRun(shardedTestConfig(1), tinyDataset);
+    expect(run.sharded.problemOf(promote, shard)).toEqual({
+      field: "shard",
+      message: "Choose one of the shards A to F.",
+    });
+    expect(() => run.take({ command: promote, shard })).toThrow(`there is no shard ${shard}`);
+  });
+});
+
 describe("a write to a shard without items", () => {
   it("is validated against the cluster's dimension and stored in its embedding model", () => {
     const dataset = firstOf(datasetByName("products"));
