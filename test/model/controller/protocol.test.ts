@@ -1,7 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { toSeconds } from "../../../src/base/units.ts";
+import { present } from "../../../src/base/assert.ts";
+import { replicaId } from "../../../src/base/ids.ts";
+import { seconds, toSeconds } from "../../../src/base/units.ts";
+import { datasetByName } from "../../../src/data/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
-import { act, ISOLATE_LEADER, runWithController, STALE_SURVIVOR } from "./controllerRuns.ts";
+import { hasLog } from "../../../src/model/cluster/replicaRuntime.ts";
+import { createRun } from "../../../src/model/history/replay.ts";
+import { act, compileWithController, ISOLATE_LEADER, runWithController, STALE_SURVIVOR } from "./controllerRuns.ts";
 
 describe("failover", () => {
   it.each(["crash", "pause", "isolate", "wipe"])("replaces one of two replicas without a loss: %s", (fault) => {
@@ -51,6 +56,17 @@ describe("failover", () => {
 });
 
 describe("the in-sync set", () => {
+  it("fails if the leader has asked to add a replica for which it does not wait", () => {
+    const { config } = compileWithController([], { cluster: { replicas: 3, mode: "quorum", writeQuorum: 2 } });
+    const run = createRun({ config }, datasetByName("colours"));
+    run.runUntil(seconds(1));
+    const leader = present(run.replicas.get(replicaId(1)), "the leader");
+    const session = present(hasLog(leader) ? leader.controller : undefined, "its session");
+    expect(session.awaited).toEqual([1, 2]);
+    session.request = { kind: "setInSync", inSync: [1, 2, 3].map(replicaId) };
+    expect(() => run.runUntil(seconds(2))).toThrow("the leader does not wait for a replica");
+  });
+
   it("holds writes back until the controller has removed a frozen follower, which later rejoins", () => {
     const run = runWithController([act(1, "pause", "r2", { for: "2s" })]);
     const changes = run.eventsOf("inSyncChanged");
