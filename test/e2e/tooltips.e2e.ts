@@ -1,0 +1,67 @@
+// Escape hides what appears on hover or focus, and only the next Escape closes the layer beneath (WCAG 1.4.13).
+import type { Locator, Page } from "@playwright/test";
+import { disableFullscreen, openPaused, resize, startOtherRun } from "./appDriver.ts";
+import { expect, test } from "./fixtures.ts";
+
+async function expectEscapeToHide(page: Page, tooltip: Locator, layer: Locator): Promise<void> {
+  await expect(tooltip).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(tooltip).toBeHidden();
+  await expect(layer).toBeVisible();
+}
+
+async function expectEscapeToClose(page: Page, layer: Locator): Promise<void> {
+  await page.keyboard.press("Escape");
+  await expect(layer).toBeHidden();
+}
+
+test("Escape hides a hovered or focused tooltip before it closes the view", async ({ page }) => {
+  await openPaused(page);
+  await page.keyboard.press("d");
+  const button = page.getByRole("button", { name: "Zoom in", exact: true });
+  const tooltip = page.getByRole("tooltip", { name: "Zoom in" });
+  await button.hover();
+  await expectEscapeToHide(page, tooltip, button);
+  await page.mouse.move(0, 0);
+  await button.hover();
+  await expect(tooltip).toBeVisible();
+  // A press hides the tooltip too.
+  await button.click();
+  await expect(tooltip).toBeHidden();
+  await page.mouse.move(0, 0);
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Tab");
+  await expectEscapeToHide(page, tooltip, button);
+  await expect(button).toBeFocused();
+
+  const marker = page.locator(".time-mark").first();
+  await marker.hover();
+  await expectEscapeToHide(page, page.locator(".time-mark-label"), button);
+  await page.mouse.move(0, 0);
+  await marker.focus();
+  await expectEscapeToHide(page, page.locator(".time-mark-label"), button);
+  await expectEscapeToClose(page, button);
+});
+
+test("Escape hides the rest of a hovered replica's card", async ({ page }) => {
+  await openPaused(page);
+  await startOtherRun(page, "Replicas", "5");
+  await resize(page, 1_280, 720);
+  const figure = page.locator('.stage-replica:has(> .stage-card[data-detail="short"])').first();
+  await figure.hover();
+  await expectEscapeToHide(page, figure.locator(".stage-lower"), figure);
+});
+
+test("Escape hides a tooltip before it ends the presentation", async ({ page }) => {
+  await disableFullscreen(page);
+  await openPaused(page);
+  await page.keyboard.press("f");
+  await expect(page.getByRole("banner")).toBeHidden();
+  await page.locator(".counters-name .tip-anchor:visible").first().hover();
+  await expect(page.getByRole("tooltip")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("tooltip")).toBeHidden();
+  await expect(page.getByRole("banner")).toBeHidden();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("banner")).toBeVisible();
+});
