@@ -133,7 +133,7 @@ const CLAIMS: readonly Claim[] = [
   ],
   [/^Every replica of [A-F, and]+ is separated from the other machines$/, () => true],
   [
-    /^(?:Shard ([A-F])|(\w+) shards) lost (\d+) acknowledged writes?$/,
+    /^(?:Shard ([A-F])|(\w+) shards) (?:lost|will lose) (\d+) acknowledged writes?$/,
     (t, [name, , many]) =>
       t.shards.reduce((sum, { gone }) => sum + gone, 0) === Number(many) &&
       (name === undefined || (t.shards[shardNamed(name)]?.gone ?? 0) > 0),
@@ -142,7 +142,7 @@ const CLAIMS: readonly Claim[] = [
     /^(\w+) shards? lost nothing$/,
     (t, [many = ""]) => t.shards.filter(({ gone }) => gone === 0).length === parseNumberWord(many),
   ],
-  [/^Every shard lost writes$/, (t) => t.shards.every(({ gone }) => gone > 0)],
+  [/^Every shard (?:lost|will lose) writes$/, (t) => t.shards.every(({ gone }) => gone > 0)],
   [/^The data is split into six shards on six machines$|^A search queries every shard$/, (t) => t.shards.length === 6],
   [
     /^Each shard has three replicas and (?:its own|no) leader$/,

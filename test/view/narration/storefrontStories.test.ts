@@ -101,7 +101,7 @@ function claimsAbout(
     [/^(r\d) is missing an acknowledged write$/, () => own?.behind === undefined],
     [/^(r\d)’s results for this search are up to date$/, (t) => t.unled || isRight],
     [/^They include every acknowledged write to these products$/, (t) => t.unled || isRight],
-    [/^An acknowledged write was lost$/, (t) => t.lost > 0],
+    [/^An acknowledged write (?:was lost|will be rolled back)$/, (t) => t.lost > 0],
     [/^The customer (?:sees stale|(will keep seeing) wrong) results$/, (t) => t.unled || !isSame],
     [/^They even include a write that is not acknowledged yet$/, (t) => t.unled || isRight],
     [
