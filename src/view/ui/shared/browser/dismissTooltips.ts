@@ -3,6 +3,9 @@
 /** Elements whose style sheet reveals more of them on hover or focus, unless they have `data-dismissed`. */
 const ANCHOR_SELECTOR = ".tip-anchor, .stage-replica, .stage-client";
 
+/** A drag and an open menu are above every tooltip, so Escape ends them first. */
+const ESCAPE_OWNER_SELECTOR = ":active, [role=menu]:not([data-closed])";
+
 const dismissers = new Set<() => boolean>();
 
 /**
@@ -40,8 +43,7 @@ function hidesSomething(anchor: Element): boolean {
 }
 
 function onKeyDown(event: KeyboardEvent): void {
-  // While the pointer is pressed, Escape cancels the drag.
-  if (event.key !== "Escape" || event.isComposing || document.querySelector(":active") !== null) return;
+  if (event.key !== "Escape" || event.isComposing || document.querySelector(ESCAPE_OWNER_SELECTOR) !== null) return;
   const anchors = [...document.querySelectorAll(ANCHOR_SELECTOR)].filter((one) => one.matches(":hover, :focus-within"));
   const results = [...anchors.map(hidesSomething), ...[...dismissers].map((dismiss) => dismiss())];
   if (!results.includes(true)) return;
