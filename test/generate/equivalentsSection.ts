@@ -63,7 +63,7 @@ export function renderEquivalents(database: Database): string {
   const { name, version, traps, sources } = database;
   return [
     "## Equivalent settings",
-    `For version ${version}, with five replicas and [these assumptions](README.md#equivalent-settings).`,
+    `The table makes [these assumptions](README.md#equivalent-settings), and applies to these versions of the database: ${version}.`,
     formatTable(["In Replicascope", `In ${name}`], buildRows(database)),
     "### Pitfalls",
     traps.map((trap) => `- ${trap}`).join("\n"),

@@ -34,7 +34,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   },
   {
     title: "Elections vary more than a few runs show",
-    explanation: "This run was just below the 1 s that counts as a pause.",
+    explanation: "The run below was just below the 1 s that counts as a pause.",
     cells: ["etcd-defaults: leader-restart"],
   },
   {
