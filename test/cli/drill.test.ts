@@ -115,7 +115,7 @@ describe("replicascope drill", () => {
     expect(out).toMatch(/FAILED \(exit code 3\)\n {2}.*: leader-crash: writes stopped for .* --max-outage is 0.01 s/);
   });
 
-  it.runIf(isLongSuite)("fits four clusters into 100 columns", async () => {
+  it("fits four clusters into 100 columns", async () => {
     const { out } = await runCommand("drill", ["--seeds", "1", "--set", "workload.clientTimeout=1s,2s,3s,4s"]);
     expect(out.match(/^Failure /gm)).toHaveLength(2);
     expect(out.split("\n").filter(({ length }) => length > 100)).toEqual([]);

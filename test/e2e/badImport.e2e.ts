@@ -3,7 +3,7 @@ import { chooseView, goTo, openPaused, seekAndWait, waitForAutosave } from "./ap
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("the user's own cluster can be backed up", { tag: "@long" }, async ({ page }) => {
+test("the user's own cluster can be backed up", async ({ page }) => {
   await openPaused(page, "./");
   await chooseView(page, "Backups");
   const story = page.getByRole("region", { name: "What happens" });

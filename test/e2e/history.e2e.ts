@@ -73,9 +73,7 @@ test("a question shows no single replica, and the cure shows no old warning", { 
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 360, height: 800 }, hasTouch: true });
 
-  test("an embedded history that is too wide starts at its newest bar, and responds to taps", { tag: "@long" }, async ({
-    page,
-  }) => {
+  test("an embedded history that is too wide starts at its newest bar, and responds to taps", async ({ page }) => {
     await page.goto("./?lesson=lost-reply&embed=1");
     await playUntil(page, page.getByRole("heading", { name: /share one dot/ }));
     await expect(page.locator(".history-label", { hasText: "reads" }).last()).toBeInViewport({ ratio: 1 });

@@ -86,9 +86,7 @@ test("shows a hint when the script takes too long to load", { tag: "@long" }, as
   await expect(late).toHaveCount(0);
 });
 
-test("says that starting took too long if the workers stay silent, and keeps the address", { tag: "@long" }, async ({
-  page,
-}) => {
+test("says that starting took too long if the workers stay silent, and keeps the address", async ({ page }) => {
   await page.clock.install();
   // These workers start, but never answer.
   await page.addInitScript(() => {

@@ -40,7 +40,7 @@ describe("the search for the shortest way to lose a write", () => {
     },
   );
 
-  it.runIf(isLongSuite)("finds nothing for a majority quorum, and says how much it tried", async () => {
+  it("finds nothing for a majority quorum, and says how much it tried", async () => {
     const search = await findShortestLoss(columnOf({}), false, inlineRunner);
     expect(describeLossSearch(search)).toMatch(
       /^Nothing found in \d{3} sequences of up to 3 steps, without disk loss$/,

@@ -181,7 +181,7 @@ describe("the gain and the price", () => {
     );
   });
 
-  it.runIf(isLongSuite)("do not count an earlier fault as a gain", async () => {
+  it("do not count an earlier fault as a gain", async () => {
     const { search } = await suggest({ cluster: { preset: "patroni", replicas: 1 } }, "disk-loss");
     expect(search.tried).toContainEqual({ title: "Lower loop_wait to 5", verdict: "noGain" });
   });

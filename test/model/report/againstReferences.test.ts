@@ -10,7 +10,7 @@ import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
-import { caseCount } from "../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { randomControllerScenario } from "../../support/controllerFuzzer.ts";
 import { ACTION_NAMES, randomScenario } from "../../support/everyAction.ts";
 import { couldAcknowledgeWrite } from "./referenceAvailability.ts";
@@ -19,8 +19,7 @@ import { addUpExposure, type Interval, ReferenceShard } from "./referenceExposur
 import { ReferenceLosses } from "./referenceLosses.ts";
 import { DOOMED_IN_SNAPSHOT, PARTITION_ENDS_WHILE_IDLE } from "./regressionScenarios.ts";
 
-const SEEDS = Array.from({ length: caseCount(100, 26) }, (_, at) => at + 1);
-const COMPARED_SEEDS = SEEDS.slice(0, caseCount(100, 5));
+const SEEDS = Array.from({ length: caseCount(100, 5) }, (_, at) => at + 1);
 
 /** Runs a scenario one instant at a time, and samples the references after each. */
 function runWithReferences(file: object) {
@@ -58,14 +57,14 @@ function runWithReferences(file: object) {
   return { report: reportNow(0).report, shards, intervals, busy };
 }
 
-it("uses every action in the random runs", () => {
+it.runIf(isLongSuite)("uses every action in the random runs", () => {
   const used = SEEDS.flatMap((seed) =>
     [true, false].flatMap((isSharded) => randomScenario(seed, isSharded).actions.map((action) => action.do)),
   );
   expect(ACTION_NAMES.filter((name) => !used.includes(name))).toEqual([]);
 });
 
-it.each(COMPARED_SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
+it.each(SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
   const {
     report,
     shards: [reference],
@@ -86,7 +85,7 @@ it.each(SEEDS.slice(0, caseCount(100, 2)))(
   },
 );
 
-it.each(COMPARED_SEEDS)("reports the reference's figures for a sharded cluster, seed %i", (seed) => {
+it.each(SEEDS)("reports the reference's figures for a sharded cluster, seed %i", (seed) => {
   const { report, shards, intervals, busy } = runWithReferences(randomScenario(seed, true));
   const reports = Object.values(report.shards ?? {});
   for (const [at, { unavailable, losses }] of shards.entries()) {
@@ -108,7 +107,7 @@ it.each(COMPARED_SEEDS)("reports the reference's figures for a sharded cluster, 
 
 it("reports the reference's lost writes that were acknowledged after their timeout", () => {
   const modes = new Set();
-  for (const seed of SEEDS.slice(0, caseCount(100, 12))) {
+  for (let seed = 1; seed <= caseCount(100, 12); seed += 1) {
     const file = randomScenario(seed, false);
     // The timeout is close to the usual latency. Wiping every disk also loses the writes that all replicas had.
     const workload = { ...file.workload, clientTimeout: file.cluster.mode === "async" ? "26ms" : "50ms" };

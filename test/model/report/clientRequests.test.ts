@@ -4,7 +4,7 @@ import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.
 import { createTraceObserver } from "../../../src/cli/trace.ts";
 import { REQUEST_KINDS } from "../../../src/model/protocol/requests.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
-import { caseCount } from "../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { ACTION_NAMES, randomScenario } from "../../support/everyAction.ts";
 import { randomOverloadScenario, randomRestoreScenario } from "../../support/outageScenarios.ts";
 import { createPicker } from "../../support/seededPicker.ts";
@@ -46,14 +46,14 @@ function randomClientScenario(seed: number, isSharded: boolean) {
 }
 
 describe("a recount from the trace", () => {
-  const seeds = Array.from({ length: caseCount(200, 26) }, (_, at) => at + 1);
+  const seeds = Array.from({ length: caseCount(200, 5) }, (_, at) => at + 1);
 
-  it("covers every action", () => {
+  it.runIf(isLongSuite)("covers every action", () => {
     const files = seeds.flatMap((seed) => [randomClientScenario(seed, false), randomClientScenario(seed, true)]);
     expect(new Set(files.flatMap(({ actions }) => actions.map((action) => action.do)))).toEqual(new Set(ACTION_NAMES));
   });
 
-  it.each(seeds.slice(0, caseCount(200, 5)))("agrees with and without shards, seed %i", (seed) => {
+  it.each(seeds)("agrees with and without shards, seed %i", (seed) => {
     for (const isSharded of [false, true])
       expect(runAndRecount(randomClientScenario(seed, isSharded)).clients.writes.requests).toBeGreaterThan(0);
   });

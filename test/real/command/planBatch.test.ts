@@ -3,7 +3,7 @@ import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { planDrill } from "../../../src/data/drill/drillPlan.ts";
-import { caseCount, isLongSuite } from "../../support/cases.ts";
+import { caseCount } from "../../support/cases.ts";
 import { REAL_PRESETS } from "../adapters/realDatabases.ts";
 import { nameCell, readRecording } from "../scoring/recording.ts";
 import { buildPrediction, checkNewFile, explainMismatch } from "./evidenceFiles.ts";
@@ -77,7 +77,7 @@ describe("the real runs of a drill", () => {
     expect(runs.map(({ longer }) => longer && toSeconds(longer.faultLength))).toEqual([30, 30, 30]);
   });
 
-  it.runIf(isLongSuite)("place shards, and say which failure a built-in controller cannot have", () => {
+  it("place shards, and say which failure a built-in controller cannot have", () => {
     const batch = plan(
       "--preset opensearch --set number_of_shards=2 --set shards.machines=3 --set cluster.controller.members=shared",
     );
