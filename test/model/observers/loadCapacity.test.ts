@@ -45,7 +45,7 @@ it.each([
   expect(above.capacity).toBeLessThan(excessive);
 });
 
-it("is that of the slowest replica that a quorum needs", () => {
+it("follows the slowest replica that a quorum needs", () => {
   const capacityAfter = (readQuorum: number, fault: object) =>
     measure({ readPolicy: "quorum", readQuorum }, 0, 1, [{ at: "1s", replica: "r3", ...fault }]).capacity;
   expect(capacityAfter(2, { do: "slow", factor: 2 })).toBe(10);
