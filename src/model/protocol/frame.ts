@@ -443,6 +443,8 @@ export interface ShardFrame {
   readonly savedLately: number;
   /** Number of acknowledged writes of this shard that will be lost, as in {@link Frame}. */
   readonly doomedWrites: number;
+  /** The most writes that a live replica which still acts as leader will roll back. */
+  readonly doomedOnLeader: number;
   readonly stranded?: StrandedWrites | undefined;
   /** The verdicts of all properties violated in this shard, whether or not they were guaranteed. */
   readonly broken: readonly Verdict[];

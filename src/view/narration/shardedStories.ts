@@ -8,7 +8,7 @@ import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList } from "../store/format.ts";
-import { areLossesPending, countLostWrites } from "../store/lostWrites.ts";
+import { areShardLossesPending, countLostWrites } from "../store/lostWrites.ts";
 import { listShardCountdowns } from "../store/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
@@ -228,8 +228,7 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
   const many = plural(total, "acknowledged write");
   const where = lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
   const others = lost.length - lossy.length;
-  const { counters, doomedWrites = 0, replicas = [] } = context.facts;
-  const verb = areLossesPending({ counters, doomedWrites, replicas }) ? "will lose" : "lost";
+  const verb = areShardLossesPending(context.sharded.shards) ? "will lose" : "lost";
   return {
     sentence: `${where} ${verb} ${many}.`,
     reason: withLateLosses(

@@ -2,9 +2,11 @@
  * Totals over all shards. The frame loop needs them synchronously, so this file is part of the first download. Put
  * other selectors for sharded clusters in `shardedSelectors.ts`, which is not.
  */
+
 import { replicaId, slotOf } from "../../base/ids.ts";
 import type { Counters, Frame, ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { machineAt, shardName } from "../../model/protocol/shards.ts";
+import { areShardLossesPending } from "./lostWrites.ts";
 import type { LaneMark, RunState } from "./runState.ts";
 import { createTimelineMark } from "./timeSeries.ts";
 
@@ -57,7 +59,11 @@ export function aggregateShards(
     stranded: stranded === 0 ? undefined : { count: stranded, holders: [] },
     verdicts: sharded.verdicts,
     cuts: sharded.cuts,
-    allShards: { worst: findWorstShards(sharded), ...(known ?? { leaders, marks: marksOf(sharded) }) },
+    allShards: {
+      worst: findWorstShards(sharded),
+      ...(known ?? { leaders, marks: marksOf(sharded) }),
+      areLossesPending: areShardLossesPending(sharded.shards),
+    },
   };
 }
 

@@ -21,7 +21,7 @@ import { captureShardedFrame } from "../../support/shardedClusters.ts";
 beforeAll(() => controllerStories.load());
 
 /** The leader and one client are cut off from 1 s to 8 s. Returns the screen at the heal and after the rollback. */
-function watchHeal(cluster: object, leader: string, others: readonly string[], more: object = {}) {
+function watchHeal(cluster: object, leader: string, others: readonly string[], more: object = {}, shard?: number) {
   const inputs = compileInputs({
     cluster: { mode: "async", leader: "r1", ...cluster },
     workload: { dataset: "colours", writesPerSecond: 20, clients: 2 },
@@ -41,6 +41,7 @@ function watchHeal(cluster: object, leader: string, others: readonly string[], m
   const dataset = datasetByName("colours");
   const run = createRun(inputs, dataset, PAGE_MONITORING);
   const store = createViewStore();
+  store.setState({ shard });
   const apply = createFrameApplier(store);
   const look = (at: Micros) => {
     replay(inputs, dataset, at, run);
@@ -72,10 +73,19 @@ it("calls writes at risk until the old leader rolls them back", () => {
   expect(rolledBack).toMatchObject({ kinds: ["lost"], sentence: `${rolledBack.lost} acknowledged writes were lost.` });
 });
 
-it("does so for the shards of a machine too", () => {
-  const { healed, rolledBack } = watchHeal({ leader: undefined }, "m1", ["m2", "m3"], {
-    shards: { count: 3, machines: 3 },
-  });
-  expect(healed).toMatchObject({ lost: 0, sentence: expect.stringMatching(/^Shard A will lose /) });
+const THREE_SHARDS = { shards: { count: 3, machines: 3 } };
+
+it.each([
+  ["m1", "A", ["m2", "m3"]],
+  ["m2", "B", ["m1", "m3"]],
+])("does so for the shards of %s too", (machine, shard, others) => {
+  const { healed, rolledBack } = watchHeal({ leader: undefined }, machine, others, THREE_SHARDS);
+  expect(healed).toMatchObject({ lost: 0, sentence: expect.stringContaining(`Shard ${shard} will lose `) });
+  expect(rolledBack.sentence).toContain(`lost ${rolledBack.lost} acknowledged writes`);
+});
+
+it("does so in an opened shard", () => {
+  const { healed, rolledBack } = watchHeal({ leader: undefined }, "m1", ["m2", "m3"], THREE_SHARDS, 0);
+  expect(healed).toMatchObject({ lost: 0, sentence: expect.stringContaining("Shard A will lose ") });
   expect(rolledBack.sentence).toContain(`lost ${rolledBack.lost} acknowledged writes`);
 });
