@@ -43,6 +43,17 @@ test("Escape hides a hovered or focused tooltip before it closes the view", asyn
   await expectEscapeToClose(page, button);
 });
 
+test("a counter keeps its tooltip after a click, and a field gets its Escape", async ({ page }) => {
+  await openPaused(page);
+  await page.locator(".counters-item:not([data-list]) button").first().click();
+  await expect(page.getByRole("tooltip")).toBeVisible();
+  await page.keyboard.press("j");
+  const field = page.getByRole("textbox", { name: "Jump to time" });
+  await expect(field).toBeFocused();
+  await expectEscapeToClose(page, field);
+  await expect(page.getByRole("tooltip")).toBeHidden();
+});
+
 test("Escape hides the rest of a hovered replica's card", async ({ page }) => {
   await openPaused(page);
   await startOtherRun(page, "Replicas", "5");

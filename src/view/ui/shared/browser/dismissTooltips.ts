@@ -46,7 +46,8 @@ function onKeyDown(event: KeyboardEvent): void {
   if (event.key !== "Escape" || event.isComposing || document.querySelector(ESCAPE_OWNER_SELECTOR) !== null) return;
   const anchors = [...document.querySelectorAll(ANCHOR_SELECTOR)].filter((one) => one.matches(":hover, :focus-within"));
   const results = [...anchors.map(hidesSomething), ...[...dismissers].map((dismiss) => dismiss())];
-  if (!results.includes(true)) return;
+  // Someone who is typing means the field, wherever the pointer rests.
+  if (!results.includes(true) || (event.target instanceof HTMLInputElement && event.target.type === "text")) return;
   event.preventDefault();
   event.stopImmediatePropagation();
 }

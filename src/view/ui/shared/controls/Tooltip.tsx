@@ -19,7 +19,8 @@ function positionTooltip({ currentTarget }: SyntheticEvent<HTMLElement>): void {
 
 /** A button that has acted needs no explanation, and the next Escape should close what the button has opened. */
 function dismissAfterPress({ currentTarget }: SyntheticEvent<HTMLElement>): void {
-  if (currentTarget.querySelector(".tip-sign, [aria-disabled=true]") === null) dismissTooltip(currentTarget);
+  if (currentTarget.querySelector(".tip-sign, [data-only-explains], [aria-disabled=true]") === null)
+    dismissTooltip(currentTarget);
 }
 
 /**

@@ -119,6 +119,7 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
             type="button"
             className="unbroken"
             aria-label={`${formatCount(value)} ${name}${list === undefined ? "" : ". List the writes"}`}
+            data-only-explains={list === undefined ? "" : undefined}
             onClick={list && (() => openDialog({ kind: "writes", list }))}
           >
             {name}
