@@ -82,7 +82,9 @@ describe("an option of Raft in a leaderless cluster", () => {
     expect(runLeaderless(withOtherValue("preVote"), {}, { inclusive: true }).warnings).toEqual([]);
     // The drill writes the legacy values of an old run into its scenarios.
     const legacy = { quorumCheck: "silence", copying: "repeated", recovery: "waitForLeader", wipedLeader: "stalls" };
-    expect(runLeaderless(legacy, { leaderProbes: "whenOverdue", readFailover: "once" }).warnings).toEqual([]);
+    const { warnings, report } = runLeaderless(legacy, { leaderProbes: "whenOverdue", readFailover: "once" });
+    expect(warnings).toEqual([]);
+    expect(report.runHash).toBe(runLeaderless({}).report.runHash);
   });
 });
 
