@@ -171,8 +171,7 @@ export class ClusterFigure {
   draw(whole: Frame, view: StageView, interest: StageUiState): void {
     const frame = withCurrentMembers(whole);
     const layout = this.#layoutFor(frame, view, interest);
-    const underWay = frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
-    this.#observe(frame, underWay, view.realNow);
+    const underWay = this.#observe(frame, view.realNow);
     const isUnhurried = !frame.playing || frame.playbackRate <= MAX_SLOW_RATE;
     const tooQuick = frame.playing && this.#traffic.tooQuick;
     this.#controller?.draw(frame, layout, interest.selection?.kind === "controller", interest.controllerAlias);
@@ -187,8 +186,12 @@ export class ClusterFigure {
   }
 
   /** Draws the messages of a frame in the layout of the last `draw`, without touching any other element. */
-  moveMessages(frame: Frame, view: StageView): void {
-    if (this.#layout !== undefined) this.#drawMessages(withCurrentMembers(frame), this.#layout, view);
+  moveMessages(whole: Frame, view: StageView): void {
+    if (this.#layout === undefined) return;
+    const frame = withCurrentMembers(whole);
+    // Key frames alone would miss most short messages, and make the links' rates noisy.
+    this.#observe(frame, view.realNow);
+    this.#drawMessages(frame, this.#layout, view);
   }
 
   #drawMessages(frame: Frame, layout: StageLayout, view: StageView): void {
@@ -231,12 +234,15 @@ export class ClusterFigure {
     return layout;
   }
 
-  #observe(frame: Frame, underWay: readonly MessageFrame[], realNow: number): void {
+  /** Adds the frame's messages in flight to the estimate of the traffic, and returns them. */
+  #observe(frame: Frame, realNow: number): readonly MessageFrame[] {
+    const underWay = frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
     const last = this.#last;
     if (last === undefined || last.runId !== frame.runId || frame.virtualNow < last.virtualNow) this.#traffic.forget();
     const elapsed = last === undefined ? 0 : (realNow - last.realNow) / 1000;
     this.#traffic.observe(underWay, elapsed, frame.playbackRate, frame.playing);
     this.#last = { runId: frame.runId, virtualNow: frame.virtualNow, realNow };
+    return underWay;
   }
 
   #drawLinks(

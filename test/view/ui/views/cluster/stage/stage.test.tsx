@@ -57,6 +57,16 @@ describe("the stage", () => {
     services.frames.publish(later, true);
     expect(arc()).not.toBe(before);
   });
+
+  it("counts the messages between key frames in a link's rate", async () => {
+    const { services } = await renderStage({ frame: healthyTrio });
+    const now = healthyTrio.virtualNow;
+    const playing = { ...healthyTrio, playing: true, playbackRate: 1 };
+    const flight = aFlight(r1, r2, 0.5, { sentAt: micros(now - 100), deliverAt: micros(now + 100) });
+    services.frames.publish({ ...playing, flights: [flight] }, false);
+    services.frames.publish({ ...playing, flights: [] }, true);
+    expect(document.querySelector(".stage-link-label[data-kind=count]")).toHaveTextContent(/\d.*\/s/);
+  });
 });
 
 describe("a replica on the stage", () => {
