@@ -6,6 +6,7 @@ import { shownName } from "../../../names/shownNames.ts";
 import type { ReplicaSearch } from "../../../store/searchPair.ts";
 import { summarizeSearchFaults } from "../../../store/searchTable.ts";
 import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useHighlightedMember } from "../../teaching/lessons/LessonMarkers.tsx";
 import { listReplicaMembers } from "../parts/compactCluster/clusterMembers.ts";
 import { MemberGlyph } from "../parts/compactCluster/MemberGlyph.tsx";
 import { explainMissingPath, PathSteps, summarizePath } from "../parts/search/PathSteps.tsx";
@@ -116,12 +117,13 @@ export function ReplicaSide({
   );
   // While two models are in use, even a perfect index misses matches.
   const hasTwoModels = useView(({ embedding }) => embedding !== undefined && embedding.left > 0);
+  const isHighlighted = useHighlightedMember() === replicaId;
   const isStuck = isDeadEnd(search) && !hasTwoModels;
   const isOver = playback.hops === Number.POSITIVE_INFINITY;
   const name = shownName(replicaId);
   const start = route?.stops[0];
   return (
-    <section className="target-side" aria-label={`Search on ${name}`}>
+    <section className="target-side" aria-label={`Search on ${name}`} data-looked={isHighlighted ? "" : undefined}>
       <div className="target-head">
         <div className="row">
           {member === undefined ? null : <MemberGlyph member={member} />}

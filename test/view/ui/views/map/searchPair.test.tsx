@@ -209,8 +209,9 @@ describe("in free play", () => {
   });
 });
 
-it("shows only the starts until a lesson's question is answered", async () => {
-  const lesson = lessonNamed("one-search-twice");
+/** Shows a lesson's first question, and returns a function that reveals the answer. */
+async function openQuestion(name: string) {
+  const lesson = lessonNamed(name);
   const at = lesson.chapter.scenes.findIndex(({ ask }) => ask !== undefined);
   const { stopAt } = await lessonStops(lesson);
   const page = await createPage();
@@ -224,14 +225,28 @@ it("shows only the starts until a lesson's question is answered", async () => {
       <EmbeddingMap />
     </AppContext>,
   );
+  const answered = await stopAt(at, "answered");
+  return { page, reveal: () => act(() => page.store.setState({ course: answered.course })) };
+}
+
+it("shows only the starts until a lesson's question is answered", async () => {
+  const { page, reveal } = await openQuestion("one-search-twice");
   const side = await findSide("r2");
   expect([...side.querySelectorAll("[data-item]")].map((mark) => mark.getAttribute("data-shape"))).toEqual(["start"]);
   expect(document.body).not.toHaveTextContent(/finds|missed|dead end|returned/);
   expect(page.store.getState().question.vector).toBeUndefined();
-  const answered = await stopAt(at, "answered");
-  act(() => page.store.setState({ course: answered.course }));
+  reveal();
   expect(side).toHaveTextContent("r2 finds 0 of the 5 best matches");
   expect(page.store.getState().question.text).toBe("wireless music");
+});
+
+it("highlights the replica that a lesson's answer names, but only after the reveal", async () => {
+  const { reveal } = await openQuestion("vectors-or-indexes");
+  const sides = [await findSide("r1"), await findSide("r2")];
+  const highlights = () => sides.map((side) => side.hasAttribute("data-looked"));
+  expect(highlights()).toEqual([false, false]);
+  reveal();
+  expect(highlights()).toEqual([false, true]);
 });
 
 it("draws the most similar items of a large data set, and a sample of the others", () => {
