@@ -85,7 +85,7 @@ export function summarizeRun(
   if (stranded !== undefined && (summary.state === "intact" || summary.state === "counted")) {
     const sentence = `${plural(stranded, "write")} at risk`;
     return {
-      state: "failed",
+      state: "atRisk",
       note: "",
       sentence,
       short: `${formatCount(stranded)} at risk`,

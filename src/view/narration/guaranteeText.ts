@@ -12,10 +12,10 @@ import { RAFT_RULE_LABELS } from "./commandText.ts";
 
 /**
  * The chip's content. `broken`: a guarantee was violated. `named`: acknowledged writes were lost, which the settings
- * allow. `counted`: some other allowed anomaly occurred.
+ * allow. `atRisk`: some are about to be lost, but none is yet. `counted`: some other allowed anomaly occurred.
  */
 export interface GuaranteeSummary {
-  readonly state: "intact" | "counted" | "named" | "broken";
+  readonly state: "intact" | "counted" | "atRisk" | "named" | "broken";
   /** Why the property was not guaranteed. Empty in the states `intact` and `broken`. */
   readonly note: string;
   readonly sentence: string;
@@ -54,7 +54,7 @@ export function describeGuarantee(name: VerdictName): { readonly promise: string
 
 interface Losses {
   readonly total: number;
-  readonly fate: "at risk" | "lost";
+  readonly fate: "at risk" | "lost" | "will be lost";
 }
 
 function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state"], note: string): GuaranteeSummary {
@@ -68,7 +68,11 @@ function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state
 }
 
 function brokenVerdict(broken: Verdict, losses: Losses): GuaranteeSummary {
-  if (broken.name === "AcknowledgedWritesKept") return summarizeLosses(losses, "broken", "");
+  // A violation is red, so it avoids the words "at risk", which are always amber.
+  if (broken.name === "AcknowledgedWritesKept")
+    return losses.fate === "lost"
+      ? summarizeLosses(losses, "broken", "")
+      : { ...summarizeLosses({ ...losses, fate: "will be lost" }, "broken", ""), short: "Violation" };
   const sentence = VIOLATION_TEXT[broken.name];
   return { state: "broken", note: "", sentence, short: "Violation" };
 }
@@ -131,7 +135,8 @@ export function summarizeGuarantees(
   if (broken !== undefined) return brokenVerdict(broken, losses);
   const kept = facts.verdicts.find((verdict) => verdict.name === "AcknowledgedWritesKept");
   const note = explainNotGuaranteed(kept?.withdrawnBy || "the earlier mode");
-  if (countLostWrites(facts).total > 0) return summarizeLosses(losses, "named", note);
+  if (countLostWrites(facts).total > 0)
+    return summarizeLosses(losses, losses.fate === "lost" ? "named" : "atRisk", note);
   const discarded = facts.counters?.writesDiscarded;
   if (discarded !== undefined) {
     const sentence = `${plural(discarded, "write")} discarded by a restore`;

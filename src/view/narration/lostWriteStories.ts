@@ -6,7 +6,7 @@ import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { defaultQuorumSize, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
 import { formatCount } from "../store/format.ts";
-import { areLossesPending } from "../store/lostWrites.ts";
+import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {
@@ -90,11 +90,12 @@ function buildLossTrace({ past, facts, losses }: StoryContext, holder: ReplicaId
 
 /** The story for writes that no replica will keep, from just before their rollback on. */
 function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof suggestNextStep): Story {
-  const lost = context.losses.total;
+  const { pending } = classifyLosses(context.facts);
+  const lost = pending || context.losses.total;
   const heldBy = findDurabilityVerdict(context)?.heldBy;
   const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
   const [were, them] = lost === 1 ? ["was", "it"] : ["were", "them"];
-  const [fate, had] = areLossesPending(context.facts) ? ["will be rolled back", "has"] : [`${were} lost`, "had"];
+  const [fate, had] = pending > 0 ? ["will be rolled back", "has"] : [`${were} lost`, "had"];
   const chosen = holder === undefined ? undefined : findSuccessor(context, holder);
 
   return {

@@ -4,7 +4,7 @@ import { electsLeader } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { ReplicaLag } from "../../model/protocol/searchComparison.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
-import { areLossesPending } from "../store/lostWrites.ts";
+import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import type { SearchMark } from "../store/searchTable.ts";
 import type { StorefrontResults } from "../store/storefrontResults.ts";
@@ -166,7 +166,7 @@ function narrateWrongAnswer(
   }
   if (marks.has("lost")) {
     return {
-      sentence: `An acknowledged write ${areLossesPending(context.facts) ? "will be rolled back" : "was lost"}.`,
+      sentence: `An acknowledged write ${classifyLosses(context.facts).pending > 0 ? "will be rolled back" : "was lost"}.`,
       reason: "The customer will keep seeing wrong results.",
       ...(watching.better === undefined
         ? { question: "Which guarantees still hold?", step: createGuaranteesButton() }

@@ -1,7 +1,4 @@
-/**
- * Counts lost acknowledged writes. The total includes doomed writes, which are still in some replica's log but will be
- * overwritten by the leader, so it does not change when they are.
- */
+/** Decides which acknowledged writes the screen calls lost (red), and which it calls at risk (amber). */
 import type { Frame, ShardFrame } from "../../model/protocol/frame.ts";
 import { type RunWithHistory, selectDrillResult } from "./drillResult.ts";
 import type { RunState } from "./runState.ts";
@@ -18,36 +15,41 @@ export function countLostWrites({ counters, doomedWrites }: Pick<RunState, "coun
   return { total: Math.max(0, acknowledgedWritesLost - writesRecovered) + doomedWrites, doomed: doomedWrites };
 }
 
-/** The count that the screen shows as "at risk": pending losses and stranded writes. 0 once some write is lost for good. */
-export function countWritesAtRisk(
-  facts: Pick<RunState, "counters" | "doomedWrites" | "replicas" | "stranded" | "allShards">,
-): number {
-  const { total } = countLostWrites(facts);
-  return total === 0 || areLossesPending(facts) ? total + (facts.stranded?.count ?? 0) : 0;
+/** The two parts of {@link LossCounts.total}. */
+export interface LossSplit {
+  readonly lost: number;
+  /** Writes that await their rollback. Like stranded writes, they are shown as at risk. */
+  readonly pending: number;
+}
+
+type LossFacts =
+  | Pick<ShardFrame, "counters" | "doomedWrites" | "doomedOnLeader">
+  | (Pick<RunState | Frame, "counters" | "doomedWrites" | "replicas"> & Partial<Pick<RunState, "allShards">>);
+
+function countDoomedOnLeader(facts: LossFacts): number {
+  if ("doomedOnLeader" in facts) return facts.doomedOnLeader;
+  const counts = facts.replicas.map((one) =>
+    one.alive && ("role" in one ? one : one.status).role === "leader" ? one.doomedCount : 0,
+  );
+  return Math.max(0, ...counts);
 }
 
 /**
- * True while the screen calls the losses "at risk": all of them are doomed, or are still in the log of an old leader
- * that has not heard of its successor and so has rolled nothing back.
+ * A write is only at risk while it is doomed, or while it is in the log of an old leader that has not heard of its
+ * successor and so has rolled nothing back. Writes that were lost earlier in the run do not change this.
  */
-export function areLossesPending(
-  facts: Pick<RunState | Frame, "counters" | "doomedWrites" | "replicas"> & Partial<Pick<RunState, "allShards">>,
-): boolean {
+export function classifyLosses(facts: LossFacts): LossSplit {
   // In the shard overview, the counters are totals, but the replicas belong to one shard.
-  if (facts.allShards !== undefined) return facts.allShards.areLossesPending;
+  if ("allShards" in facts && facts.allShards !== undefined) return facts.allShards.losses;
   const { total, doomed } = countLostWrites(facts);
-  const isWithOldLeader = facts.replicas.some(
-    (one) => one.alive && one.doomedCount >= total && ("role" in one ? one : one.status).role === "leader",
-  );
-  return total > 0 && (doomed === total || isWithOldLeader);
+  const pending = Math.min(total, Math.max(doomed, countDoomedOnLeader(facts)));
+  return { lost: total - pending, pending };
 }
 
-/** Like {@link areLossesPending}, for all losses of these shards. */
-export function areShardLossesPending(shards: readonly ShardFrame[]): boolean {
-  const lossy = shards.map((shard) => ({ ...countLostWrites(shard), shard })).filter(({ total }) => total > 0);
-  return (
-    lossy.length > 0 && lossy.every(({ total, doomed, shard }) => doomed === total || shard.doomedOnLeader >= total)
-  );
+export function sumShardLosses(shards: readonly ShardFrame[]): LossSplit {
+  return shards
+    .map(classifyLosses)
+    .reduce((sum, one) => ({ lost: sum.lost + one.lost, pending: sum.pending + one.pending }), { lost: 0, pending: 0 });
 }
 
 /** Disjoint counts, which every counter and the list of writes share. */
@@ -64,10 +66,8 @@ export function countLateLosses({ requests, counters }: Pick<RunState, "requests
 }
 
 export function selectLossFigures(state: RunState & RunWithHistory): LossFigures {
-  const { total } = countLostWrites(state);
-  const stranded = state.stranded?.count ?? 0;
-  if (areLossesPending(state)) return { lost: 0, omittedLate: 0, atRisk: total + stranded };
+  const { lost, pending } = classifyLosses(state);
   const late = countLateLosses(state);
-  const omittedLate = selectDrillResult(state) !== undefined && late < total ? late : 0;
-  return { lost: total - omittedLate, omittedLate, atRisk: stranded };
+  const omittedLate = selectDrillResult(state) !== undefined && late < lost ? late : 0;
+  return { lost: lost - omittedLate, omittedLate, atRisk: pending + (state.stranded?.count ?? 0) };
 }

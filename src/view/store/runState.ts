@@ -144,8 +144,8 @@ export interface LaneMark {
 export interface ShardOverviewState {
   /** Names of the shards to which the displayed verdicts belong. */
   readonly worst: readonly string[];
-  /** True if some shard has losses, and no shard has rolled any back yet. */
-  readonly areLossesPending: boolean;
+  /** The totals of `classifyLosses` over all shards. */
+  readonly losses: { readonly lost: number; readonly pending: number };
   /** The leaders of each shard over time, with the machine on which each of them was. */
   readonly leaders: readonly (readonly (Leadership & { readonly machine: MachineId })[])[];
   readonly marks: readonly LaneMark[];

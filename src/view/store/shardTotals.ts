@@ -6,7 +6,7 @@
 import { replicaId, slotOf } from "../../base/ids.ts";
 import type { Counters, Frame, ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { machineAt, shardName } from "../../model/protocol/shards.ts";
-import { areShardLossesPending } from "./lostWrites.ts";
+import { sumShardLosses } from "./lostWrites.ts";
 import type { LaneMark, RunState } from "./runState.ts";
 import { createTimelineMark } from "./timeSeries.ts";
 
@@ -62,7 +62,7 @@ export function aggregateShards(
     allShards: {
       worst: findWorstShards(sharded),
       ...(known ?? { leaders, marks: marksOf(sharded) }),
-      areLossesPending: areShardLossesPending(sharded.shards),
+      losses: sumShardLosses(sharded.shards),
     },
   };
 }

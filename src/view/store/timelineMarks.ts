@@ -1,5 +1,5 @@
 /** The timeline's markers as of now. They call a write lost only when the counters do. */
-import { areLossesPending, countLostWrites } from "./lostWrites.ts";
+import { classifyLosses } from "./lostWrites.ts";
 import type { LaneMark, RunState } from "./runState.ts";
 
 type Marks = readonly LaneMark[];
@@ -9,11 +9,11 @@ const relabelled = new WeakMap<Marks, { readonly pending: Marks; readonly marks:
 
 export function selectTimelineMarks(state: RunState): Marks {
   const { marks } = state.allShards ?? state.lanes;
-  if (!areLossesPending(state)) return marks;
-  // Doomed writes have no marker yet, and earlier markers belong to writes that a restore has recovered.
-  const { total, doomed } = countLostWrites(state);
+  // Doomed writes have no marker yet, and earlier markers belong to earlier losses.
+  const count = classifyLosses(state).pending - state.doomedWrites;
+  if (count <= 0) return marks;
   const past = marks.filter(({ kind, event }) => kind === "lost" && event.sequence <= state.travelled.fact);
-  const pending = past.slice(Math.max(0, past.length - (total - doomed)));
+  const pending = past.slice(-count);
   if (pending.length === 0) return marks;
   const known = relabelled.get(marks);
   if (known?.pending.length === pending.length && known.pending[0] === pending[0]) return known.marks;

@@ -94,11 +94,12 @@ describe("the guarantee summary", () => {
   });
 
   it("announces doomed writes before they are lost", () => {
-    const { sentence } = summarizeGuarantees(
+    const { sentence, state } = summarizeGuarantees(
       { counters: calmCounters, verdicts: [], doomedWrites: 7 },
       { lost: 0, atRisk: 7 },
     );
     expect(sentence).toBe("7 acknowledged writes at risk");
+    expect(state).toBe("atRisk");
   });
 
   it("uses a rule's display name when it is the second of two reasons", () => {

@@ -9,7 +9,7 @@ import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/logGapText.ts";
 import { describeDuration, formatCount } from "../../../store/format.ts";
-import { areLossesPending, countLostWrites } from "../../../store/lostWrites.ts";
+import { classifyLosses, type LossSplit } from "../../../store/lostWrites.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
   describeNonVoter,
@@ -68,8 +68,7 @@ interface ClusterContext {
   readonly highestTerm: number;
   /** Name of the current leader; undefined when there is no leader. */
   readonly leader: string | undefined;
-  /** Total lost writes, as shown by the counter at the top of the page. */
-  readonly lost: number;
+  readonly losses: LossSplit;
   /** Each leader's view of its followers, starting with the current leader. */
   readonly progress: ReplicaFrame["status"]["progress"];
   readonly frame: Frame;
@@ -95,9 +94,9 @@ export function findLiveLeader(frame: Frame): ReplicaId | undefined {
  * Describes the acknowledged writes that this replica will roll back. Says "lost" only if their number matches the
  * lost-writes counter, so that the screen never shows two different numbers for the same word.
  */
-function describeLoss({ doomedCount }: ReplicaFrame, { lost, leader, frame }: ClusterContext): string {
+function describeLoss({ doomedCount }: ReplicaFrame, { losses: { lost, pending }, leader }: ClusterContext): string {
   if (doomedCount === 0) return "";
-  if (doomedCount === lost) return `${formatCount(lost)} ${areLossesPending(frame) ? "at risk" : "lost"}`;
+  if (doomedCount === (pending || lost)) return `${formatCount(doomedCount)} ${pending > 0 ? "at risk" : "lost"}`;
   return leader === undefined ? "" : `${formatCount(doomedCount)} not on ${leader}`;
 }
 
@@ -112,7 +111,7 @@ export function buildClusterContext(frame: Frame): ClusterContext {
   return {
     highestTerm: leaders[0]?.status.currentTerm ?? 0,
     leader: leaders[0] && shownName(leaders[0].replicaId),
-    lost: countLostWrites(frame).total,
+    losses: classifyLosses(frame),
     progress: leaders.flatMap(({ status }) => status.progress),
     frame,
     hues: stageHues(frame),
@@ -164,7 +163,7 @@ export function buildReplicaViewModel(
         : electionTimeoutRemaining(replica, virtualNow),
     note: noteOf(replica, cluster),
     doomed: replica.doomedCount,
-    isLossPending: replica.doomedCount > 0 && areLossesPending(cluster.frame),
+    isLossPending: replica.doomedCount > 0 && cluster.losses.pending > 0,
     lossWords: describeLoss(replica, cluster),
     votes,
     answering: tallyResponsiveVoters(replica, cluster.frame),

@@ -14,7 +14,7 @@ import { useView } from "../../shared/hooks/appContext.ts";
  */
 function VerdictIcon({ state }: Pick<RunSummary, "state">) {
   if (state === "intact") return <Check size={16} aria-hidden="true" />;
-  if (state === "failed") return <TriangleAlert size={16} aria-hidden="true" />;
+  if (state === "failed" || state === "atRisk") return <TriangleAlert size={16} aria-hidden="true" />;
   return state === "counted" ? <Minus size={16} aria-hidden="true" /> : <X size={16} aria-hidden="true" />;
 }
 
@@ -44,7 +44,11 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const words = [note, sentence].filter(Boolean).join(": ");
   return (
     // During an outage the count changes several times a second, which is too often to announce.
-    <div role="status" aria-live={state === "failed" ? "off" : undefined} aria-label={`Guarantees: ${words}`}>
+    <div
+      role="status"
+      aria-live={state === "failed" || state === "atRisk" ? "off" : undefined}
+      aria-label={`Guarantees: ${words}`}
+    >
       <button
         type="button"
         className="bar-verdict target row box strong pad-x-3"

@@ -3,7 +3,7 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../../model/protocol/writeList.ts";
 import { seekTo } from "../../../controllers/seek.ts";
-import { areLossesPending } from "../../../store/lostWrites.ts";
+import { classifyLosses } from "../../../store/lostWrites.ts";
 import { getShownShard } from "../../../store/shardSelection.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
@@ -88,7 +88,7 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
 
 export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
   const { ended, lost, isLate, fate } = write;
-  const isAtRisk = useView(areLossesPending) || fate === "stranded";
+  const isAtRisk = useView((state) => classifyLosses(state).lost === 0) || fate !== "lost";
   const acknowledged = { ...ended, verb: isLate ? FAILURE_LABELS.succeededLate : "Acknowledged" };
   return (
     <WriteRow

@@ -21,7 +21,7 @@ import { type Story, selectStory } from "../../../../../src/view/narration/selec
 import { selectShardedStory } from "../../../../../src/view/narration/shardedStories.ts";
 import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
 import { countDrillFailures, type DrillResult } from "../../../../../src/view/store/drillResult.ts";
-import { countLostWrites, countWritesAtRisk } from "../../../../../src/view/store/lostWrites.ts";
+import { countLostWrites, selectLossFigures } from "../../../../../src/view/store/lostWrites.ts";
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
 import {
   buildOutageBars,
@@ -126,14 +126,14 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
         const isIsolatedLeading =
           isLeaderIsolated && (state.sharded !== undefined || state.replicas[0]?.role === "leader");
         if (isMostFailing || isIsolatedLeading) expect(story.sentence, context).not.toMatch(CLAIMS_AVAILABILITY);
-        if (now < result.endsAt && countWritesAtRisk(state) > 0)
+        if (now < result.endsAt && selectLossFigures(state).atRisk > 0)
           expect(story.sentence, context).not.toMatch(/(was|were) lost/);
         expect(story.sentence.length, context).toBeLessThanOrEqual(60);
         expect(story.step?.label.length, context).toBeLessThanOrEqual(28);
         expect(story.step?.action.kind, context).toBe(now < result.endsAt ? "seek" : "showDrill");
 
         // Writes that the next frame counts as lost must not have been green, if they were acknowledged by now.
-        const shown = Math.max(countLostWrites(state).total, countWritesAtRisk(state));
+        const shown = Math.max(countLostWrites(state).total, selectLossFigures(state).atRisk);
         const next = screens[index + 1]?.state ?? state;
         const added = (next.counters?.writesAcknowledged ?? 0) - (state.counters?.writesAcknowledged ?? 0);
         if (now > faultAt + FRAME_INTERVAL && shown === 0)
@@ -143,7 +143,7 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
       }
       const last = present(screens.at(-1), "the last screen");
       expect({
-        atRisk: countWritesAtRisk(last.state),
+        atRisk: selectLossFigures(last.state).atRisk,
         lostWrites: countLostWrites(last.state).total,
         lostAfterTimeout: last.state.requests?.lostAfterTimeout,
         failedWrites: countDrillFailures(last.state)?.writes,

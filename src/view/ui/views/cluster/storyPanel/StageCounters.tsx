@@ -9,12 +9,7 @@ import { describeFailedWrites, summarizeFailedWrites } from "../../../../narrati
 import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
 import { countFailedSearches, selectWriteFailures } from "../../../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../../../store/format.ts";
-import {
-  countLateLosses,
-  countLostWrites,
-  countWritesAtRisk,
-  selectLossFigures,
-} from "../../../../store/lostWrites.ts";
+import { countLateLosses, countLostWrites, selectLossFigures } from "../../../../store/lostWrites.ts";
 import { isShardOverview } from "../../../../store/shardSelection.ts";
 import { selectVisibleMetrics } from "../../../../store/toolbarMetrics.ts";
 import type { WriteListName } from "../../../../store/uiState.ts";
@@ -161,7 +156,9 @@ function LostCounter() {
           "lost",
           late > 0
             ? `(${omittedLate > 0 ? "plus " : ""}${formatCount(late)} acknowledged late)`
-            : `acknowledged ${lost === 1 ? "write" : "writes"}`,
+            : atRisk > 0
+              ? `and ${formatCount(atRisk)} at risk`
+              : `acknowledged ${lost === 1 ? "write" : "writes"}`,
         ];
   const label = isWhole ? "Nothing lost" : `${formatCount(count)} ${name} ${note}`;
   return (
@@ -196,7 +193,7 @@ function keepCountersInside(cell: HTMLElement): () => void {
 
 /** The counters at the upper right of the stage. `isWrong` adds a mark that the search result beside them is wrong. */
 export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean }) {
-  const isWhole = useView((state) => countLostWrites(state).total + countWritesAtRisk(state) === 0);
+  const isWhole = useView((state) => countLostWrites(state).total + selectLossFigures(state).atRisk === 0);
   const hasRestoreCounter = useView(
     ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
   );
