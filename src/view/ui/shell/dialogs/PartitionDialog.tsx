@@ -145,7 +145,7 @@ export function PartitionDialog() {
   const groups = sidesToGroups(sides);
   return (
     <PartitionDialogFrame
-      description={`Put ${controller && !controller.group ? "the controller and " : ""}each replica and client on a side.${controller?.group ? " The controller works only where a majority of its members is." : ""} No messages pass between sides until you heal the network.`}
+      description={`Put ${controller && !controller.group ? "the controller and " : ""}each replica and client on a side.${controller?.group ? " The controller works only where a majority of its members is." : ""} No messages pass between sides until you heal the network. You can also partition the cluster by dragging a line across it.`}
       wide
       groups={groups}
       outlook={

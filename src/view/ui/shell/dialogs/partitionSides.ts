@@ -102,16 +102,14 @@ export function buildPartitionPresets(members: Participants): readonly Partition
   const leader = (leading ?? filterVoters(members.replicas).find(({ alive }) => alive) ?? members.replicas[0])
     ?.replicaId;
   const one = hasNoLeader && leader !== undefined ? shownName(leader) : "Leader";
-  const voters = filterVoters(members.replicas).map(({ replicaId }) => replicaId);
-  const total = voters.length;
-  const half = new Set<Address>(voters.slice(0, Math.ceil(total / 2)));
-  const inMinority = new Set<Address>(minorityWith(leader, members));
+  const total = filterVoters(members.replicas).length;
   const isLeader = (address: Address) => address === leader;
   const homeOf = (address: Address) => members.clients.find(({ clientId }) => clientId === address)?.home ?? address;
   const besideHome = (isIn: (address: Address) => boolean) => splitInTwo(members, (address) => isIn(homeOf(address)));
+  // With an odd number of voters, this would repeat "Halves".
   const minority = {
     name: hasNoLeader ? "A minority" : "Leader in the minority",
-    sides: besideHome((address) => inMinority.has(address)),
+    sides: separateLeader(members, leader, total - countVotesToElect(total)),
   };
   const isSeparate =
     members.controller !== undefined && !members.controller.group?.members.some(({ address }) => isReplica(address));
@@ -123,10 +121,10 @@ export function buildPartitionPresets(members: Participants): readonly Partition
   return [
     { name: `${one} alone`, sides: splitInTwo(members, isLeader) },
     { name: `${one} and its clients`, sides: besideHome(isLeader) },
-    ...(isSeparate ? aroundController : total > 3 ? [minority] : []),
+    ...(isSeparate ? aroundController : total > 3 && total % 2 === 0 ? [minority] : []),
     ...(members.controller && total <= 2
       ? []
-      : [{ name: "Halves", sides: besideHome((address) => half.has(address)) }]),
+      : [{ name: "Halves", sides: separateLeader(members, leader, Math.max(1, Math.floor(total / 2))) }]),
     ...(total > 2 ? [{ name: "Isolate every replica", sides: isolateAll(members) }] : []),
   ];
 }
@@ -167,10 +165,27 @@ export function buildRegionPresets(
   }));
 }
 
-/** The largest minority of the replicas that contains `leader`. */
-function minorityWith(leader: Address | undefined, members: Participants): readonly Address[] {
-  const replicas = filterVoters(members.replicas);
-  const others = replicas.map(({ replicaId }) => replicaId).filter((replicaId) => replicaId !== leader);
-  const size = countVotesToElect(replicas.length) - 1;
-  return leader === undefined ? [] : [leader, ...others].slice(0, size);
+/**
+ * Puts `size` voters on side A, starting with `leader`. The modes differ only if a client still writes to the leader,
+ * so side A gets a client, and side B keeps one if there are two.
+ */
+function separateLeader(members: Participants, leader: Address | undefined, size: number): Sides {
+  const { clients } = members;
+  const voters = filterVoters(members.replicas);
+  const at = voters.findIndex(({ replicaId }) => replicaId === leader);
+  // Neighbours on the stage's ring, which one straight wall can separate from the rest.
+  const arcs = Array.from({ length: size }, (_, back) =>
+    voters.filter((_, slot) => (slot - at + back + voters.length) % voters.length < size),
+  );
+  const listLocal = (arc: readonly ReplicaSummary[]): readonly ClientSummary[] =>
+    clients.filter(({ home }) => arc.some(({ replicaId }) => replicaId === home));
+  const countLocal = (arc: readonly ReplicaSummary[]): number => listLocal(arc).length || clients.length;
+  const [arc = []] = arcs.sort((a, b) => countLocal(a) - countLocal(b));
+  const local = listLocal(arc);
+  const writers = local.length > 0 && local.length < clients.length ? local : clients.slice(0, 1);
+  const side: readonly Address[] = [
+    ...arc.map(({ replicaId }) => replicaId),
+    ...writers.map(({ clientId }) => clientId),
+  ];
+  return splitInTwo(members, (address) => side.includes(address));
 }

@@ -1,7 +1,8 @@
 // Tests the partition dialog's presets and its description of what each side can do.
 
 import { describe, expect, it } from "vitest";
-import { clientId } from "../../../../../src/base/ids.ts";
+import { present } from "../../../../../src/base/assert.ts";
+import { clientId, clientIds, isClient, replicaId, replicaIds } from "../../../../../src/base/ids.ts";
 import { DEFAULT_LEADERLESS } from "../../../../../src/model/protocol/leaderless.ts";
 import { extractFrameState } from "../../../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState } from "../../../../../src/view/store/runState.ts";
@@ -54,6 +55,26 @@ it("bases the presets on a running replica while the leader is down", () => {
     "Isolate every replica",
   ]);
   expect(presets.map(({ sides }) => sidesToGroups(sides))[1]).toEqual([[r2], [r1, r3]]);
+});
+
+it.each([3, 4, 5, 7, 9])("“Halves” leaves any leader of %i replicas with a client and without a majority", (total) => {
+  const clients = clientIds(3).map((id, at) => ({
+    clientId: id,
+    home: replicaId(at + 1),
+    strandedAt: undefined,
+    missed: undefined,
+  }));
+  for (const leader of replicaIds(total)) {
+    const replicas = replicaIds(total).map((id) => ({
+      ...present(trio[id === leader ? 0 : 1], "a replica"),
+      replicaId: id,
+    }));
+    const halves = buildPartitionPresets({ replicas, clients }).find(({ name }) => name === "Halves");
+    const [small = [], large = []] = sidesToGroups(present(halves, "the preset").sides);
+    expect(small).toContain(leader);
+    expect(small.filter((address) => !isClient(address))).toHaveLength(Math.floor(total / 2));
+    expect([small.some(isClient), large.some(isClient)]).toEqual([true, true]);
+  }
 });
 
 describe("regional quorums in a leaderless cluster", () => {
