@@ -184,9 +184,9 @@ export class ClusterOracle {
   }
 
   /** Whether `id` is the only replica that ever stored the lost and doomed writes. */
-  hadAlone(id: ReplicaId): boolean {
+  hadAlone(...ids: readonly ReplicaId[]): boolean {
     const versions = [...this.#past.told, ...this.doomed.map(({ version }) => version)];
-    return versions.every((version) => this.#past.holders.of(version).every((holder) => holder === id));
+    return versions.every((version) => this.#past.holders.of(version).every((holder) => ids.includes(holder)));
   }
 
   /** Whether two regions or replicas, given by name, accepted concurrent writes of the same item. */

@@ -258,6 +258,7 @@ export function aFrame(parts: Partial<Frame> = {}): Frame {
     gameDay: undefined,
     counters: calmCounters,
     requests: calmRequests,
+    modes: [],
     doomedWrites: Math.max(...replicas.map(({ doomedCount }) => doomedCount)),
     receipts: [],
     searches: [],

@@ -2,18 +2,38 @@
 
 import { nameOf } from "../../src/base/ids.ts";
 import { modelUsedBy } from "../../src/model/client/workload.ts";
+import { computeLosses } from "../../src/model/observers/lostWrites.ts";
+import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseReplicaIds } from "./clusterOracle.ts";
 import { FAILING_CLIENT_CLAIMS } from "./failingClientClaims.ts";
 import { MEMBERSHIP_CLAIMS } from "./membershipClaims.ts";
 import { matchesNumberWord, type NarrationClaim } from "./narrationChecker.ts";
+import { OUTCOME_CLAIMS } from "./outcomeClaims.ts";
 
 const NAMES = "r\\d(?:(?:, | and )r\\d)*";
 const N = "(\\w+)";
 
+/** True if no message passes between the named replicas and any other live voter. */
+function areIsolated(t: ClusterOracle, who: string): boolean {
+  const named = parseReplicaIds(who);
+  return t.members.every(
+    ({ id, alive }) => !alive || named.includes(id) || named.every((one) => !t.carries(one, id) && !t.carries(id, one)),
+  );
+}
+
+/** Checks the words with which `sentence` says that the replica `who` has lost links. */
+function isSeparated(t: ClusterOracle, who: string, sentence: string): boolean {
+  if (!isCutOff(t, who)) return false;
+  if (sentence.includes("is isolated")) return areIsolated(t, who);
+  return !sentence.includes("lacks a majority") || t.reach(parseFirstReplicaId(who)).length < t.majority;
+}
+
 /** Checks a list of faults such as "r2 is down and r3 is paused". `isWith` says which replicas are reachable. */
 export function matchesReportedFaults(t: ClusterOracle, words: string, isWith: (id: number) => boolean): boolean {
   const clauses = [
-    ...words.matchAll(new RegExp(`(${NAMES}) (is|are|rejects?) (down|paused|isolated|corrupted|writes)`, "g")),
+    ...words.matchAll(
+      new RegExp(`(${NAMES}) (is|are|rejects?) (down|paused|isolated|partly disconnected|corrupted|writes)`, "g"),
+    ),
   ];
   return (
     clauses.length > 0 &&
@@ -24,7 +44,7 @@ export function matchesReportedFaults(t: ClusterOracle, words: string, isWith: (
         if (what === "paused") return t.isPaused(id);
         if (what === "corrupted") return status.quarantined;
         if (what === "writes") return conditions.refusesWrites;
-        return t.isAlive(id) && !isWith(id);
+        return t.isAlive(id) && !isWith(id) && areIsolated(t, who) === (what === "isolated");
       }),
     )
   );
@@ -131,6 +151,7 @@ function leadsQuickly(t: ClusterOracle): boolean {
 
 export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   ...MEMBERSHIP_CLAIMS,
+  ...OUTCOME_CLAIMS,
   ...COMMON_CLAIMS,
   ...slowClaims(leadsQuickly),
   // No leader.
@@ -194,23 +215,24 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^Watch them vote$/, electable],
   // Isolated, paused or competing leaders.
   [
-    /^(r\d) is isolated but still acknowledges writes$/,
-    (t, [, who = ""]) =>
+    /^(r\d) (?:is isolated|is partly disconnected|lacks a majority) but still acknowledges writes$/,
+    (t, [all, who = ""]) =>
       t.isLeading(parseFirstReplicaId(who)) &&
-      isCutOff(t, who) &&
+      isSeparated(t, who, all) &&
       t.saves(parseFirstReplicaId(who)) &&
       t.clients.some((id) => t.linked(id, parseFirstReplicaId(who))),
   ],
   [
-    /^(r\d) is isolated and no client can reach it$/,
-    (t, [, who = ""]) => isCutOff(t, who) && t.clients.every((id) => !t.linked(id, parseFirstReplicaId(who))),
+    /^(r\d) (?:is isolated|is partly disconnected|lacks a majority) and no client can reach it$/,
+    (t, [all, who = ""]) =>
+      isSeparated(t, who, all) && t.clients.every((id) => !t.linked(id, parseFirstReplicaId(who))),
   ],
   [
-    /^(Nothing is lost, but )?(r\d) (?:is isolated and )?cannot acknowledge writes$/,
-    (t, [, noLoss, who = ""]) =>
+    /^(Nothing is lost, but )?(r\d) (?:(?:is isolated|is partly disconnected|lacks a majority) and )?cannot acknowledge writes$/,
+    (t, [all, noLoss, who = ""]) =>
       (noLoss === undefined || t.gone === 0) &&
       t.isLeading(parseFirstReplicaId(who)) &&
-      isCutOff(t, who) &&
+      isSeparated(t, who, all) &&
       !t.saves(parseFirstReplicaId(who)),
   ],
   [/^Nothing was lost$/, (t) => t.gone === 0],
@@ -222,7 +244,15 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
       return t.gone === 0 && t.clients.every((id) => named.includes(id) !== t.shopCanSave(id));
     },
   ],
-  [/^The followers no longer hear from (r\d|it), so they hold an election$/, electable],
+  [/^The followers no longer hear from it, so they hold an election$/, electable],
+  [
+    /^(The|Some) followers no longer hear from (r\d), so they hold an election$/,
+    (t, [, which, who = ""]) => {
+      const leader = parseFirstReplicaId(who);
+      const isHeard = t.members.some(({ id, alive }) => alive && id !== leader && t.carries(leader, id));
+      return electable(t) && isHeard === (which === "Some");
+    },
+  ],
   [
     /^The partition is one-way: followers hear (r\d), but their replies are dropped$/,
     (t, [, who = ""]) =>
@@ -233,6 +263,10 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [
     /^Too few followers are left to elect a new leader$/,
     (t) => t.members.every(({ id }) => t.isLeading(id) || !t.canWin(id)),
+  ],
+  [
+    /^No follower that has lost (r\d) reaches enough voters to replace it$/,
+    (t, [, who = ""]) => t.members.every(({ id }) => t.linked(id, parseFirstReplicaId(who)) || !t.canWin(id)),
   ],
   [/^Who becomes their leader$/, (t) => t.leaders.length === 1],
   [
@@ -317,7 +351,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^(\w+) of (\w+) replicas are unavailable$/, (t, [, , all]) => matchesNumberWord(all, t.total)],
   [/^Writes have stopped: too few replicas are available$/, (t) => t.nobodySaves],
   [
-    new RegExp(`^${NAMES} (?:is|are|rejects?) (?:down|paused|isolated|corrupted|writes)`),
+    new RegExp(`^${NAMES} (?:is|are|rejects?) (?:down|paused|isolated|partly disconnected|corrupted|writes)`),
     (t, { input }) => matchesReportedFaults(t, input, withLeader(t)),
   ],
   [/^Writes continue$/, (t) => 2 * t.clients.filter((id) => t.shopCanSave(id)).length > t.clients.length],
@@ -367,7 +401,11 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   ],
   // Lost writes.
   [/^(\d+) acknowledged writes? (?:was|were) lost$/, (t, [, many]) => t.gone === Number(many)],
-  [/^(\d+) acknowledged writes? will be rolled back$/, (t, [, many]) => t.gone === Number(many)],
+  [
+    /^(\d+) acknowledged writes? will be rolled back$/,
+    ({ run: { state }, lacking }, [, many]) =>
+      Math.max(lacking, computeLosses(state, monitorOf(state)).doomedOnLeader.length) === Number(many),
+  ],
   [
     /^Only (r\d) (?:had (?:it|them)|has (?:it|them)(?=, and))(, and the new leader's log wins)?$/,
     (t, [, who = "", replaced]) =>

@@ -1,8 +1,10 @@
 /** Pairs each narration sentence for a leaderless cluster with a check that it is true. */
+
 import { leaderlessConfigOf } from "../../src/model/protocol/effectiveConfig.ts";
 import { compareVersions } from "../../src/model/protocol/item.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseReplicaIds } from "./clusterOracle.ts";
 import { COMMON_CLAIMS, matchesReportedFaults, slowClaims } from "./leaderBasedClaims.ts";
+import { MEMBERSHIP_CLAIMS } from "./membershipClaims.ts";
 import { matchesNumberWord, type NarrationClaim } from "./narrationChecker.ts";
 
 const ALL = "r1 r2 r3 r4 r5";
@@ -59,7 +61,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
   ...slowClaims(saveQuickly),
   [/^Writes have stopped: too few replicas respond$/, (t) => t.nobodySaves],
   [
-    /^(r\d) is (?:down|paused|isolated), and its client cannot write$/,
+    /^(r\d) is (?:down|paused|isolated|partly disconnected), and its client cannot write$/,
     (t, [words, who = ""]) =>
       matchesReportedFaults(t, words, isOnLargestSide(t)) && t.shopsIn(who).some((shop) => !t.shopCanSave(shop)),
   ],
@@ -91,7 +93,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
       matchesNumberWord(many, t.peerAnswers(parseFirstReplicaId(who))),
   ],
   [
-    new RegExp(`^${NAMES} (?:is|are) (?:down|paused|isolated)`),
+    new RegExp(`^${NAMES} (?:is|are) (?:down|paused|isolated|partly disconnected)`),
     (t, { input }) => matchesReportedFaults(t, input, isOnLargestSide(t)),
   ],
   [/^(\w+) of (\w+) replicas are unavailable$/, (t, [, , all]) => matchesNumberWord(all, t.total)],
@@ -171,5 +173,14 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
   [
     /^What if a search asked (\w+) replicas?$/,
     ({ config }, [, many]) => matchesNumberWord(many, config.replicaCount - config.writeQuorum + 1),
+  ],
+  ...MEMBERSHIP_CLAIMS,
+  [
+    /^The replicas exchange their data first, so that no write is lost$/,
+    (t) => t.run.state.group?.orders[0] !== undefined,
+  ],
+  [
+    /^The replicas must exchange their data first, but a partition prevents it$/,
+    (t) => t.run.state.group?.orders[0] !== undefined && t.hasCut,
   ],
 ];

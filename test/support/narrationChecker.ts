@@ -322,6 +322,8 @@ export interface NarrationScenario {
   /** A command to apply before any fault. */
   readonly opening?: Command;
   readonly claims: readonly NarrationClaim[];
+  /** Replaces the usual random command with any number of simultaneous ones. */
+  readonly draw?: (rng: RngState, present: readonly ReplicaId[]) => readonly Command[];
   /** Restricts the random commands to these kinds. */
   readonly only?: readonly Command["kind"][];
   /** The probability of pressing the story's button instead of issuing a random command. */
@@ -352,6 +354,7 @@ function nextCommands(
   const ids = remainingReplicas(state).map(({ id }) => id);
   const action = (story.step?.label.startsWith("Replace") === true && !replaces ? story.more : story.step)?.action;
   if (action?.kind === "give" && nextChance(rng, obeys)) return action.commands;
+  if (reading.draw !== undefined) return reading.draw(rng, ids);
   let drawn = randomCommand(rng, ids, setting);
   while (only !== undefined && !only.includes(drawn.kind)) drawn = randomCommand(rng, ids, setting);
   return [drawn];

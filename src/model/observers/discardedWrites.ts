@@ -17,10 +17,17 @@ import { isBulkDelete } from "../cluster/bulkDelete.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { ClientEvent } from "../protocol/events.ts";
 import { entryAt, logEnd, versionOf } from "../replica/log.ts";
-import type { WriteTally } from "./acknowledgedWrite.ts";
 import { beginRestoredEpoch, type EntryIds, findEntryId, listForgottenIds, listIdsInLog } from "./entryIds.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { createSurvivalTest } from "./logSurvival.ts";
+import {
+  type ByWriteGroup,
+  type GroupedWrite,
+  mapWriteGroups,
+  NO_WRITES,
+  tallyGroups,
+  type WriteTally,
+} from "./writeTally.ts";
 
 /** Beyond this number of ranges, the oldest writes are forgotten. */
 const MAX_RANGES = 20_000;
@@ -29,8 +36,7 @@ const MAX_RANGES = 20_000;
 export interface DiscardedWrites {
   readonly ids: EntryIds;
   readonly acknowledged: IntegerRange[];
-  /** The writes that were acknowledged only after their timeout. */
-  readonly late: IntegerRange[];
+  readonly groups: ByWriteGroup<IntegerRange[]>;
   readonly bulkDeletes: IntegerRange[];
   /** The writes that the current cluster was restored with. */
   restored: RangeSet;
@@ -50,7 +56,7 @@ export function createDiscardedWrites(): DiscardedWrites {
   return {
     ids,
     acknowledged: [],
-    late: [],
+    groups: mapWriteGroups(() => []),
     bulkDeletes: [],
     restored: [],
     givenUp: [],
@@ -62,6 +68,10 @@ export function createDiscardedWrites(): DiscardedWrites {
 
 export function countRecoveredWrites({ recovered }: DiscardedWrites): number {
   return countInRanges(recovered);
+}
+
+export function tallyEntries({ groups }: DiscardedWrites, ids: RangeSet): WriteTally {
+  return ids.length === 0 ? NO_WRITES : tallyGroups((group) => countInRanges(intersectRanges(ids, groups[group])));
 }
 
 export function findAcknowledgedId(
@@ -87,13 +97,14 @@ function addBounded(ranges: IntegerRange[], id: number): void {
 export function recordAcknowledgement(
   writes: DiscardedWrites,
   fact: Acknowledgement,
-  isLate: boolean,
+  { mode, isLate }: GroupedWrite,
   cluster: ClusterView,
 ): number | undefined {
   const id = findAcknowledgedId(writes.ids, fact, cluster);
   if (id === undefined) return undefined;
   addBounded(writes.acknowledged, id);
-  if (isLate) addBounded(writes.late, id);
+  addBounded(writes.groups[mode], id);
+  if (isLate) addBounded(writes.groups.late, id);
   if (isBulkDelete(cluster, fact.requestId)) addBounded(writes.bulkDeletes, id);
   return id;
 }
@@ -111,13 +122,12 @@ function listNewLosses(writes: DiscardedWrites, kept: RangeSet): RangeSet {
 function recordLosses(writes: DiscardedWrites, kept: RangeSet): WriteTally {
   const losses = listNewLosses(writes, kept);
   writes.lost = uniteRanges([writes.lost, losses]).slice(-MAX_RANGES);
-  const restored = intersectRanges(losses, writes.restored);
-  return { count: countInRanges(restored), late: countInRanges(intersectRanges(restored, writes.late)) };
+  return tallyEntries(writes, intersectRanges(losses, writes.restored));
 }
 
 /** Call this after a disk has lost or replaced data. Returns the number of restored writes that this has lost. */
 export function recheckDisks(writes: DiscardedWrites, { members, now, backups }: ClusterView): WriteTally {
-  if (backups === undefined) return { count: 0, late: 0 };
+  if (backups === undefined) return NO_WRITES;
   const stored = uniteRanges(members.map(({ disk }) => listIdsInLog(writes.ids, disk, now)));
   if (backups.restores > 0) writes.recovered = intersectRanges(writes.lost, stored);
   return recordLosses(writes, stored);

@@ -12,6 +12,7 @@ import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { recordItemChange } from "./itemChangeLog.ts";
 import { endOfWrite, type LeaderlessTruth, recordWriteEnd, writtenItem } from "./leaderlessTruth.ts";
 import type { SettledWrites } from "./settledWrites.ts";
+import type { ByWriteGroup } from "./writeTally.ts";
 
 /** The truth about one item: its newest acknowledged version. */
 export interface ItemTruth {
@@ -38,9 +39,7 @@ export interface GroundTruth {
   isMixed: boolean;
   /** Writes that only some disks hold, by log index. After a rollback, several writes can have the same index. */
   readonly unsettled: Map<LogIndex, AcknowledgedWrite[]>;
-  readonly settled: SettledWrites;
-  /** The settled writes that were acknowledged only after their timeout. */
-  readonly settledLate: SettledWrites;
+  readonly settled: ByWriteGroup<SettledWrites>;
   /** False until a disk loses data or the members change. Until then, no settled write can be lost. */
   areSettledAtRisk: boolean;
   readonly truth: Map<string, ItemTruth>;

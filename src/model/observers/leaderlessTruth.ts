@@ -11,7 +11,8 @@ import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
 import { compareVersions, type Item, type Version, type WriteOperation } from "../protocol/item.ts";
 import type { StoredVersion } from "../protocol/leaderless.ts";
 import type { LeaderlessDiskChange, RequestId, Snapshot } from "../protocol/log.ts";
-import { type AcknowledgedWrite, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { type GroupedWrite, tallyWrites, type WriteTally } from "./writeTally.ts";
 
 /** A write, as its client and the disks report it. */
 interface TrackedWrite {
@@ -26,10 +27,7 @@ interface TrackedWrite {
 }
 
 /** A write that a later write has superseded. */
-type SupersededWrite = Pick<TrackedWrite, "version" | "beganAt" | "endedAt"> & {
-  isLost: boolean;
-  readonly isLate: boolean;
-};
+type SupersededWrite = Pick<TrackedWrite, "version" | "beganAt" | "endedAt"> & GroupedWrite & { isLost: boolean };
 
 /** Maximum number of writes that are remembered for each item, followed or not. Older ones count as ended long ago. */
 const MAX_WRITES_PER_ITEM = 64;
@@ -173,13 +171,16 @@ export function recordWriteEnd(truth: LeaderlessTruth, write: AcknowledgedWrite)
 }
 
 function rememberEnded({ ended, endedLongAgo }: LeaderlessTruth, id: string, followed: readonly TrackedWrite[]): void {
-  const added = followed.map(({ version, beganAt, endedAt, acknowledged }) => ({
-    version,
-    beganAt,
-    endedAt,
-    isLost: acknowledged?.lost === true,
-    isLate: acknowledged?.isLate === true,
-  }));
+  const added = followed.map(
+    ({ version, beganAt, endedAt, acknowledged }): SupersededWrite => ({
+      version,
+      beganAt,
+      endedAt,
+      isLost: acknowledged?.lost === true,
+      isLate: acknowledged?.isLate === true,
+      mode: "leaderless",
+    }),
+  );
   const all = [...(ended.get(id) ?? []), ...added];
   const dropped = all.slice(0, -MAX_WRITES_PER_ITEM).filter(({ isLost }) => !isLost);
   if (dropped.length > 0) endedLongAgo.set(id, tallyWrites(dropped, endedLongAgo.get(id)));

@@ -2,7 +2,7 @@
 
 import type { Micros } from "../../base/units.ts";
 import type { ClusterView } from "../cluster/observer.ts";
-import { type AcknowledgedWrite, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { Verdicts } from "./activeGuarantees.ts";
 import { type DiscardedWrites, recheckDisks } from "./discardedWrites.ts";
 import type { GroundTruth } from "./groundTruth.ts";
@@ -13,6 +13,7 @@ import { withoutDepartedReplicas } from "./membershipTracking.ts";
 import { type Outbox, reportToAll } from "./viewOutbox.ts";
 import { hasCheckers, isAllowedResurrection, reportLostWrite, reportResurrection } from "./violations.ts";
 import { type ReceiptRecord, recordLoss, recordRestoreOutcomes } from "./writeReceipts.ts";
+import { addTallies, tallyWrites, type WriteTally } from "./writeTally.ts";
 
 /** The parts of a run's monitor that a loss reads or changes. */
 interface LossCounter {
@@ -22,8 +23,7 @@ interface LossCounter {
   readonly discarded: DiscardedWrites;
   readonly receipts: ReceiptRecord[];
   readonly outbox: Outbox;
-  lostWrites: number;
-  lostLateWrites: number;
+  lostTally: WriteTally;
 }
 
 /** Counts the settled writes that no member has any more. Call this when a disk loses data or the members change. */
@@ -35,9 +35,8 @@ export function countSettledLosses(monitor: LossCounter, cluster: ClusterView): 
   recordRestoreOutcomes(monitor.receipts, monitor.discarded);
 }
 
-export function countLosses(monitor: LossCounter, { count, late }: WriteTally): void {
-  monitor.lostWrites += count;
-  monitor.lostLateWrites += late;
+export function countLosses(monitor: LossCounter, lost: WriteTally): void {
+  monitor.lostTally = addTallies(monitor.lostTally, lost);
 }
 
 /** Counts and reports the acknowledged writes that are now lost. */

@@ -8,21 +8,20 @@ import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import type { Receipt } from "../protocol/receipt.ts";
 import { versionOf } from "../replica/log.ts";
-import { type AcknowledgedWrite, NO_WRITES, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { itemsWritten, writesAbsentFrom } from "./leaderlessTruth.ts";
 import { createSurvivalTest, hasEntry } from "./logSurvival.ts";
 import { countSettledUnless, dropSettledUnless, removeSettledWrite, type VersionTest } from "./settledWrites.ts";
 import { holdersOf, isHeldBy, unsettledAt, unsettledWrites } from "./writeDurability.ts";
 import type { ReceiptRecord } from "./writeReceipts.ts";
+import { addTallies, NO_WRITES, tallyGroups, tallyWrites, type WriteTally } from "./writeTally.ts";
 
 /** The parts of a run's {@link RunMonitor} that losses are computed from. */
 export interface LossTracking {
   readonly truth: GroundTruth;
-  /** Number of writes that are gone permanently. */
-  readonly lostWrites: number;
-  /** The permanently lost writes that were acknowledged only after their timeout. */
-  readonly lostLateWrites: number;
+  /** The writes that are gone permanently. */
+  readonly lostTally: WriteTally;
 }
 
 /** The doomed writes of `member`, from the end of its log back to the last entry that can survive. */
@@ -65,32 +64,33 @@ export function dropLostSettledWrites(
 ): { readonly newest: readonly AcknowledgedWrite[]; readonly older: WriteTally } {
   const current = members.filter(({ id }) => truth.slots.includes(slotOf(id)));
   const isKept: VersionTest = (version) => current.some((member) => hasEntry(truth, member, version));
-  if (!truth.areSettledAtRisk || countSettledUnless(truth.settled, isKept) === 0)
-    return { newest: [], older: NO_WRITES };
+  if (!truth.areSettledAtRisk || tallySettledUnless(truth, isKept).count === 0) return { newest: [], older: NO_WRITES };
   const newest: AcknowledgedWrite[] = [];
   for (const { write } of truth.truth.values()) {
-    if (write?.lost !== false || isKept(write.version) || !removeSettledWrite(truth.settled, write.version)) continue;
-    removeSettledWrite(truth.settledLate, write.version);
+    if (write?.lost !== false || isKept(write.version) || !removeSettledWrite(truth.settled[write.mode], write.version))
+      continue;
+    removeSettledWrite(truth.settled.late, write.version);
     write.lost = true;
     newest.push(write);
   }
-  const older = { count: dropSettledUnless(truth.settled, isKept), late: dropSettledUnless(truth.settledLate, isKept) };
+  const older = tallyGroups((group) => dropSettledUnless(truth.settled[group], isKept));
   return { newest, older };
 }
 
+function tallySettledUnless({ settled }: GroundTruth, isKept: VersionTest): WriteTally {
+  return tallyGroups((group) => countSettledUnless(settled[group], isKept));
+}
+
 function tallyDoomedSettled(cluster: ClusterView, truth: GroundTruth): WriteTally {
-  if (!truth.areSettledAtRisk) return NO_WRITES;
-  const canSurvive = createSurvivalTest(cluster, truth);
-  return {
-    count: countSettledUnless(truth.settled, canSurvive),
-    late: countSettledUnless(truth.settledLate, canSurvive),
-  };
+  return truth.areSettledAtRisk ? tallySettledUnless(truth, createSurvivalTest(cluster, truth)) : NO_WRITES;
 }
 
 /** The acknowledged writes that are lost or doomed. */
 export interface Losses extends WriteTally {
   /** The doomed writes, each once. */
   readonly doomed: ReadonlySet<AcknowledgedWrite>;
+  /** The longest list of writes that a live replica which still acts as leader will roll back. */
+  readonly doomedOnLeader: readonly AcknowledgedWrite[];
 }
 
 /** The lost and doomed writes of a cluster. */
@@ -100,8 +100,12 @@ export function computeLosses(
   byReplica = doomedByReplica(cluster, followed),
 ): Losses {
   const doomed = new Set(byReplica.flat().filter(({ lost }) => !lost));
-  const { count, late } = tallyWrites([...doomed], tallyDoomedSettled(cluster, followed.truth));
-  return { count: followed.lostWrites + count, late: followed.lostLateWrites + late, doomed };
+  const pending = tallyWrites([...doomed], tallyDoomedSettled(cluster, followed.truth));
+  const onLeaders = byReplica.filter(
+    (_, slot) => cluster.members[slot]?.alive && cluster.members[slot].status.role === "leader",
+  );
+  const doomedOnLeader = onLeaders.reduce((most, one) => (one.length > most.length ? one : most), []);
+  return { doomed, doomedOnLeader, ...addTallies(followed.lostTally, pending) };
 }
 
 /** The outcome of the newest user-issued write of each item, by the id of the item. A doomed write counts as lost. */
@@ -140,7 +144,7 @@ export function missingWrites(cluster: ClusterView, followed: LossTracking, ackn
   const isOnline: VersionTest = (version) =>
     canSurvive(version) && live.some((member) => hasEntry(truth, member, version));
   const settled = truth.areSettledAtRisk
-    ? countSettledUnless(truth.settled, isOnline) - tallyDoomedSettled(cluster, truth).count
+    ? tallySettledUnless(truth, isOnline).count - tallyDoomedSettled(cluster, truth).count
     : 0;
   return (
     settled +

@@ -4,7 +4,6 @@ import type { RestoreSource } from "../cluster/world.ts";
 import type { Snapshot } from "../protocol/log.ts";
 import { logEnd } from "../replica/log.ts";
 import { modelOf } from "../vector/embeddingModels.ts";
-import type { WriteTally } from "./acknowledgedWrite.ts";
 import { restartVerdicts, type Verdicts } from "./activeGuarantees.ts";
 import type { AnswerCountState } from "./answerCounts.ts";
 import { type DiscardedWrites, recordRestore } from "./discardedWrites.ts";
@@ -12,6 +11,7 @@ import { listRestoredIds } from "./entryIds.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { createGroundTruth } from "./writeDurability.ts";
 import { type ReceiptRecord, recordRestoreOutcomes } from "./writeReceipts.ts";
+import type { WriteTally } from "./writeTally.ts";
 
 interface RestartableMonitor {
   truth: GroundTruth;

@@ -57,8 +57,11 @@ export function listStrandedWrites(
 }
 
 /** The frame's part about stranded writes; empty if there are none. */
-export function buildStrandedPart(cluster: ClusterView, truth: GroundTruth, losses: Losses): Pick<Frame, "stranded"> {
-  const writes = listStrandedWrites(cluster, truth, losses);
+export function buildStrandedPart(
+  cluster: ClusterView,
+  truth: GroundTruth,
+  writes: readonly AcknowledgedWrite[],
+): Pick<Frame, "stranded"> {
   if (writes.length === 0) return {};
   const holders = listMembers(cluster, truth)
     .map(({ id }) => id)

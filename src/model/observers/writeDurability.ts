@@ -16,6 +16,7 @@ import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { type GroundTruth, type ItemTruth, type LoggedWrite, putTruth } from "./groundTruth.ts";
 import type { LeaderlessTruth } from "./leaderlessTruth.ts";
 import { addSettledWrite, removeSettledWrite } from "./settledWrites.ts";
+import { mapWriteGroups } from "./writeTally.ts";
 
 /**
  * State of one acknowledged write on one disk. It is `replaced` on a disk that got a later state of its item in a
@@ -49,8 +50,7 @@ export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, pe
     electsLeader: electsLeader(cluster),
     isMixed: false,
     unsettled: new Map(),
-    settled: new Map(),
-    settledLate: new Map(),
+    settled: mapWriteGroups(() => new Map()),
     areSettledAtRisk: false,
     truth,
     logged: new Map(),
@@ -196,8 +196,8 @@ function checkForLoss(state: GroundTruth, write: AcknowledgedWrite): boolean {
   const held = countHeld(write, state.slots);
   write.lost = held === 0 || isOverwritten(state, write);
   const update = held < state.slots.length ? removeSettledWrite : addSettledWrite;
-  update(state.settled, write.version);
-  if (write.isLate) update(state.settledLate, write.version);
+  update(state.settled[write.mode], write.version);
+  if (write.isLate) update(state.settled.late, write.version);
   return write.lost;
 }
 

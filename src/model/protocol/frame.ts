@@ -14,6 +14,7 @@ import type { Version } from "./item.ts";
 import type { RequestId } from "./log.ts";
 import type { Members, Membership, OperatorRequest } from "./membership.ts";
 import type { MessageShape } from "./messages.ts";
+import type { ModeCounts } from "./modeCounts.ts";
 import type { Receipt, UserSearch } from "./receipt.ts";
 import type { RequestsFrame } from "./requests.ts";
 import type {
@@ -365,6 +366,8 @@ export interface Frame {
   readonly conflict?: PartitionConflict | undefined;
   readonly counters: Counters;
   readonly requests: RequestsFrame;
+  /** The modes that the run has used, in the order of their last use. */
+  readonly modes: readonly ModeCounts[];
   /** Number of acknowledged writes that will be lost, because the leader with the highest term lacks them. */
   readonly doomedWrites: number;
   /** Absent if there are none. */
@@ -439,6 +442,7 @@ export interface ShardFrame {
   readonly leaderships: readonly Leadership[];
   readonly counters: Counters;
   readonly requests: RequestsFrame;
+  readonly modes: readonly ModeCounts[];
   /** Number of writes to this shard that were acknowledged in the last second. */
   readonly savedLately: number;
   /** Number of acknowledged writes of this shard that will be lost, as in {@link Frame}. */

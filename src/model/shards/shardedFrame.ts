@@ -13,7 +13,7 @@ import { liveLeader } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
 import { buildCounts, listVisibleMessages, randomFaultsFrame } from "../observers/buildFrame.ts";
 import { buildControllerPart } from "../observers/controllerFrame.ts";
-import { computeLosses, doomedByReplica } from "../observers/lostWrites.ts";
+import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { buildRequestsFrame } from "../observers/requestFigures.ts";
 import { hasController } from "../protocol/clusterTraits.ts";
@@ -81,11 +81,7 @@ function shardFrame(
   const cluster = present(clusters[shard], "a shard");
   const machines = machinesOfShard(state.table, shard);
   const monitor = monitorOf(cluster);
-  const doomed = doomedByReplica(cluster, monitor);
-  const losses = computeLosses(cluster, monitor, doomed);
-  const onLeaders = doomed.filter(
-    (_, slot) => cluster.members[slot]?.alive && cluster.members[slot].status.role === "leader",
-  );
+  const losses = computeLosses(cluster, monitor);
   const names = listReplicaNames(state, shard);
   const moves = state.arrived.filter((move) => move.shard === shard);
   const rename = (text: string, at: Micros = NEVER): string =>
@@ -111,7 +107,7 @@ function shardFrame(
       (at) => between(at, state.now) <= seconds(1),
     ).length,
     doomedWrites: losses.doomed.size,
-    doomedOnLeader: Math.max(0, ...onLeaders.map(({ length }) => length)),
+    doomedOnLeader: losses.doomedOnLeader.length,
     broken: verdicts.filter(({ count }) => count > 0),
   };
   return { frame, verdicts };

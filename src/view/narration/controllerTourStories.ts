@@ -1,4 +1,5 @@
 /** The story of a healthy cluster with a controller, which suggests the faults that the user has not tried. */
+
 import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
@@ -18,6 +19,7 @@ import {
   narrateMixedEmbeddings,
   suggestIsolatingLeader,
 } from "./healthyClusterStories.ts";
+import { compareModesAfterRepair } from "./modeResultText.ts";
 import { createCommandButton, createKillButton, createLessonsButton } from "./storyButtons.ts";
 import { hasExecuted, isPartitionCommand } from "./storyHistory.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
@@ -88,6 +90,7 @@ export function narrateControllerTour(context: ControllerContext, leader: Replic
     narrateMixedEmbeddings(context) ?? {
       sentence,
       reason: news === undefined ? detail : describeInSyncSet(context),
+      ...compareModesAfterRepair(context),
       ...suggestExperiment(context, leader),
     }
   );

@@ -15,8 +15,7 @@ import type { LossFigures } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 
-export function describeFailedWrites(state: RunWithHistory & Pick<RunState, "requests">): string | undefined {
-  const counts = selectWriteFailures(state);
+export function describeFailures(counts: FailureCounts): string | undefined {
   const total = countFailures(counts);
   if (total === 0) return undefined;
   const { failed, unknown, skipped, succeededLate } = counts;
@@ -26,8 +25,13 @@ export function describeFailedWrites(state: RunWithHistory & Pick<RunState, "req
     succeededLate > 0 ? `${plural(succeededLate, "was", "were")} acknowledged only after the timeout` : [],
     skipped > 0 ? `${plural(skipped, "was", "were")} not sent because too many requests were waiting` : [],
   ];
+  return `${plural(total, "write")} failed: ${formatList(parts.flat())}.`;
+}
+
+export function describeFailedWrites(state: RunWithHistory & Pick<RunState, "requests">): string | undefined {
+  const failures = describeFailures(selectWriteFailures(state));
   const omitted = formatList(selectDrillResult(state)?.isolatedClients ?? []);
-  return `${plural(total, "write")} failed: ${formatList(parts.flat())}.${omitted && ` The drill leaves out ${omitted}.`}`;
+  return failures && `${failures}${omitted && ` The drill leaves out ${omitted}.`}`;
 }
 
 const FAILURE_WORDS: Readonly<Record<FailureStep, string>> = {

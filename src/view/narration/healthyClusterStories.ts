@@ -7,6 +7,7 @@ import { roundTrip, votersByDistance } from "../../model/protocol/roundTrips.ts"
 import { formatLatency } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { describeLaggingFollowers, describeRestartedFollower } from "./catchUpText.ts";
+import { attributeLosses, compareModes, compareModesAfterRepair } from "./modeResultText.ts";
 import {
   createCommandButton,
   createIsolateButton,
@@ -28,6 +29,7 @@ import {
   spellQuantity,
 } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
+import { explainTermJump } from "./termJumpStory.ts";
 import { withLateLosses } from "./writeOutcomeText.ts";
 
 /** Offers to isolate the leader, and notes which clients would be isolated with it. */
@@ -210,6 +212,33 @@ export function describeLastChange(context: StoryContext, leader: ReplicaSummary
   return last.kind === "heal" && losses.total === 0 ? "The partition has healed. Nothing was lost." : undefined;
 }
 
+/** Suggests the mode that the user has yet to try, in words that do not depend on the rest of the story. */
+function suggestOtherMode({ config, facts }: StoryContext): StorySuggestion {
+  if (acknowledgesAtOnce(config))
+    return { question: "What if writes waited for a majority?", step: createMajorityQuorumButton(config) };
+  if (facts.modes?.some(({ mode }) => mode === "asynchronous"))
+    return { question: "What if every replica accepted writes?", step: createLeaderlessButton() };
+  const step = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
+  return { question: "What if writes waited for no follower?", step };
+}
+
+/** Sums up a fault that has just ended, or says which earlier mode lost the writes that the counters show. */
+function narrateOutcome(context: StoryContext, leader: ReplicaSummary, sentence: string): Story | undefined {
+  const { facts, losses, config } = context;
+  const compared = compareModesAfterRepair(context);
+  if (compared !== undefined) return { ...compared, ...suggestOtherMode(context) };
+  const tryIsolating = suggestIsolatingLeader(context, leader, `What if ${nameOf(leader.replicaId)} is isolated?`);
+  const earlier = attributeLosses(facts, "lost") === undefined ? undefined : compareModes(facts);
+  if (earlier !== undefined) return { sentence, reason: earlier.reason, ...tryIsolating };
+  const reason = explainTermJump(context);
+  if (reason === undefined) return undefined;
+  return {
+    sentence,
+    reason,
+    ...(acknowledgesAtOnce(config) && losses.total === 0 ? tryIsolating : suggestOtherMode(context)),
+  };
+}
+
 /** The story when there is a leader and every replica is participating. */
 export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSummary): Story {
   const { health, config, losses } = context;
@@ -222,6 +251,7 @@ export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSumm
   const special =
     narrateAutomaticFaults(context, sentence) ??
     narrateMixedEmbeddings(context) ??
+    narrateOutcome(context, leader, sentence) ??
     (losses.total === 0 ? narrateRegions(context, leader) : undefined);
   if (special !== undefined) return special;
   if (acknowledgesAtOnce(config)) return narrateAsynchronous(context, leader);

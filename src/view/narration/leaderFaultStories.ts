@@ -17,6 +17,7 @@ import {
 import { describeCandidates } from "./electionStories.ts";
 import { narrateHealthyCluster } from "./healthyClusterStories.ts";
 import { narrateLostWrites } from "./lostWriteStories.ts";
+import { describeLeaderSeparation } from "./separationText.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import {
   createGuaranteesButton,
@@ -117,11 +118,12 @@ function areAllThatWait({ facts, health }: StoryContext, shops: readonly ClientS
 
 function describeIsolatedLeader(context: StoryContext, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
+  const state = `${who} ${describeLeaderSeparation(context.health, leader)}`;
   if (canAcknowledgeWrites(context.health, leader)) {
-    return `${who} is isolated ${isReachableByClient(context.health, leader) ? "but still acknowledges writes" : "and no client can reach it"}.`;
+    return `${state} ${isReachableByClient(context.health, leader) ? "but still acknowledges writes" : "and no client can reach it"}.`;
   }
   const shops = findIsolatedClients(context, leader);
-  if (shops.length === 0 || context.losses.total > 0) return `${who} is isolated and cannot acknowledge writes.`;
+  if (shops.length === 0 || context.losses.total > 0) return `${state} and cannot acknowledge writes.`;
   const cannot = `Nothing is lost, but ${who} cannot acknowledge writes.`;
   const named = `Nothing is lost, but ${formatClientsByReplica(shops, context.facts.clients)} must wait.`;
   return areAllThatWait(context, shops) ? pickFittingHeadline(named, cannot) : cannot;
@@ -145,7 +147,10 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
     };
   }
   if (!beyond.some((replica) => canWinElection(health, replica))) {
-    const reason = "Too few followers are left to elect a new leader.";
+    // A follower that reaches both sides could win, but it starts no election while it hears from the leader.
+    const reason = health.alive.some((replica) => canWinElection(health, replica))
+      ? `No follower that has lost ${who} reaches enough voters to replace it.`
+      : "Too few followers are left to elect a new leader.";
     // If other replicas are down, healing the partition may not be the fix that restores writes.
     const isShort = health.dead.length > 0 && !canAcknowledgeWrites(health, leader);
     const remedy = isShort ? suggestFix(health, (after) => canAcknowledgeWrites(after, leader)) : undefined;
@@ -153,7 +158,7 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
   }
   return {
     sentence,
-    reason: `The followers no longer hear from ${who}, so they hold an election.`,
+    reason: `${beyond.length === health.alive.length - 1 ? "The followers" : "Some followers"} no longer hear from ${who}, so they hold an election.`,
     ...suggestWaiting(context, "Who becomes their leader?", "Watch them vote."),
   };
 }

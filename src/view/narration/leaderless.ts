@@ -25,7 +25,9 @@ import { narrateIndexRebuild } from "./indexRebuildStory.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { assessClientAvailability, type ClientAvailability } from "./leaderlessAvailability.ts";
 import { offerShowLoss } from "./lostWriteStories.ts";
+import { compareModes } from "./modeResultText.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite } from "./requestStories.ts";
+import { describeSeparation } from "./separationText.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import {
@@ -118,7 +120,9 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
   if (first === undefined && failing === undefined) return undefined;
   const old = isCutOff ? narrateStaleAnswer(context, first) : undefined;
   if (old !== undefined) return old;
-  const words = formatList(describeReplicaStates([dead, "down"], [paused, "paused"], [cutOff, "isolated"]));
+  const words = formatList(
+    describeReplicaStates([dead, "down"], [paused, "paused"], [cutOff, describeSeparation(health, cutOff)]),
+  );
   const back = first && suggestRecovery(context, first, isCutOff);
   if (failing !== undefined) {
     const shops = formatClientsByReplica(unable, facts.clients);
@@ -293,6 +297,18 @@ function describeRecovery(context: StoryContext): Pick<Story, "sentence" | "reas
     : undefined;
 }
 
+/** After a partition, or after the replay of one, compares the result with the modes that had a leader. */
+function compareWithKeptModes({ facts, past }: StoryContext): Partial<Story> | undefined {
+  const compared = compareModes(facts);
+  const last = past.done.at(-1);
+  if (compared === undefined || last?.command.kind !== "heal") return undefined;
+  // Just after the switch, the headline has to introduce the mode.
+  const isReplayed = last.event.at <= (facts.keptModes?.at ?? 0);
+  return isReplayed
+    ? { note: `The run was replayed from the start. ${compared.sentence}` }
+    : { ...compared, note: "The leaderless figures cover the whole run, including the faults that were replayed." };
+}
+
 function narrateHealthy(context: StoryContext): Story {
   const { config, losses } = context;
   const { replicaCount, writeQuorum } = config;
@@ -316,6 +332,7 @@ function narrateHealthy(context: StoryContext): Story {
           ? "Each write is stored on only one disk."
           : `A write is acknowledged once ${share}.`,
     ...describeRecovery(context),
+    ...compareWithKeptModes(context),
     ...suggestExperiment(context),
   };
 }

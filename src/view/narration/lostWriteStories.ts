@@ -5,10 +5,11 @@ import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { defaultQuorumSize, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
-import { formatCount } from "../store/format.ts";
+import { formatCount, formatNames } from "../store/format.ts";
 import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { findReachableReplicas, isResponsive } from "./clusterHealth.ts";
+import { attributeLosses } from "./modeResultText.ts";
 import {
   createHealButton,
   createMajorityQuorumButton,
@@ -88,6 +89,18 @@ function buildLossTrace({ past, facts, losses }: StoryContext, holder: ReplicaId
   return { trace: { ...(cut === undefined ? {} : { cut }), ...(gone === undefined ? {} : { gone }) } };
 }
 
+/** Explains a loss on the minority's side of a partition, where a follower had the writes too. */
+function explainSharedLoss(
+  { health, past }: StoryContext,
+  heldBy: Verdict["heldBy"],
+  them: string,
+): string | undefined {
+  const [leader] = health.leaders;
+  if (!heldBy?.length || leader === undefined || past.done.at(-1)?.command.kind !== "heal") return undefined;
+  if (heldBy.includes(leader.replicaId)) return undefined;
+  return `Only ${formatNames(heldBy)} stored ${them}, and the new leader's log wins.`;
+}
+
 /** The story for writes that no replica will keep, from just before their rollback on. */
 function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof suggestNextStep): Story {
   const { pending } = classifyLosses(context.facts);
@@ -103,13 +116,14 @@ function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof sugge
     readsLogs: true,
     ...buildLossTrace(context, holder),
     reason:
-      holder === undefined
-        ? (describeLateLosses(context.facts.requests, lost) ?? TOLD_TEXT)
+      attributeLosses(context.facts, pending > 0 ? "atRisk" : "lost") ??
+      (holder === undefined
+        ? (describeLateLosses(context.facts.requests, lost) ?? explainSharedLoss(context, heldBy, them) ?? TOLD_TEXT)
         : withLateLosses(
             `Only ${nameOf(holder)} ${had} ${them}${chosen === undefined ? "" : ", and the new leader's log wins"}.`,
             context.facts.requests,
             lost,
-          ),
+          )),
     ...offerShowLoss(context),
     ...suggestRemedy(context, holder),
   };

@@ -28,6 +28,7 @@ import {
   isResponsive,
 } from "./clusterHealth.ts";
 import { findRemovalBlocker } from "./membershipImpact.ts";
+import { describeSeparation } from "./separationText.ts";
 import {
   createCancelButton,
   createForceClusterButton,
@@ -130,7 +131,7 @@ export function narrateRollingRestart(
       return {
         explains: "someFailures",
         sentence: "The rolling restart has stalled.",
-        reason: `${who} is isolated. The restart waits until ${who} has caught up.`,
+        reason: `${who} is ${describeSeparation(health, [last])}. The restart waits until ${who} has caught up.`,
         ...offerCancel(group),
         question: "How can it continue?",
         step: createHealButton(),

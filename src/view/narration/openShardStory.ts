@@ -13,6 +13,7 @@ import { summarizeController } from "../store/shardedController.ts";
 import type { ClusterHealth } from "./clusterHealth.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { describeUnavailableMachines } from "./machineStatusText.ts";
+import { attributeLosses } from "./modeResultText.ts";
 import { withRestartProgress } from "./rollingRestartStories.ts";
 import { acceptsClientWrites, isUnreachableByClients, type ShardedStoryContext } from "./shardAvailability.ts";
 import { assessShardedExperience } from "./shardedClientExperience.ts";
@@ -65,7 +66,10 @@ function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
   const { total } = countLostWrites(own);
   const verb = classifyLosses(own).pending > 0 ? "will lose" : "lost";
   return total > 0
-    ? { sentence: `${name} ${verb} ${plural(total, "acknowledged write")}.`, reason: faults + describeReplicas(own) }
+    ? {
+        sentence: `${name} ${verb} ${plural(total, "acknowledged write")}.`,
+        reason: faults + (attributeLosses(context.facts, verb === "lost" ? "lost" : "atRisk") ?? describeReplicas(own)),
+      }
     : { sentence: leadership, reason: faults + describeReplicas(own) };
 }
 

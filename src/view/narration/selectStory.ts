@@ -20,6 +20,7 @@ import { narrateMembershipOutcome } from "./membershipOutcomeStories.ts";
 import { createStoryContext, type StoryContext } from "./storyContext.ts";
 import type { Story, StoryState } from "./storyTypes.ts";
 import { narrateTakeover } from "./takeoverStory.ts";
+import { withTermJump } from "./termJumpStory.ts";
 
 export type { Story, StoryAction, StoryButton, StoryState, StoryTrace } from "./storyTypes.ts";
 
@@ -95,7 +96,7 @@ function buildStory(facts: StoryState): Story {
   const story =
     narrateMembershipChange(context) ??
     narrateMembershipOutcome(context) ??
-    STORIES[kindOfCluster(config.cluster)](context);
+    withTermJump(STORIES[kindOfCluster(config.cluster)](context), context);
   return facts.requests === undefined
     ? story
     : putFailingClientsFirst(story, assessClientExperience(context, facts.requests));

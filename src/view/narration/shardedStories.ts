@@ -17,6 +17,7 @@ import { narratePowerOutage } from "./allDownStory.ts";
 import { describeNprobe } from "./commandText.ts";
 import { createSkipButton } from "./controllerButtons.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
+import { compareModes } from "./modeResultText.ts";
 import { narrateOpenShard } from "./openShardStory.ts";
 import { narrateOutagePreview } from "./outagePreviewStory.ts";
 import { canAddMachine } from "./rebalancePlan.ts";
@@ -236,6 +237,7 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
       context.sharded.requests,
       total,
     ),
+    ...compareModes(context.facts),
     question: "What is happening inside a shard?",
     step: createShowShardButton(first),
   };

@@ -20,6 +20,7 @@ import {
   isResponsive,
 } from "./clusterHealth.ts";
 import { explainMissingQuorum, suggestRecovery } from "./leaderFaultStories.ts";
+import { describeSeparation } from "./separationText.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import {
   createAcceptWritesButton,
@@ -64,10 +65,10 @@ export function groupUnavailable(health: ClusterHealth, leader: ReplicaSummary):
 }
 
 /** Says which replicas are unavailable and why. Undefined if all are available. */
-function describeUnavailable(away: UnavailableReplicas): string | undefined {
+function describeUnavailable(health: ClusterHealth, away: UnavailableReplicas): string | undefined {
   const said = describeReplicaStates(
     [away.dead, "down"],
-    [away.cutOff, "isolated"],
+    [away.cutOff, describeSeparation(health, away.cutOff)],
     [away.paused, "paused"],
     [away.damaged, "corrupted"],
   );
@@ -146,7 +147,7 @@ function canReplace({ facts, health }: StoryContext): boolean {
 export function narrateUnavailableReplicas(context: StoryContext, leader: ReplicaSummary): Story | undefined {
   const { health } = context;
   const away = groupUnavailable(health, leader);
-  const words = describeUnavailable(away);
+  const words = describeUnavailable(health, away);
   if (words === undefined) return undefined;
   const absent = Object.values(away).reduce((sum: number, who: readonly ReplicaSummary[]) => sum + who.length, 0);
   const many = capitalize(`${spellNumber(absent)} of ${formatReplicaCount(health.total)} are unavailable`);

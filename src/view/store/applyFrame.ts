@@ -17,6 +17,7 @@ import { countFailedSearches, countFailedWrites } from "./failedRequests.ts";
 import { whyViewUnavailable } from "./featureSupport.ts";
 import { type BranchStart, type FrameBatch, getBranchStart, isBeforeBranch } from "./frameCollector.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membershipView.ts";
+import { sumModeCounts } from "./modeResults.ts";
 import { listOpenViews, withViews } from "./openViews.ts";
 import { createOutageCollector } from "./outageHistory.ts";
 import {
@@ -154,6 +155,7 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
     counters: keepIfEqual(before.counters, all?.counters ?? counters),
     requests: keepIfEqual(before.requests, (all && sharded?.requests) ?? frame.requests),
     doomedWrites: all?.doomedWrites ?? doomedWrites,
+    modes: keepIfEqual(before.modes, sumModeCounts(isWhole ? sharded.shards : [frame])),
     stranded: keepIfEqual(before.stranded, (all ?? frame).stranded),
     verdicts: keepIfEqual(before.verdicts, all?.verdicts ?? verdicts),
     cuts: keepIfEqual(before.cuts, all?.cuts ?? cuts),

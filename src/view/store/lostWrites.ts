@@ -1,5 +1,7 @@
 /** Decides which acknowledged writes the screen calls lost (red), and which it calls at risk (amber). */
+
 import type { Frame, ShardFrame } from "../../model/protocol/frame.ts";
+import type { ModeCounts } from "../../model/protocol/modeCounts.ts";
 import { type RunWithHistory, selectDrillResult } from "./drillResult.ts";
 import type { RunState } from "./runState.ts";
 
@@ -10,7 +12,10 @@ export interface LossCounts {
 }
 
 /** The number of acknowledged writes that are lost or will be, without those that a restore has recovered. */
-export function countLostWrites({ counters, doomedWrites }: Pick<RunState, "counters" | "doomedWrites">): LossCounts {
+export function countLostWrites({
+  counters,
+  doomedWrites,
+}: Pick<RunState | ModeCounts, "counters" | "doomedWrites">): LossCounts {
   const { acknowledgedWritesLost = 0, writesRecovered = 0 } = counters ?? {};
   return { total: Math.max(0, acknowledgedWritesLost - writesRecovered) + doomedWrites, doomed: doomedWrites };
 }
@@ -23,7 +28,7 @@ export interface LossSplit {
 }
 
 type LossFacts =
-  | Pick<ShardFrame, "counters" | "doomedWrites" | "doomedOnLeader">
+  | Pick<ShardFrame | ModeCounts, "counters" | "doomedWrites" | "doomedOnLeader">
   | (Pick<RunState | Frame, "counters" | "doomedWrites" | "replicas"> & Partial<Pick<RunState, "allShards">>);
 
 function countDoomedOnLeader(facts: LossFacts): number {

@@ -33,6 +33,7 @@ import type {
 } from "../../model/protocol/frame.ts";
 import type { Version } from "../../model/protocol/item.ts";
 import type { Members, Membership } from "../../model/protocol/membership.ts";
+import type { ModeCounts } from "../../model/protocol/modeCounts.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import type { MachineId, ShardNames } from "../../model/protocol/shards.ts";
@@ -175,6 +176,14 @@ export interface PeakMetrics {
   readonly lag: number;
 }
 
+/** What happened to the writes of one replication mode. */
+export interface ModeResult extends Pick<ModeCounts, "mode" | "acknowledged" | "failures"> {
+  readonly lost: number;
+  readonly atRisk: number;
+  /** The name of the branch that the result comes from, unless that is the open one. */
+  readonly branch?: string;
+}
+
 export interface RunState {
   /** Id of the run on this page; 0 before the first frame. */
   readonly runId: number;
@@ -197,6 +206,8 @@ export interface RunState {
   readonly requests: RequestsFrame | undefined;
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;
+  /** The modes that the run has used. The current mode comes last. */
+  readonly modes: readonly ModeResult[];
   /** In the shard overview, the total of all shards, without holders. */
   readonly stranded: StrandedWrites | undefined;
   /** Counts of good, outdated and missing answers to clients' searches; undefined when they are not counted. */
@@ -265,6 +276,7 @@ export function createEmptyRunState(): RunState {
     counters: undefined,
     requests: undefined,
     doomedWrites: 0,
+    modes: [],
     stranded: undefined,
     customers: undefined,
     furthest: { stale: 0, empty: 0, failedWrites: 0, lag: 0 },

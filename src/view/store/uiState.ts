@@ -16,6 +16,7 @@ import type { Lecture } from "./lectureState.ts";
 import type { LessonDraft } from "./lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
 import { type OpenViews, withViews } from "./openViews.ts";
+import type { ModeResult } from "./runState.ts";
 import type { MainViewName } from "./views.ts";
 import type { WhatIfState } from "./whatIfState.ts";
 
@@ -257,6 +258,8 @@ export interface UiState extends OpenViews {
   readonly dialog: OpenDialog | undefined;
   readonly question: SearchQuery;
   readonly comparison: SearchComparison | undefined;
+  /** The query that `comparison` answers. It differs from `question` until the results of a new query arrive. */
+  readonly answeredQuestion: SearchQuery;
   /** The number of results that the user wants. Defaults to the workload's k. */
   readonly searchK: number | undefined;
   /** True when the table of answers shows only rows in which some replica is wrong. */
@@ -312,6 +315,8 @@ export interface UiState extends OpenViews {
   readonly currentBranch: BranchName;
   /** The highest id that a branch has had. */
   readonly branchesMade: number;
+  /** The results of the branch that a switch to or from leaderless mode has left behind, up to the time `at`. */
+  readonly keptModes: { readonly at: Micros; readonly modes: readonly ModeResult[] } | undefined;
   readonly undoRuns: readonly SavedRun[];
   readonly redoRuns: readonly SavedRun[];
 }
@@ -351,6 +356,7 @@ export const INITIAL_UI_STATE: UiState = {
   dialog: undefined,
   question: EMPTY_QUERY,
   comparison: undefined,
+  answeredQuestion: EMPTY_QUERY,
   searchK: undefined,
   onlyDifferences: false,
   pointedItem: undefined,
@@ -381,6 +387,7 @@ export const INITIAL_UI_STATE: UiState = {
   branches: [],
   currentBranch: FIRST_BRANCH,
   branchesMade: FIRST_BRANCH.id,
+  keptModes: undefined,
   undoRuns: [],
   redoRuns: [],
 };

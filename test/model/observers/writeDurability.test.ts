@@ -56,7 +56,15 @@ class Disks {
 
   acknowledge(ofTerm: number, index: number, operation: ReturnType<typeof put> | { kind: "delete"; id: string }) {
     const version = { term: term(ofTerm), logIndex: logIndex(index) };
-    const write = { requestId: index, version, operation, acknowledgedAt: ZERO, isLate: false, needed: 2 };
+    const write = {
+      requestId: index,
+      version,
+      operation,
+      acknowledgedAt: ZERO,
+      isLate: false,
+      mode: "quorum" as const,
+      needed: 2,
+    };
     return recordAcknowledgedWrite(
       this.acknowledged,
       write,

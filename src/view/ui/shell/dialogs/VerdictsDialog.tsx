@@ -10,6 +10,7 @@ import {
   explainLateLosses,
 } from "../../../narration/counterText.ts";
 import { describeGuarantee, describeStaleAnswers, formatExemptionReason } from "../../../narration/guaranteeText.ts";
+import { describeModeResult } from "../../../narration/modeResultText.ts";
 import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -17,6 +18,7 @@ import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
 import { countListedWrites } from "../writeList/listCounts.ts";
 import { GuaranteeTable } from "./GuaranteeTable.tsx";
 
@@ -118,11 +120,11 @@ function VerdictList() {
 }
 
 /** What the guarantees do not say about the requests. */
-function RequestOutcomes() {
+function RequestOutcomes({ isByMode }: { readonly isByMode: boolean }) {
   const text = useView((state) =>
     hasOpenQuestion(state)
       ? ""
-      : [describeFailedWrites, describeFailedQueries, explainLateLosses, describeRecoveredWrites]
+      : [...(isByMode ? [] : [describeFailedWrites]), describeFailedQueries, explainLateLosses, describeRecoveredWrites]
           .flatMap((describe) => describe(state) ?? [])
           .join(" "),
   );
@@ -152,6 +154,7 @@ const views: readonly SegmentedChoice<"now" | "table">[] = [
  */
 export function VerdictsDialog() {
   const [view, setView] = useState<"now" | "table">("now");
+  const modes = useComparedModes();
   return (
     <DialogFrame
       title="Guarantees"
@@ -159,7 +162,8 @@ export function VerdictsDialog() {
       wide
     >
       <SegmentedControl label="What to show" value={view} choices={views} onChoose={setView} />
-      {view === "now" ? <RequestOutcomes /> : null}
+      {view === "now" ? modes.map((result) => <p key={result.mode}>{describeModeResult(result)}</p>) : null}
+      {view === "now" ? <RequestOutcomes isByMode={modes.length > 0} /> : null}
       {view === "now" ? <VerdictList /> : <GuaranteeTable />}
     </DialogFrame>
   );

@@ -1,12 +1,20 @@
 /** The toolbar chip that shows whether the run's guarantees have held. */
+
 import { Check, Minus, TriangleAlert, X } from "lucide-react";
+import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
+import { countFailures } from "../../../../model/protocol/requests.ts";
 import { type RunSummary, summarizeRun } from "../../../narration/counterText.ts";
+import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { countDrillFailures } from "../../../store/drillResult.ts";
 import { countFailedRequests, NO_FAILED_REQUESTS } from "../../../store/failedRequests.ts";
+import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { selectLossFigures } from "../../../store/lostWrites.ts";
+import { rankOtherModes } from "../../../store/modeResults.ts";
+import type { ModeResult } from "../../../store/runState.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
+import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
 
 /**
  * Repeats the chip's colour as an icon: a tick if all is well, a cross for lost writes or violated guarantees, a
@@ -20,8 +28,41 @@ function VerdictIcon({ state }: Pick<RunSummary, "state">) {
 
 const NONE: readonly string[] = [];
 
+const SHORT_MODE_TITLES: typeof MODE_TITLES = { ...MODE_TITLES, asynchronous: "Async", synchronous: "Sync" };
+
+function ModeLine({ result: { mode, lost, atRisk, failures } }: { readonly result: ModeResult }): ReactNode {
+  const failed = countFailures(failures);
+  const [count, fate] =
+    lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, "at risk"] : [failed, "failed"];
+  return (
+    <span className={`unbroken ${lost > 0 ? "lost" : count > 0 ? "warning" : ""}`}>
+      {SHORT_MODE_TITLES[mode]}: {formatCount(count)} {fate}
+    </span>
+  );
+}
+
+/** After a switch, shows the worst result of the current mode below that of the mode which lost the most writes. */
+export function VerdictChip({ isShort }: { readonly isShort: boolean }): ReactNode {
+  const modes = useComparedModes();
+  const isViolated = useView(({ verdicts }) => verdicts.some(({ brokenPromise }) => brokenPromise));
+  const openDialog = useView((view) => view.openDialog);
+  const [current, [other]] = [modes.at(-1), rankOtherModes(modes)];
+  if (current === undefined || other === undefined || isViolated) return <RunChip isShort={isShort} />;
+  return (
+    <div role="status" aria-live="off" aria-label="Guarantees: results by mode">
+      <button
+        type="button"
+        className="bar-verdict bar-modes target box strong"
+        onClick={() => openDialog({ kind: "verdicts" })}
+      >
+        <ModeLine result={other} /> <ModeLine result={current} />
+      </button>
+    </div>
+  );
+}
+
 /** Clicking the chip opens the list of the writes that it counts, or else the list of all verdicts. */
-export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
+function RunChip({ isShort }: { readonly isShort: boolean }) {
   const facts = useView(useShallow(({ counters, verdicts, doomedWrites }) => ({ counters, verdicts, doomedWrites })));
   const openDialog = useView((view) => view.openDialog);
   const shards = useView((view) => view.allShards?.worst ?? NONE);

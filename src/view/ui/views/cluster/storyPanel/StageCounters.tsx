@@ -17,6 +17,8 @@ import type { ViewState } from "../../../../store/viewStore.ts";
 import { Tooltip } from "../../../shared/controls/Tooltip.tsx";
 import { observeRow } from "../../../shared/controls/useCollapseLevel.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
+import { useComparedModes } from "../../../shared/hooks/useComparedModes.ts";
+import { ModeCounter } from "./ModeCounter.tsx";
 
 interface Counter {
   readonly name: string;
@@ -34,6 +36,8 @@ interface Counter {
   readonly list?: WriteListName;
   /** True if a run from the drill leaves its isolated clients out of this count, as the table does. */
   readonly omitsIsolated?: boolean;
+  /** True if the counters of the modes replace this one. */
+  readonly isByMode?: boolean;
   /** The current count, or undefined to hide the counter. */
   readonly value: (state: ViewState) => number | undefined;
 }
@@ -63,6 +67,7 @@ const COUNTERS: readonly Counter[] = [
     name: "writes",
     singular: "write",
     note: "acknowledged",
+    isByMode: true,
     meaning: "A client added, updated or deleted a product, and was told before its timeout that the write succeeded.",
     value: ({ requests }) => requests?.writes.succeeded ?? 0,
   },
@@ -73,6 +78,7 @@ const COUNTERS: readonly Counter[] = [
     detail: describeFailedWrites,
     parts: (state) => summarizeFailedWrites(selectWriteFailures(state)),
     list: "failed",
+    isByMode: true,
     value: (state) => (state.furthest.failedWrites > 0 ? countFailures(selectWriteFailures(state)) : undefined),
   },
   {
@@ -197,11 +203,13 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
   const hasRestoreCounter = useView(
     ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
   );
+  const modes = useComparedModes();
+  const isSplit = modes.length > 0;
   const cell = useRef<HTMLElement>(null);
   useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
   return (
     <section className="counters line to-right" aria-label="Acknowledged and lost writes" ref={cell}>
-      {COUNTERS.map((counter) => (
+      {COUNTERS.filter(({ isByMode }) => !(isSplit && isByMode)).map((counter) => (
         <CounterItem key={counter.name} counter={counter} />
       ))}
       {isWrong ? (
@@ -210,8 +218,11 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
           <dd className="counters-value row bold unbroken flagged">1</dd>
         </dl>
       ) : null}
+      {modes.map((result) => (
+        <ModeCounter key={result.mode} result={result} />
+      ))}
       {/* Beside a wrong answer or a restore's counters, "nothing lost" would be understood as "everything is fine". */}
-      {(isWrong || hasRestoreCounter) && isWhole ? null : <LostCounter />}
+      {isSplit || ((isWrong || hasRestoreCounter) && isWhole) ? null : <LostCounter />}
     </section>
   );
 }

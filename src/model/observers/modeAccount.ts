@@ -1,0 +1,104 @@
+/** Assigns each write to a replication mode, by the rules of {@link ModeCounts}. */
+import { present } from "../../base/assert.ts";
+import { type Micros, ZERO } from "../../base/units.ts";
+import type { ClusterView } from "../cluster/observer.ts";
+import type { ReplicationMode } from "../protocol/config.ts";
+import type { RequestId } from "../protocol/log.ts";
+import type { ModeCounts } from "../protocol/modeCounts.ts";
+import { type FailureStep, NO_FAILURES, type RequestEvent } from "../protocol/requests.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { type DiscardedWrites, tallyEntries } from "./discardedWrites.ts";
+import type { Losses } from "./lostWrites.ts";
+import { tallyWrites, type WriteTally } from "./writeTally.ts";
+
+interface ModeOutcomes {
+  acknowledged: number;
+  readonly failures: Record<FailureStep, number>;
+}
+
+export interface ModeAccount {
+  /** Oldest first. The limit on a run's commands bounds this list. */
+  readonly periods: { readonly from: Micros; readonly mode: ReplicationMode }[];
+  /** In the order of their last use. */
+  readonly outcomes: Map<ReplicationMode, ModeOutcomes>;
+  /** The acknowledgements that were in flight at the last switch, with the mode in which they were sent. */
+  inFlight: Map<RequestId, ReplicationMode>;
+}
+
+export function createModeAccount(mode: ReplicationMode): ModeAccount {
+  const account: ModeAccount = { periods: [], outcomes: new Map(), inFlight: new Map() };
+  beginPeriod(account, ZERO, mode);
+  return account;
+}
+
+function beginPeriod({ periods, outcomes }: ModeAccount, from: Micros, mode: ReplicationMode): void {
+  const known = outcomes.get(mode) ?? { acknowledged: 0, failures: { ...NO_FAILURES } };
+  periods.push({ from, mode });
+  outcomes.delete(mode);
+  outcomes.set(mode, known);
+}
+
+function findModeAt({ periods }: ModeAccount, at: Micros): ReplicationMode {
+  return present(
+    periods.findLast(({ from }) => from <= at),
+    "the mode at some time",
+  ).mode;
+}
+
+function getOutcomes({ outcomes }: ModeAccount, mode: ReplicationMode): ModeOutcomes {
+  return present(outcomes.get(mode), "a mode that the run has used");
+}
+
+/** Call this when the settings may have changed. */
+export function recordMode(account: ModeAccount, { config, queue, now }: ClusterView): void {
+  const former = findModeAt(account, now);
+  if (former === config.cluster.mode) return;
+  const inFlight = new Map<RequestId, ReplicationMode>();
+  for (const queued of queue.unordered()) {
+    if (queued.kind !== "message" || queued.message.kind !== "clientReply") continue;
+    const { requestId, answer } = queued.message;
+    if (answer.kind === "acknowledged") inFlight.set(requestId, account.inFlight.get(requestId) ?? former);
+  }
+  account.inFlight = inFlight;
+  beginPeriod(account, now, config.cluster.mode);
+}
+
+/** Counts an acknowledgement that a client has received, and returns its mode. */
+export function countAcknowledgement(account: ModeAccount, requestId: RequestId, at: Micros): ReplicationMode {
+  const mode = account.inFlight.get(requestId) ?? findModeAt(account, at);
+  getOutcomes(account, mode).acknowledged += 1;
+  return mode;
+}
+
+export function countFailedWrite(account: ModeAccount, { kind, step, startedAt }: RequestEvent): void {
+  if (kind !== "writes" || step === "started" || step === "attempted" || step === "succeeded") return;
+  const { failures } = getOutcomes(account, findModeAt(account, startedAt));
+  if (step === "reopened" || step === "succeededLate") failures.unknown -= 1;
+  if (step !== "reopened") failures[step] += 1;
+}
+
+interface ModeTracking {
+  readonly modes: ModeAccount;
+  readonly lostTally: WriteTally;
+  readonly discarded: DiscardedWrites;
+}
+
+export function buildModeCounts(
+  { modes, lostTally, discarded }: ModeTracking,
+  losses: Losses,
+  strandedWrites: readonly AcknowledgedWrite[],
+): readonly ModeCounts[] {
+  const recovered = tallyEntries(discarded, discarded.recovered);
+  const doomed = tallyWrites([...losses.doomed]);
+  const onLeader = tallyWrites(losses.doomedOnLeader);
+  const stranded = tallyWrites(strandedWrites);
+  return [...modes.outcomes].map(([mode, { acknowledged, failures }]) => ({
+    mode,
+    acknowledged,
+    failures: { ...failures },
+    counters: { acknowledgedWritesLost: lostTally[mode], writesRecovered: recovered[mode] },
+    doomedWrites: doomed[mode],
+    doomedOnLeader: onLeader[mode],
+    stranded: stranded[mode],
+  }));
+}

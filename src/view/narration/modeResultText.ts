@@ -1,0 +1,64 @@
+/** Says what happened to the writes of each replication mode. */
+
+import { plural } from "../../base/formatText.ts";
+import { countFailures } from "../../model/protocol/requests.ts";
+import { MODE_TITLES } from "../store/clusterKind.ts";
+import { formatCount, formatList } from "../store/format.ts";
+import { type ModeFacts, rankOtherModes, selectComparedModes } from "../store/modeResults.ts";
+import type { ModeResult } from "../store/runState.ts";
+import { describeFailures } from "./counterText.ts";
+import type { StoryContext } from "./storyContext.ts";
+import type { Story } from "./storyTypes.ts";
+
+/** For example "Quorum mode lost nothing, but 12 writes failed." */
+function summarizeMode({ mode, lost, atRisk, failures }: ModeResult): string {
+  const name = `${MODE_TITLES[mode]} mode`;
+  const failed = countFailures(failures);
+  if (lost === 0 && atRisk > 0) return `${name} has ${plural(atRisk, "write")} at risk.`;
+  if (lost === 0) return `${name} lost nothing${failed === 0 ? "" : `, but ${plural(failed, "write")} failed`}.`;
+  return `${name} lost ${plural(lost, "write")}${failed === 0 ? "" : `, and ${formatCount(failed)} more failed`}.`;
+}
+
+/** A story's reason has room for this many modes. */
+const MAX_MODES_IN_REASON = 2;
+
+/** The current mode's result as a headline, with the other modes' results below it. Undefined without a comparison. */
+export function compareModes(facts: ModeFacts): Pick<Story, "sentence" | "reason"> | undefined {
+  const modes = selectComparedModes(facts);
+  const current = modes.at(-1);
+  if (current === undefined) return undefined;
+  const others = rankOtherModes(modes);
+  return {
+    sentence: summarizeMode(current),
+    reason: others.slice(0, MAX_MODES_IN_REASON).map(summarizeMode).join(" "),
+  };
+}
+
+/** Sums up the experiment that a heal has ended. A restart has its own story, unless an earlier mode lost writes. */
+export function compareModesAfterRepair({ facts, past }: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
+  const last = past.done.at(-1)?.command.kind;
+  const hasEnded = last === "heal" || (last === "restart" && attributeLosses(facts, "lost") !== undefined);
+  return hasEnded ? compareModes(facts) : undefined;
+}
+
+/** Names the modes that acknowledged the writes with this `fate`. Undefined if all belong to the current mode. */
+export function attributeLosses({ modes = [] }: ModeFacts, fate: "lost" | "atRisk"): string | undefined {
+  const lossy = modes.filter((one) => one[fate] > 0);
+  const [first, second] = lossy;
+  if (first === undefined || first === modes.at(-1)) return undefined;
+  const subject = second === undefined && first[fate] === 1 ? "It was" : "They were";
+  return `${subject} acknowledged in ${formatList(lossy.map(({ mode }) => mode))} mode.`;
+}
+
+/** Every figure of a mode, for its tooltip and the list of guarantees. */
+export function describeModeResult({ mode, acknowledged, lost, atRisk, failures, branch }: ModeResult): string {
+  const where = branch === undefined ? "" : ` in the branch “${branch}”`;
+  return [
+    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}${where}, and lost ${lost === 0 ? "none" : formatCount(lost)}.`,
+    atRisk > 0 ? `${plural(atRisk, "is", "are")} at risk.` : [],
+    describeFailures(failures) ?? "No write failed.",
+    mode === "leaderless" ? "These figures cover the whole run, including the faults that were replayed." : [],
+  ]
+    .flat()
+    .join(" ");
+}

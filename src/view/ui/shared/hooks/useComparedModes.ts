@@ -1,0 +1,10 @@
+import { useShallow } from "zustand/react/shallow";
+import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
+import { selectComparedModes } from "../../../store/modeResults.ts";
+import type { ModeResult } from "../../../store/runState.ts";
+import { useView } from "./appContext.ts";
+
+/** The modes to show side by side. Empty while a lesson asks a question, whose answer they could give away. */
+export function useComparedModes(): readonly ModeResult[] {
+  return useView(useShallow((state) => (hasOpenQuestion(state) ? [] : selectComparedModes(state))));
+}

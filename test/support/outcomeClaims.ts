@@ -1,0 +1,56 @@
+/** Checks the sentences that sum up a partition: the results of each mode, and the jump of the term. */
+
+import { buildCounts } from "../../src/model/observers/buildFrame.ts";
+import { computeLosses } from "../../src/model/observers/lostWrites.ts";
+import { monitorOf } from "../../src/model/observers/monitor.ts";
+import { countFailures } from "../../src/model/protocol/requests.ts";
+import { type ClusterOracle, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
+import type { NarrationClaim } from "./narrationChecker.ts";
+
+/** The model's counts, which `modeAccount.test.ts` compares with the trace. */
+function countsOf({ run: { state } }: ClusterOracle, name = "") {
+  const { modes } = buildCounts(state, computeLosses(state, monitorOf(state)));
+  const counts = modes.find(({ mode }) => mode === name.toLowerCase());
+  if (counts === undefined) throw new Error(`The run has not used the mode ${name}.`);
+  const gone = counts.counters.acknowledgedWritesLost + counts.doomedWrites;
+  return { gone, endangered: gone + counts.stranded, failed: countFailures(counts.failures) };
+}
+
+export const OUTCOME_CLAIMS: readonly NarrationClaim[] = [
+  [
+    /^(\w+) mode lost (?:nothing|(\d+) writes?)(?:, (?:but|and) (\d+) (?:writes?|more) failed)?$/,
+    (t, [, mode, lost = 0, failed = 0]) =>
+      countsOf(t, mode).gone === Number(lost) && countsOf(t, mode).failed === Number(failed),
+  ],
+  [/^(\w+) mode has (\d+) writes? at risk$/, (t, [, mode, many]) => countsOf(t, mode).endangered === Number(many)],
+  [
+    /^(?:It was|They were) acknowledged in (.+) mode$/,
+    (t, [, modes = ""]) => modes.split(/, | and /).every((mode) => countsOf(t, mode).gone > 0),
+  ],
+  [/^What if writes waited for a majority$/, (t) => t.required < t.majority],
+  [/^What if writes waited for no follower$/, (t) => t.required > 1],
+  [
+    /^Only (.+) stored (?:it|them), and the new leader's log wins$/,
+    (t, [, who = ""]) => t.gone > 0 && t.hadAlone(...parseReplicaIds(who)),
+  ],
+  [
+    /^The term jumped from (\d+) to (\d+): each election that (?:(\w+) replicas|(.+)) failed to win raised it by one$/,
+    (t, [, from, to, many, who = ""]) => {
+      const isSkipped = (term: number) => term > Number(from) && term < Number(to);
+      const led = t.events.flatMap(({ fact }) => (fact.kind === "becameLeader" ? Number(fact.term) : []));
+      const tried = t.events.flatMap((event) =>
+        event.source === "replica" && event.fact.kind === "electionStarted" && isSkipped(event.fact.term)
+          ? event.replicaId
+          : [],
+      );
+      return (
+        led.includes(Number(from)) &&
+        !led.some(isSkipped) &&
+        t.members.some(({ id }) => t.term(id) >= Number(to)) &&
+        (many === undefined
+          ? parseReplicaIds(who).every((id) => tried.includes(id))
+          : new Set(tried).size >= parseNumberWord(many))
+      );
+    },
+  ],
+];
