@@ -4,18 +4,16 @@
  */
 
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, later, type Micros, micros, millis, ZERO } from "../../base/units.ts";
+import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import { entryCountOf, type Message } from "../protocol/messages.ts";
 import { type SearchCosts, searchesTakeTime, searchTime } from "../protocol/searchTime.ts";
+import { SLOW_COST } from "../protocol/slowdown.ts";
 import type { Effect, FaultConditions, ReplicaInput } from "../protocol/step.ts";
 import { dropExpiredReads, enqueueInput } from "./inbox.ts";
 import { applyPause, handleIndexTimer } from "./indexRebuild.ts";
 import { type DeferredEffects, hasSlowSync, type MachineState, type ReplicaProgram } from "./machineState.ts";
 import { releaseAt } from "./timerScheduling.ts";
-
-/** Virtual time for one message on a slow replica if `processingCost` is 0, before `slowFactor` multiplies it. */
-const SLOW_COST = millis(1);
 
 /** Processes one input at time `at`, or makes it wait. Changes the state in place and returns the effects. */
 export function processInput<State extends MachineState>(

@@ -7,7 +7,9 @@ import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
 import { getLoadedDataset, isDatasetInMemory } from "../../data/loadedDatasets.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
+import { findBackloggedWrite, isSlow } from "../narration/backlogStories.ts";
 import { selectStory } from "../narration/selectStory.ts";
+import { createStoryContext } from "../narration/storyContext.ts";
 import { currentLeader } from "../store/clusterSelectors.ts";
 import { isLessonOpen, selectLessonProgress } from "../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
@@ -97,7 +99,9 @@ export function openStorefrontForReplica({ store }: AppServices, server: Replica
   }
   const beside = state.clients.find(({ home }) => home === server);
   const shop = beside?.clientId ?? state.clients[0]?.clientId;
-  const isOwn = beside !== undefined && state.config?.cluster.readPolicy === "any";
+  // A client soon takes its searches from a slow replica to another one.
+  const isAvoided = state.replicas.some((one) => one.replicaId === server && isSlow(one));
+  const isOwn = beside !== undefined && state.config?.cluster.readPolicy === "any" && !isAvoided;
   if (shop !== undefined) store.setState({ watched: isOwn ? { shop } : { shop, server } });
 }
 
@@ -118,6 +122,28 @@ export async function openSearch(services: AppServices): Promise<void> {
     return state.focusSearch();
   store.setState(({ watched }) => ({ watched: { ...watched, shop, typed: (watched?.typed ?? 0) + 1 } }));
   if (canAutoSearch(state)) await setDefaultQuery(services);
+}
+
+/** Sets the query to the product whose write was acknowledged in event `sequence`. */
+export function askForWrite({ store }: AppServices, sequence: number): void {
+  const { feed, ask } = store.getState();
+  const saved = feed.find((event) => event.sequence === sequence)?.fact;
+  if (saved?.kind !== "writeAcknowledged" || saved.operation.kind !== "put") return;
+  const { id, payload, embedding } = saved.operation;
+  ask(createVectorQuery({ id, payload, values: embedding.values }));
+}
+
+/** Opens a replica's results. Unless the user has typed a query, a slow replica is asked for a write in its backlog. */
+export async function searchOnReplica(services: AppServices, replicaId: ReplicaId): Promise<void> {
+  const state = services.store.getState();
+  const { config, question, replicas } = state;
+  const replica = replicas.find((one) => one.replicaId === replicaId);
+  const isTyped = question.text !== "" && question.isUsual !== true && question.itemId === undefined;
+  const write = config && replica && findBackloggedWrite(createStoryContext(state, config), replica);
+  if (write !== undefined && !isTyped && !isLessonOpen(state)) askForWrite(services, write);
+  if (canShowStorefront(state)) openStorefrontForReplica(services, replicaId);
+  else state.select({ kind: "replica", replicaId });
+  await openSearch(services);
 }
 
 /** Closes the storefront. The query is remembered for next time. */

@@ -8,23 +8,10 @@ import { notifyOnError } from "./notifyOnError.ts";
 import { replayFaultWithQuorum } from "./quorumReplay.ts";
 import { setReplicationMode } from "./replicationMode.ts";
 import { endScript, restartRun } from "./runLifecycle.ts";
-import { createVectorQuery } from "./searchQueries.ts";
 import { seekTo, skipCountdown } from "./seek.ts";
 import type { AppServices } from "./services.ts";
 import { canShowViolation, showViolation } from "./showViolation.ts";
-import { closeStorefront, openStorefrontForReplica, selectAnsweringReplica } from "./storefront.ts";
-
-/** Searches for the product of an acknowledged write on a replica that is missing that write. */
-function search(services: AppServices, action: Extract<StoryAction, { readonly kind: "search" }>): void {
-  const { sequence, replicaId } = action;
-  const { feed, ask } = services.store.getState();
-  const saved = feed.find((event) => event.sequence === sequence)?.fact;
-  if (saved?.kind !== "writeAcknowledged" || saved.operation.kind !== "put") return;
-  const { id, payload, embedding } = saved.operation;
-  // The focus stays out of the search field: the space bar would type there, and a phone would show its keyboard.
-  ask(createVectorQuery({ id, payload, values: embedding.values }));
-  openStorefrontForReplica(services, replicaId);
-}
+import { askForWrite, closeStorefront, openStorefrontForReplica, selectAnsweringReplica } from "./storefront.ts";
 
 async function perform(services: AppServices, action: StoryAction): Promise<void> {
   const { session, store } = services;
@@ -41,7 +28,9 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
     case "again":
       return await replayFaultWithQuorum(services, action.at, action.copies);
     case "search":
-      return search(services, action);
+      askForWrite(services, action.sequence);
+      // The focus stays out of the search field: the space bar would type there, and a phone would show its keyboard.
+      return openStorefrontForReplica(services, action.replicaId);
     case "ask":
       return selectAnsweringReplica(services, action.server);
     case "closeWindow":

@@ -6,11 +6,11 @@ import type { ReplicaSummary } from "../store/runState.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { formatReplicaNames, isOrAre } from "./storyPhrases.ts";
 
-const NOTICEABLE_LAG = seconds(1);
+export const NOTICEABLE_LAG = seconds(1);
 /** A replica that needs longer than this may be making no progress. */
-const MAX_CATCH_UP_TIME = seconds(10);
+export const MAX_CATCH_UP_TIME = seconds(10);
 
-function isLagging({ config }: StoryContext, leader: ReplicaSummary, follower: ReplicaSummary): boolean {
+export function isLagging({ config }: StoryContext, leader: ReplicaSummary, follower: ReplicaSummary): boolean {
   // Lag is 0 if the leader has compacted every missing entry.
   if (follower.lag === 0) return follower.lagEntries > leader.lagEntries;
   // A follower may hear of a commit only with the next heartbeat.

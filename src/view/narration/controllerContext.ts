@@ -11,7 +11,7 @@ import { formatNames, formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { isResponsive } from "./clusterHealth.ts";
 import { createSkipButton } from "./controllerButtons.ts";
-import { narrateSlowdown } from "./slowdownStories.ts";
+import { offerNormalSpeed } from "./slowdownStories.ts";
 import { createHealButton } from "./storyButtons.ts";
 import { offerSpeedUp, type StoryContext, suggestWaiting } from "./storyContext.ts";
 import { formatReplicaCount } from "./storyPhrases.ts";
@@ -110,7 +110,7 @@ export function suggestSkipping({ facts }: ControllerContext, countdown: Wait, q
 export function suggestWatching(context: ControllerContext, question: string): StorySuggestion {
   const step = context.facts.playing ? offerSpeedUp(context, toSeconds(context.options.pingInterval)) : undefined;
   const next = step ? { question, step } : suggestWaiting(context, question, "Watch the controller.");
-  const otherStep = narrateSlowdown(context)?.step;
+  const otherStep = offerNormalSpeed(context);
   return otherStep ? { ...next, note: "A slow replica or link may delay this.", otherStep } : next;
 }
 

@@ -1,9 +1,11 @@
 /** Puts failing clients first: replaces any story that does not account for the requests that are failing now. */
+
 import { capitalize } from "../../base/formatText.ts";
 import { type Micros, seconds } from "../../base/units.ts";
 import { REQUEST_KINDS, type RequestKind, type RequestsFrame } from "../../model/protocol/requests.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
 import { type CauseInputs, type FailureCause, findFailureCause } from "./failureCauses.ts";
+import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 
 export interface ClientExperience extends CauseInputs {
@@ -89,8 +91,13 @@ export function putFailingClientsFirst(story: Story, experience: ClientExperienc
   const hasStoppedWrites =
     story.explains === "writeOutage" && failures.some((one) => one.kind === "writes" && isExplained(story, one));
   if (unexplained.length === 0 || hasStoppedWrites) return story;
+  const failing = narrateFailures(experience, unexplained);
+  if (story.backlog !== undefined && unexplained.every(({ isTotal, cause }) => !isTotal && cause?.isSlowHost)) {
+    const sentence = pickFittingHeadline(`${story.backlog} ${failing.sentence}`, failing.sentence);
+    return { ...story, explains: "allFailures", sentence, reason: failing.reason };
+  }
   // The operation in progress may be what the clients suffer from.
   const { more } = story;
   const canCancel = more?.action.kind === "give" && more.action.commands[0].kind === "cancelOrder";
-  return { ...narrateFailures(experience, unexplained), ...(canCancel && { more }) };
+  return { ...failing, ...(canCancel && { more }) };
 }

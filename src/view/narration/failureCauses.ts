@@ -43,6 +43,7 @@ export interface FailureCause {
   readonly kind: "noQuorum" | "partition" | "bottleneck";
   /** True for a fault that is often harmless, and is blamed only for failures that no recent command explains. */
   readonly isUncertain?: true;
+  readonly isSlowHost?: true;
   readonly reason: string;
   readonly step: StoryButton | undefined;
   readonly more?: StoryButton | undefined;
@@ -121,7 +122,12 @@ function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined
 function blameSlowHosts(hosts: readonly Host[]): FailureCause | undefined {
   const slow = hosts.filter(({ conditions }) => conditions.slowFactor > 1);
   const fault = `${isOrAre(slow)} slow, so requests can queue up there`;
-  return blameHosts(slow, fault, "Restore normal speed", (replicaId) => ({ kind: "slow", replicaId, factor: 1 }));
+  const cause = blameHosts(slow, fault, "Restore normal speed", (replicaId) => ({
+    kind: "slow",
+    replicaId,
+    factor: 1,
+  }));
+  return cause && { ...cause, isSlowHost: true };
 }
 
 function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCause | undefined {

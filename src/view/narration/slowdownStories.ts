@@ -6,26 +6,25 @@ import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
 import { roundTrip } from "../../model/protocol/roundTrips.ts";
+import { estimateSlowLoad } from "../../model/protocol/slowdown.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { findBackloggedWrite, hasBacklog, isSlow, narrateRestoredSpeed } from "./backlogStories.ts";
 import { assessClusterHealth, type ClusterHealth, currentRulesOf, findStoringReplicas } from "./clusterHealth.ts";
 import { canAllCoordinateWrites } from "./leaderlessAvailability.ts";
-import { createCommandButton } from "./storyButtons.ts";
+import { createCommandButton, createSearchButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
 import {
   formatClientsByReplica,
   formatReplicaCount,
   formatReplicaNames,
   isOrAre,
+  pickFittingHeadline,
   spellNumber,
 } from "./storyPhrases.ts";
-import type { Story } from "./storyTypes.ts";
+import type { Story, StoryButton } from "./storyTypes.ts";
 import { describeStalledClients } from "./writeAccessText.ts";
 
 type Link = readonly [Address, Address];
-
-function isSlow({ alive, conditions }: ReplicaSummary): boolean {
-  return alive && conditions.slowFactor > 1;
-}
 
 /** A link is slow if its round trip takes at least this many times as long as usual. */
 const SLOW_LINK_FACTOR = 1.05;
@@ -72,14 +71,55 @@ export function canWriteWithout(
 
 const MAX_NAMED_REPLICAS = 3;
 
-function narrateSlowReplicas(
-  { health, facts }: StoryContext,
-  slow: readonly ReplicaSummary[],
-  leader?: ReplicaSummary,
-): Story {
-  const names =
-    slow.length > MAX_NAMED_REPLICAS ? capitalize(formatReplicaCount(slow.length)) : formatReplicaNames(slow);
-  const who = `${names} ${isOrAre(slow)} slow`;
+/** Below this estimated load, a slow replica has time to spare. */
+const COMFORTABLE_LOAD = 0.7;
+
+function nameSubject(replicas: readonly ReplicaSummary[]): string {
+  const { length } = replicas;
+  const names = length > MAX_NAMED_REPLICAS ? capitalize(formatReplicaCount(length)) : formatReplicaNames(replicas);
+  return `${names} ${isOrAre(replicas)}`;
+}
+
+function describeWritesWithout({ facts }: StoryContext, slow: readonly ReplicaSummary[]): string {
+  return describeStalledClients(facts) ?? `Writes continue without ${slow.length === 1 ? "it" : "them"}.`;
+}
+
+function explainWritesWithout({ config }: StoryContext, leader?: ReplicaSummary): string {
+  if (leader !== undefined && config.mode === "asynchronous") return "The leader does not wait for followers.";
+  return hasController(config) ? "A write waits only for the in-sync set." : "The other replicas form a quorum.";
+}
+
+/** The story when writes do not wait for the slow replicas, and some of those have a backlog. */
+function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: ReplicaSummary): Story | undefined {
+  const { health, run } = context;
+  const behind = health.alive.filter((one) => isSlow(one) && hasBacklog(context, one));
+  const [first] = behind;
+  if (first === undefined || (leader && isSlow(leader)) || !canWriteWithout(health, leader, isSlow)) return undefined;
+  const isGrowing =
+    run.workload.writesPerSecond > 0 &&
+    behind.every(({ conditions }) => estimateSlowLoad(run, conditions.slowFactor) > 1);
+  const backlog = `${nameSubject(behind)} ${isGrowing ? "falling behind" : "slow and behind"}.`;
+  const cause = isGrowing
+    ? `Messages arrive faster than ${behind.length === 1 ? "it" : "they"} can process them. `
+    : "";
+  const who = nameOf(first.replicaId);
+  const write = findBackloggedWrite(context, first);
+  return {
+    about: first.replicaId,
+    backlog,
+    sentence: pickFittingHeadline(`${backlog} ${describeWritesWithout(context, behind)}`, backlog),
+    reason: `${cause}${explainWritesWithout(context, leader)}`,
+    ...(write !== undefined && {
+      more: restore,
+      question: `What does a search on ${who} return?`,
+      step: createSearchButton(`Search on ${who}`, first.replicaId, write),
+    }),
+  };
+}
+
+function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummary[], leader?: ReplicaSummary): Story {
+  const { health, facts, run } = context;
+  const who = `${nameSubject(slow)} slow`;
   if (leader !== undefined && slow.includes(leader)) {
     return {
       sentence: `${nameOf(leader.replicaId)} is slow, and so are writes.`,
@@ -90,37 +130,43 @@ function narrateSlowReplicas(
     return { sentence: `${who}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
   }
   const shops = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
+  const keepsUp =
+    describeStalledClients(facts) === undefined &&
+    slow.every(({ conditions }) => estimateSlowLoad(run, conditions.slowFactor) < COMFORTABLE_LOAD);
   return {
-    sentence: `${who}. ${describeStalledClients(facts) ?? `Writes continue without ${slow.length === 1 ? "it" : "them"}.`}`,
+    sentence: keepsUp ? `${who}, but fast enough to keep up.` : `${who}. ${describeWritesWithout(context, slow)}`,
     reason:
       shops.length === 0
-        ? hasController(health.config)
-          ? "A write waits only for the in-sync set."
-          : "The other replicas form a quorum."
+        ? explainWritesWithout(context, leader)
         : `${formatClientsByReplica(shops, facts.clients)} may wait longer for an answer.`,
   };
 }
 
 const resetLink = (from: Address, to: Address): UserCommand => ({ kind: "setLink", from, to, quality: undefined });
 
-/** Returns undefined if nothing is slow. Omit `leader` in a leaderless cluster. */
+/** Ends the slowness of every replica and link. Undefined if nothing is slow. */
+export function offerNormalSpeed(context: StoryContext): StoryButton | undefined {
+  const [first, ...others] = [
+    ...findSlowLinks(context).flatMap(([from, to]) => [resetLink(from, to), resetLink(to, from)]),
+    ...context.health.alive
+      .filter(isSlow)
+      .map(({ replicaId }): UserCommand => ({ kind: "slow", replicaId, factor: 1 })),
+  ];
+  return first && createCommandButton("Restore normal speed", first, ...others);
+}
+
+/** Returns undefined if nothing is slow, or was until recently. Omit `leader` in a leaderless cluster. */
 export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
+  const step = offerNormalSpeed(context);
+  if (step === undefined) return narrateRestoredSpeed(context);
   const slow = context.health.alive.filter(isSlow);
   const links = findSlowLinks(context);
-  const [first, ...others] = [
-    ...slow.map(({ replicaId }): UserCommand => ({ kind: "slow", replicaId, factor: 1 })),
-    ...links.flatMap(([from, to]) => [resetLink(from, to), resetLink(to, from)]),
-  ];
-  if (first === undefined) return undefined;
   const told =
-    links.length === 0
+    narrateBacklog(context, step, leader) ??
+    (links.length === 0
       ? narrateSlowReplicas(context, slow, leader)
       : slow.length === 0
         ? narrateSlowLinks(context, links)
-        : { sentence: "Some replicas and links are slow.", reason: "Messages take longer on a slow link." };
-  return {
-    ...told,
-    question: "What if nothing were slow?",
-    step: createCommandButton("Restore normal speed", first, ...others),
-  };
+        : { sentence: "Some replicas and links are slow.", reason: "Messages take longer on a slow link." });
+  return { question: "What if nothing were slow?", step, ...told };
 }

@@ -1,6 +1,7 @@
 /** Stories that explain the search results shown in a client's storefront. */
+
 import { type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
-import { electsLeader } from "../../model/protocol/clusterTraits.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { ReplicaLag } from "../../model/protocol/searchComparison.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
@@ -8,16 +9,19 @@ import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import type { SearchMark } from "../store/searchTable.ts";
 import type { StorefrontResults } from "../store/storefrontResults.ts";
+import { findBackloggedWrite, hasBacklog, isSlow, narrateRestoredSpeed } from "./backlogStories.ts";
 import {
   type ClusterHealth,
   canAcknowledgeWrites,
   canWinElection,
   findReachableReplicas,
   findUnreachableReplicas,
+  isReachableByClient,
   isResponsive,
 } from "./clusterHealth.ts";
 import { findWriteMissedBy } from "./leaderFaultStories.ts";
 import { assessClientAvailability } from "./leaderlessAvailability.ts";
+import { offerNormalSpeed } from "./slowdownStories.ts";
 import {
   createAskReplicaButton,
   createCompareAnswersButton,
@@ -31,7 +35,7 @@ import {
   PLAY_BUTTON,
 } from "./storyButtons.ts";
 import { offerSpeedUp, type StoryContext, suggestWaitingForWrite, WAIT_FOR_WRITE_NOTE } from "./storyContext.ts";
-import { formatClientName, formatWriteCount } from "./storyPhrases.ts";
+import { formatClientName, formatReplicaCount, formatWriteCount } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 
 /** What the storefront is showing. */
@@ -96,6 +100,7 @@ function describeMissingWrites(context: StoryContext, server: ReplicaSummary, be
   const all = formatWriteCount(behind.entries);
   if (!receivesWrites(context, server)) return `${who} is missing ${all}.`;
   if (!isResponsive(server)) return `${who} is paused and is missing ${all}.`;
+  if (isSlow(server)) return `${who} is slow and is missing ${all}.`;
   return PROPAGATION[kindOfCluster(context.config)].notYet(who, behind);
 }
 
@@ -145,6 +150,20 @@ function narrateNoAnswer(context: StoryContext, watching: StorefrontContext): St
 
 const isFixedByCatchUp = (mark: SearchMark) => mark === "missing" || mark === "outdated" || mark === "ghost";
 
+/** Says whether clients can get the results of a replica that the user chose. No customer is looking at them. */
+function describeChosenResults(
+  { health, config }: StoryContext,
+  server: ReplicaSummary,
+  flaw: "stale" | "wrong",
+): string {
+  const who = nameOf(server.replicaId);
+  const results = `These results are ${flaw}`;
+  if (!isReachableByClient(health, server)) return `${results}, but no client can reach ${who}.`;
+  return !hasLeader(config) && config.readQuorum > 1
+    ? `${results}, but a client’s search merges the results of ${formatReplicaCount(config.readQuorum)}.`
+    : `${results}.`;
+}
+
 function narrateWrongAnswer(
   context: StoryContext,
   server: ReplicaSummary,
@@ -155,19 +174,23 @@ function narrateWrongAnswer(
   const next = better(context, watching, server);
   if ([...marks].some(isFixedByCatchUp)) {
     const { behind } = watching;
+    const restore =
+      isSlow(server) && isResponsive(server) && receivesWrites(context, server) && offerNormalSpeed(context);
     return {
       sentence:
         behind === undefined
           ? `${who} is missing an acknowledged write.`
           : describeMissingWrites(context, server, behind),
-      reason: "The customer sees stale results.",
-      ...next,
+      reason: watching.isInstead ? describeChosenResults(context, server, "stale") : "The customer sees stale results.",
+      ...(restore ? { question: "What if nothing were slow?", step: restore } : next),
     };
   }
   if (marks.has("lost")) {
     return {
       sentence: `An acknowledged write ${classifyLosses(context.facts).pending > 0 ? "will be rolled back" : "was lost"}.`,
-      reason: "The customer will keep seeing wrong results.",
+      reason: watching.isInstead
+        ? describeChosenResults(context, server, "wrong")
+        : "The customer will keep seeing wrong results.",
       ...(watching.better === undefined
         ? { question: "Which guarantees still hold?", step: createGuaranteesButton() }
         : next),
@@ -229,6 +252,12 @@ function suggestNextStep(context: StoryContext, server: ReplicaSummary, watching
   const { replicaId } = server;
   const who = nameOf(replicaId);
   if (health.total === 1) return { question: `What can clients do if ${who} dies?`, step: createKillButton(replicaId) };
+  const write = findBackloggedWrite(context, server);
+  if (write !== undefined)
+    return {
+      question: "What about a newer write?",
+      step: createSearchButton("Search for the newest write", replicaId, write),
+    };
   if (facts.cuts.length > 0) return suggestDuringPartition(context, server, watching);
   if (watching.isInstead) return { step: createAskReplicaButton("Ask the client’s own replica", undefined) };
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
@@ -241,11 +270,20 @@ function suggestNextStep(context: StoryContext, server: ReplicaSummary, watching
 function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, watching: StorefrontContext): Story {
   const who = nameOf(server.replicaId);
   const isAhead = watching.answer?.marks.has("unconfirmed") === true;
+  const sentence = `${who}’s results for this search are up to date.`;
+  const restored = narrateRestoredSpeed(context);
+  if (restored?.about === server.replicaId && receivesWrites(context, server))
+    return {
+      sentence: restored.sentence,
+      reason: sentence,
+      step: { label: "Close the search", action: { kind: "closeWindow" } },
+    };
   return {
-    sentence: `${who}’s results for this search are up to date.`,
+    sentence,
     reason: isAhead
       ? "They even include a write that is not acknowledged yet."
-      : watching.behind !== undefined && !receivesWrites(context, server)
+      : watching.behind !== undefined &&
+          (!receivesWrites(context, server) || (isSlow(server) && hasBacklog(context, server)))
         ? `The writes that ${who} is missing do not affect these results.`
         : "They include every acknowledged write to these products.",
     ...suggestNextStep(context, server, watching),

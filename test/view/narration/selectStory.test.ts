@@ -606,7 +606,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "a follower is slow",
     withConditions({ slowFactor: 5 }, [3]),
     [
-      "r3 is slow. Writes continue without it.",
+      "r3 is slow, but fast enough to keep up.",
       "The other replicas form a quorum.",
       "What if nothing were slow?",
       "[Restore normal speed]",

@@ -46,8 +46,10 @@ export function deriveCustomerState(
 ): StorefrontContext {
   const { policy } = facts;
   const server = instead ?? policy?.replicaId;
-  const own = server === undefined ? undefined : getAnswerViaReplica(comparison, facts, server);
   const isInstead = instead !== undefined;
+  const local = comparison.answers.find(({ replicaId }) => replicaId === server);
+  // A chosen replica answers from its own data, whatever the read policy or the read quorum would add.
+  const own = server === undefined || isInstead ? local : getAnswerViaReplica(comparison, facts, server);
   const waits = !isInstead && own?.alive === true && policy?.waits === "yes";
   const answer = own?.alive === true && !waits ? buildStorefrontResults(comparison, own) : undefined;
   return {
@@ -56,7 +58,7 @@ export function deriveCustomerState(
     isInstead,
     waits,
     answer,
-    behind: comparison.answers.find(({ replicaId }) => replicaId === server)?.behind,
+    behind: local?.behind,
     better: answer?.isWrong === false ? undefined : findCorrectReplica(comparison, server, facts.replicas),
   };
 }

@@ -129,7 +129,7 @@ export default function CustomerWindow() {
   useRootAttribute("customer", watched === undefined ? undefined : watching?.answer?.isWrong === true ? "wrong" : "");
   if (watched === undefined) return null;
   const name = `${capitalize(formatClientName(watched.shop))}’s customer`;
-  const title = `${name} ${watched.server === undefined ? "sees" : "would see"}`;
+  const title = watched.server === undefined ? `${name} sees` : `Results on ${shownName(watched.server)}`;
   return (
     <CustomerFrame
       className={`customer relative ${isClusterLarge ? "customer-short" : ""}`}

@@ -103,7 +103,7 @@ export function buildMachineMenu(
         name: "Process",
         choices: [
           ...(isUp ? [pausing] : []),
-          { id: "slow", name: "Slow down", choices: slowEntries(id) },
+          { id: "slow", name: "Speed", choices: slowEntries(id) },
           ...(isUp ? [giving("power", "Power off", "crash")] : []),
         ],
       },

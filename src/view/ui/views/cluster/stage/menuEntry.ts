@@ -23,7 +23,7 @@ export interface MenuEntry {
 export type MenuGroup = readonly MenuEntry[];
 
 /** Returns an action that sends the commands in sequence, stopping at the first rejection. */
-export function createCommandAction(commands: readonly Command[], options?: { readonly isRouted: boolean }) {
+export function createCommandAction(commands: readonly Command[], options?: Parameters<typeof dispatchCommand>[2]) {
   return async (services: AppServices) => {
     for (const command of commands) if (!(await dispatchCommand(services, command, options))) return;
   };

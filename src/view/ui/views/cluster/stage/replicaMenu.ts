@@ -4,9 +4,10 @@ import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
 import { createKillCommand } from "../../../../../model/protocol/commands.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { chooseSlowFactor } from "../../../../../model/protocol/slowdown.ts";
 import { buildReplicaMembershipItems } from "../../../../controllers/membershipMenu.ts";
 import { replayWithLeader } from "../../../../controllers/runLifecycle.ts";
-import { canShowStorefront, openSearch, openStorefrontForReplica } from "../../../../controllers/storefront.ts";
+import { searchOnReplica } from "../../../../controllers/storefront.ts";
 import { type ClusterKindText, selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membershipView.ts";
@@ -15,6 +16,7 @@ import { distanceMenuEntries } from "./distanceControls.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";
 import {
   commandMenuEntry,
+  createCommandAction,
   healMenuEntries,
   linkEntry,
   type MenuEntry,
@@ -41,12 +43,7 @@ export function buildReplicaMenu(
   const looking: MenuEntry = {
     id: "search",
     name: "Search here",
-    perform: async (services) => {
-      const { store } = services;
-      if (canShowStorefront(store.getState())) openStorefrontForReplica(services, replicaId);
-      else store.getState().select({ kind: "replica", replicaId });
-      await openSearch(services);
-    },
+    perform: (services) => searchOnReplica(services, replicaId),
   };
   const writing: MenuEntry = {
     id: "write",
@@ -60,7 +57,12 @@ export function buildReplicaMenu(
     perform: ({ store }) => store.getState().openDialog({ kind: "machine", replicaId }),
   };
   return [
-    [killOrRestartEntry(replicaId, replica), ...isolating, ...healMenuEntries(state).flat()],
+    [
+      killOrRestartEntry(replicaId, replica),
+      ...isolating,
+      ...slowDownEntries(replica, state),
+      ...healMenuEntries(state).flat(),
+    ],
     [
       ...submenuEntries("network", "Network", [...links, ...distanceMenuEntries(replicaId, state, frame)]),
       ...submenuEntries("process", "Process", processEntries(replica, selectClusterKindText(state))),
@@ -79,6 +81,21 @@ function killOrRestartEntry(replicaId: ReplicaId, replica: ReplicaSummary): Menu
   return replica.role === "leader" ? { ...killing, key: "K" } : killing;
 }
 
+/** Slows a replica enough to show at this run's rates, or restores its speed. */
+function slowDownEntries(
+  { replicaId, alive, role, conditions }: ReplicaSummary,
+  { config, sharded }: ViewState,
+): MenuGroup {
+  if (conditions.slowFactor > 1)
+    return [commandMenuEntry("restoreSpeed", "Restore normal speed", { kind: "slow", replicaId, factor: 1 })];
+  // With shards, the whole machine would be overloaded, including the leaders of other shards.
+  if (!alive || config === undefined || sharded !== undefined) return [];
+  const factor = chooseSlowFactor(config, role === "leader");
+  // A backlog takes seconds to build, which is minutes in slow motion.
+  const perform = createCommandAction([{ kind: "slow", replicaId, factor }], { isReal: true });
+  return [{ id: "slowDown", name: "Slow down", perform }];
+}
+
 /** Entries that cause or end faults of a replica's process. */
 function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusing }: ClusterKindText): MenuGroup {
   const pausing = conditions.paused
@@ -86,7 +103,7 @@ function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refu
     : { id: "pause", name: "Pause", choices: pauseEntries(replicaId) };
   return [
     ...(alive ? [pausing] : []),
-    { id: "slow", name: "Slow down", choices: slowEntries(replicaId) },
+    { id: "slow", name: "Speed", choices: slowEntries(replicaId) },
     ...(alive ? [commandMenuEntry("power", "Power off", { kind: "crash", replicaId })] : []),
     conditions.refusesWrites
       ? commandMenuEntry("acceptWrites", "Accept writes", { kind: "acceptWrites", replicaId })

@@ -26,7 +26,7 @@ describe("a replica's menu", () => {
     [["Isolate"], { kind: "isolate", replicaId: r2 }],
     [["Process", "Pause", "Until resumed"], { kind: "pause", replicaId: r2 }],
     [["Process", "Pause", "For 1 s"], { kind: "pause", replicaId: r2, lasts: seconds(1) }],
-    [["Process", "Slow down", "20× slower"], { kind: "slow", replicaId: r2, factor: 20 }],
+    [["Process", "Speed", "20× slower"], { kind: "slow", replicaId: r2, factor: 20 }],
     [["Process", "Reject writes"], { kind: "refuseWrites", replicaId: r2 }],
     [["Disk", "Slow sync"], { kind: "disk", replicaId: r2, syncTime: millis(20), lies: false }],
     [["Disk", "Unsafe sync"], { kind: "disk", replicaId: r2, syncTime: seconds(1), lies: true }],
@@ -50,7 +50,7 @@ describe("a replica's menu", () => {
     const app = await renderStage({ frame });
     await choose(app, /^replica r2/, "Process", "Resume");
     await choose(app, /^replica r2/, "Process", "Accept writes");
-    await choose(app, /^replica r2/, "Process", "Slow down", "Full speed");
+    await choose(app, /^replica r2/, "Process", "Speed", "Full speed");
     expect(app.session.commands).toEqual([
       { kind: "resume", replicaId: r2 },
       { kind: "acceptWrites", replicaId: r2 },

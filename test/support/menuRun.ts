@@ -1,0 +1,81 @@
+/** A narrated run that takes its commands from the stage's real menus. */
+import { present } from "../../src/base/assert.ts";
+import { majorityOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
+import { seconds, ZERO } from "../../src/base/units.ts";
+import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
+import { hasLeader } from "../../src/model/protocol/clusterTraits.ts";
+import {
+  type ClusterConfig,
+  defaultRun,
+  type RunConfig,
+  type WorkloadConfig,
+} from "../../src/model/protocol/config.ts";
+import type { ShardsConfig } from "../../src/model/protocol/shards.ts";
+import type { AppServices } from "../../src/view/controllers/services.ts";
+import { FrameSource } from "../../src/view/store/frameSource.ts";
+import type { ReplicaSummary } from "../../src/view/store/runState.ts";
+import type { MenuEntry } from "../../src/view/ui/views/cluster/stage/menuEntry.ts";
+import { buildReplicaMenu } from "../../src/view/ui/views/cluster/stage/replicaMenu.ts";
+import { FakeSession } from "./fakeSession.ts";
+import { inlineServices } from "./inlineServices.ts";
+import { NarratedRun } from "./narratedRun.ts";
+import { captureRunFrame } from "./narrationChecker.ts";
+
+/** Five replicas with majority quorums by default. If there is a leader, it is r1. */
+export function buildMenuConfig(
+  cluster: Partial<ClusterConfig>,
+  workload: Partial<WorkloadConfig> = {},
+  seed = 1,
+): RunConfig {
+  const run = defaultRun(seed);
+  const merged = { ...run.cluster, replicaCount: 5, ...cluster };
+  const quorum = majorityOf(merged.replicaCount);
+  const initialLeader = hasLeader(merged) ? replicaId(1) : undefined;
+  return {
+    ...run,
+    cluster: { ...merged, writeQuorum: quorum, readQuorum: quorum, initialLeader },
+    workload: { ...run.workload, dataset: "colours", ...workload },
+  };
+}
+
+export class MenuRun extends NarratedRun {
+  readonly session = new FakeSession({
+    answer: (command) => {
+      if (command.kind !== "aimed") this.give(command);
+      return { taken: true, at: this.run.at };
+    },
+  });
+  readonly services: AppServices = {
+    ...inlineServices,
+    session: this.session,
+    store: this.store,
+    frames: new FrameSource(),
+    openComparison: () => {
+      throw new Error("Nothing is compared here.");
+    },
+  };
+
+  constructor(config: RunConfig, shards?: ShardsConfig) {
+    super(config, shards);
+    this.storyAfter(seconds(1));
+  }
+
+  replica(id: ReplicaId): ReplicaSummary {
+    return present(
+      this.store.getState().replicas.find((one) => one.replicaId === id),
+      "the replica",
+    );
+  }
+
+  menuOf(id: ReplicaId): readonly MenuEntry[] {
+    // A frame takes the run's new events, so the store has to get them first.
+    this.storyAfter(ZERO);
+    const frame = this.run instanceof InlineRun ? captureRunFrame(this.run) : undefined;
+    return buildReplicaMenu(id, this.store.getState(), frame).flat();
+  }
+
+  /** Chooses a top-level entry of a replica's menu. */
+  async choose(id: ReplicaId, name: string): Promise<void> {
+    await present(this.menuOf(id).find((entry) => entry.name === name)?.perform, name)(this.services);
+  }
+}
