@@ -6,6 +6,7 @@ import { computeLosses } from "../../src/model/observers/lostWrites.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseReplicaIds } from "./clusterOracle.ts";
 import { FAILING_CLIENT_CLAIMS } from "./failingClientClaims.ts";
+import { FAULT_CLAIMS } from "./faultClaims.ts";
 import { MEMBERSHIP_CLAIMS } from "./membershipClaims.ts";
 import { matchesNumberWord, type NarrationClaim } from "./narrationChecker.ts";
 import { OUTCOME_CLAIMS } from "./outcomeClaims.ts";
@@ -68,6 +69,7 @@ const regionOf = (t: ClusterOracle, id: number | undefined) =>
 /** Claims shared by leader-based and leaderless clusters. */
 export const COMMON_CLAIMS: readonly NarrationClaim[] = [
   ...FAILING_CLIENT_CLAIMS,
+  ...FAULT_CLAIMS,
   [
     /^Writes have stopped: all (\w+) replicas are down$/,
     (t, [, all]) => t.dead === t.total && matchesNumberWord(all, t.total),

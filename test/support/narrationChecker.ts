@@ -174,6 +174,7 @@ const EXPECTED_COMMANDS: readonly (readonly [
       command.extra === 0 &&
       (who === "them" || command.replicaId === parseFirstReplicaId(who)),
   ],
+  [/^Repair the link$/, (command) => command.kind === "setLink" && (command.quality?.loss ?? 0) === 0],
   [/^Restore disk speed$/, (command) => command.kind === "disk" && command.syncTime === 0],
   [/^Switch to synchronous$/, (command) => command.kind === "setMode" && command.mode === "synchronous"],
   [/^Turn on anti-entropy$/, (command) => command.kind === "setLeaderless" && command.settings.antiEntropy],

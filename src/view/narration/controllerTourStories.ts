@@ -19,6 +19,7 @@ import {
   narrateMixedEmbeddings,
   suggestIsolatingLeader,
 } from "./healthyClusterStories.ts";
+import { narrateLastFault } from "./lastFaultStory.ts";
 import { compareModesAfterRepair } from "./modeResultText.ts";
 import { createCommandButton, createKillButton, createLessonsButton } from "./storyButtons.ts";
 import { hasExecuted, isPartitionCommand } from "./storyHistory.ts";
@@ -87,7 +88,8 @@ export function narrateControllerTour(context: ControllerContext, leader: Replic
   const sentence = news ?? rule;
   return (
     narrateAutomaticFaults(context, sentence) ??
-    narrateMixedEmbeddings(context) ?? {
+    narrateMixedEmbeddings(context) ??
+    narrateLastFault(context, leader) ?? {
       sentence,
       reason: news === undefined ? detail : describeInSyncSet(context),
       ...compareModesAfterRepair(context),

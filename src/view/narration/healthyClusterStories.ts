@@ -7,6 +7,7 @@ import { roundTrip, votersByDistance } from "../../model/protocol/roundTrips.ts"
 import { formatLatency } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { describeLaggingFollowers, describeRestartedFollower } from "./catchUpText.ts";
+import { narrateLastFault } from "./lastFaultStory.ts";
 import { attributeLosses, compareModes, compareModesAfterRepair } from "./modeResultText.ts";
 import {
   createCommandButton,
@@ -251,6 +252,7 @@ export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSumm
   const special =
     narrateAutomaticFaults(context, sentence) ??
     narrateMixedEmbeddings(context) ??
+    narrateLastFault(context, leader) ??
     narrateOutcome(context, leader, sentence) ??
     (losses.total === 0 ? narrateRegions(context, leader) : undefined);
   if (special !== undefined) return special;

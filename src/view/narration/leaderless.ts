@@ -22,6 +22,7 @@ import { explainConflict, findRecentConflict, formatConflictHeadline, isConflict
 import { narrateDistantReplicas, wasReplicaJustMoved } from "./distantReplicaStories.ts";
 import { narrateAutomaticFaults, narrateMixedEmbeddings } from "./healthyClusterStories.ts";
 import { narrateIndexRebuild } from "./indexRebuildStory.ts";
+import { narrateLastFault } from "./lastFaultStory.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { assessClientAvailability, type ClientAvailability } from "./leaderlessAvailability.ts";
 import { offerShowLoss } from "./lostWriteStories.ts";
@@ -315,6 +316,7 @@ function narrateHealthy(context: StoryContext): Story {
   const told =
     narrateAutomaticFaults(context, "There is no leader. Any replica accepts writes.") ??
     narrateClockSkew(context) ??
+    narrateLastFault(context) ??
     narrateDisjointQuorums(context);
   if (told !== undefined) return told;
   const isOne = replicaCount === 1;
