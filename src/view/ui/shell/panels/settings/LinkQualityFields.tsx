@@ -1,13 +1,15 @@
 /** Fields for the latency distribution, loss and bandwidth of one link or the whole network. */
+
 import { useEffect, useState } from "react";
 import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config.ts";
 import type { LatencyModel } from "../../../../../model/protocol/latency.ts";
 import { queueConfigChange } from "../../../../controllers/configQueue.ts";
+import { distanceBetween } from "../../../../store/linkDistance.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
-import { useServices } from "../../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import {
   convertLatencyModel,
   formatSamples,
@@ -51,6 +53,7 @@ function useChangeQuality(scope: QualityScope) {
 function LatencyFields({ scope, config, lens, isPart = false }: LatencyProps) {
   const change = useChangeQuality(scope);
   const model = lens.get(scope.read(config));
+  const extra = useView((state) => scope.ends && distanceBetween(state, ...scope.ends));
   const kinds = isPart ? LATENCY_KINDS.filter(({ value }) => value !== "mixture") : LATENCY_KINDS;
   return (
     <>
@@ -68,7 +71,7 @@ function LatencyFields({ scope, config, lens, isPart = false }: LatencyProps) {
         <SamplesField model={model} onValues={(latency) => change((quality) => lens.put(quality, latency))} />
       ) : null}
       {model.kind === "mixture" ? <MixtureFields scope={scope} config={config} lens={lens} model={model} /> : null}
-      {isPart ? null : <p className="note">{summarizeLatencyModel(model, config.network.minimumLatency)}</p>}
+      {isPart ? null : <p className="note">{summarizeLatencyModel(model, config.network.minimumLatency, extra)}</p>}
     </>
   );
 }

@@ -1,5 +1,5 @@
 /** Labels, converts, summarises and parses latency distributions for the settings form. */
-import { type Micros, micros, millis, toMillis } from "../../../../../base/units.ts";
+import { type Micros, micros, millis, toMillis, ZERO } from "../../../../../base/units.ts";
 import {
   type LatencyModel,
   longestLatency,
@@ -59,13 +59,15 @@ export function convertLatencyModel(model: LatencyModel, kind: LatencyKind): Lat
 }
 
 /** A text such as "Mean 12.5 ms, 999 of 1,000 within 15 ms. Never below 10 ms, so the cut at 1 ms changes nothing." */
-export function summarizeLatencyModel(model: LatencyModel, minimum: Micros): string {
-  const mean = meanLatency(model);
-  const tail = describeDuration(longestLatency(model));
+export function summarizeLatencyModel(model: LatencyModel, minimum: Micros, extra: Micros = ZERO): string {
+  const mean = meanLatency(model) + extra;
+  const tail = describeDuration(micros(longestLatency(model) + extra));
   const middle = Number.isFinite(mean)
     ? `Mean ${describeDuration(micros(mean))}`
     : "No finite mean (the tail is too heavy)";
   const share = model.kind === "mixture" ? `; ${formatMixture(model.parts)}` : "";
+  if (extra > 0)
+    return `${middle}, 99.9% within ${tail}${share}. This includes ${describeDuration(extra)} for the distance between the two ends, on top of the values above.`;
   const cut =
     shortestLatency(model) < minimum
       ? ` Shorter delays are rounded up to ${describeDuration(minimum)}.`

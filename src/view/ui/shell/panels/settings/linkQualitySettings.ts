@@ -15,6 +15,8 @@ import type { NumberSetting } from "./numberSettings.ts";
 
 /** Which links an edit applies to: the whole network, or one direction of one link. */
 export interface QualityScope {
+  /** The sender and the receiver. Undefined for the whole network. */
+  readonly ends?: readonly [Address, Address];
   readonly read: (config: RunConfig) => LinkQuality;
   readonly command: (quality: LinkQuality) => Command;
 }
@@ -27,6 +29,7 @@ export const NETWORK_SCOPE: QualityScope = {
 /** The scope for settings of one direction of a single link. */
 export function linkScope(from: Address, to: Address): QualityScope {
   return {
+    ends: [from, to],
     read: ({ network }) => qualityBetween(network, from, to),
     command: (quality) => ({ kind: "setLink", from, to, quality }),
   };

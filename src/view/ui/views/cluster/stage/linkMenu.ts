@@ -79,7 +79,6 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
         ([a, b]) => ({ kind: "setLink", from: a, to: b, quality: change(qualityBetween(network, a, b)) }) as const,
       ),
     );
-  const { latency } = withScaledLatency(network.quality, SLOW_FACTOR);
   const tuning: MenuEntry = {
     id: "tune",
     name: "Link settings",
@@ -91,7 +90,7 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
   };
   const isOwn = ends.some(([a, b]) => linkQualityOverride(network, a, b) !== undefined);
   return [
-    changing("slow", `Increase latency ${SLOW_FACTOR}×`, (now) => ({ ...now, latency })),
+    changing("slow", `Increase latency ${SLOW_FACTOR}×`, (now) => withScaledLatency(now, SLOW_FACTOR)),
     changing("lossy", `Drop ${LOSSY_SHARE * 100}% of packets`, (now) => ({ ...now, loss: LOSSY_SHARE })),
     tuning,
     ...(isOwn ? [changing("asNetwork", "Reset to network defaults", () => undefined)] : []),

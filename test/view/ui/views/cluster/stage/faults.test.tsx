@@ -176,6 +176,29 @@ describe("a link's latency", () => {
     ]);
   });
 
+  it("includes the distance of a replica that was moved away", async () => {
+    const replicas = healthyTrio.replicas.map((one) =>
+      one.replicaId === r3
+        ? { ...one, status: { ...one.status, conditions: { ...HEALTHY, distance: millis(20) } } }
+        : one,
+    );
+    const app = await renderApp({ frame: { ...healthyTrio, replicas } });
+    await choose(app, /^link r1 to r3/, "Link settings", "r1 → r3");
+    const section = within(await screen.findByRole("region", { name: "Link settings" }));
+    expect(section.getByText(/^Mean 33 ms, 99.9% within 35 ms. This includes 20 ms/)).toBeVisible();
+    await app.user.selectOptions(section.getByRole("combobox", { name: "To" }), "r2");
+    expect(section.getByText(/^Mean 13 ms/)).toBeVisible();
+  });
+
+  it("is multiplied from the link's own latency, not from the network's", async () => {
+    const { config } = healthyTrio;
+    const quality = { ...config.network.quality, latency: { kind: "constant", value: millis(100) } } as const;
+    const network = { ...config.network, overrides: [{ from: r1, to: r3, quality }] };
+    const app = await renderStage({ frame: { ...healthyTrio, config: { ...config, network } } });
+    await choose(app, /^link r1 to r3/, "Increase latency 5×");
+    expect(app.session.commands[0]).toMatchObject({ quality: { latency: { value: millis(500) } } });
+  });
+
   it("can differ for requests and replies, shows its minimum, and can be copied to the reverse direction", async () => {
     const app = await renderApp({ frame: healthyTrio });
     await app.user.click(screen.getByRole("tab", { name: "Settings" }));
