@@ -1,25 +1,33 @@
 /** A narrated run that takes its commands from the stage's real menus. */
+
 import { present } from "../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
-import { seconds, ZERO } from "../../src/base/units.ts";
+import { millis, seconds, ZERO } from "../../src/base/units.ts";
+import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
+import type { Problem } from "../../src/model/cluster/valueChecks.ts";
 import { hasLeader } from "../../src/model/protocol/clusterTraits.ts";
+import type { UserCommand } from "../../src/model/protocol/commands.ts";
 import {
   type ClusterConfig,
   defaultRun,
   type RunConfig,
   type WorkloadConfig,
 } from "../../src/model/protocol/config.ts";
+import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
+import type { CommandOutcome } from "../../src/model/protocol/session.ts";
 import type { ShardsConfig } from "../../src/model/protocol/shards.ts";
 import type { AppServices } from "../../src/view/controllers/services.ts";
+import type { Story } from "../../src/view/narration/storyTypes.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
 import type { ReplicaSummary } from "../../src/view/store/runState.ts";
 import type { MenuEntry } from "../../src/view/ui/views/cluster/stage/menuEntry.ts";
 import { buildReplicaMenu } from "../../src/view/ui/views/cluster/stage/replicaMenu.ts";
+import { ClusterOracle, DiskHistory, QuorumHistory } from "./clusterOracle.ts";
 import { FakeSession } from "./fakeSession.ts";
 import { inlineServices } from "./inlineServices.ts";
 import { NarratedRun } from "./narratedRun.ts";
-import { captureRunFrame } from "./narrationChecker.ts";
+import { captureRunFrame, findFalseSentences, type NarrationClaim } from "./narrationChecker.ts";
 
 /** Five replicas with majority quorums by default. If there is a leader, it is r1. */
 export function buildMenuConfig(
@@ -38,13 +46,12 @@ export function buildMenuConfig(
   };
 }
 
+/** Like a playing page, a command for the next message waits for one. */
+const MESSAGE_WAIT = seconds(2);
+
 export class MenuRun extends NarratedRun {
-  readonly session = new FakeSession({
-    answer: (command) => {
-      if (command.kind !== "aimed") this.give(command);
-      return { taken: true, at: this.run.at };
-    },
-  });
+  readonly rejections: NonNullable<Problem>[] = [];
+  readonly session = new FakeSession({ answer: (command) => this.#send(command) });
   readonly services: AppServices = {
     ...inlineServices,
     session: this.session,
@@ -55,9 +62,38 @@ export class MenuRun extends NarratedRun {
     },
   };
 
-  constructor(config: RunConfig, shards?: ShardsConfig) {
-    super(config, shards);
+  constructor(config: RunConfig, shards?: ShardsConfig, dataset?: DatasetContent) {
+    super(config, shards, dataset);
     this.storyAfter(seconds(1));
+  }
+
+  get #unsharded(): InlineRun {
+    return present(this.run instanceof InlineRun ? this.run : undefined, "a run without shards");
+  }
+
+  #send(command: UserCommand): CommandOutcome {
+    const run = this.#unsharded;
+    const deadline = run.at + MESSAGE_WAIT;
+    while (validateUserCommand(run.state, command)?.field === "flight" && run.at < deadline) run.runFor(millis(5));
+    const problem = validateUserCommand(run.state, command);
+    if (problem !== undefined) {
+      this.rejections.push(problem);
+      return { taken: false, problem };
+    }
+    run.command(command);
+    return { taken: true, at: run.at };
+  }
+
+  /** Ignores the sentences that none of `claims` covers. */
+  findFalseClaims(claims: readonly NarrationClaim[], story: Story): readonly string[] {
+    const past = {
+      holders: new DiskHistory(),
+      needs: new QuorumHistory(),
+      told: [],
+      saved: [],
+      events: this.eventsSince(0),
+    };
+    return findFalseSentences([...claims, [/^/, () => true]], new ClusterOracle(this.#unsharded, past), story);
   }
 
   replica(id: ReplicaId): ReplicaSummary {

@@ -23,11 +23,11 @@ export class NarratedRun {
   readonly #apply = createFrameApplier(this.store);
   readonly #traces: readonly (readonly ClusterEvent[])[];
 
-  constructor(config: RunConfig, shards?: ShardsConfig) {
+  constructor(config: RunConfig, shards?: ShardsConfig, dataset = tinyDataset) {
     this.run =
       shards === undefined
-        ? withMonitor(new InlineRun(config, tinyDataset))
-        : createMonitoredShardedRun({ ...config, shards }, tinyDataset);
+        ? withMonitor(new InlineRun(config, dataset))
+        : createMonitoredShardedRun({ ...config, shards }, dataset);
     this.#traces = (this.run instanceof InlineRun ? [this.run] : this.run.shards).map(recordClusterEvents);
   }
 

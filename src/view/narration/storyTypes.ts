@@ -77,6 +77,8 @@ export interface Story {
     | "someFailures" // A fault blocks some of the clients.
     | "writeOutage"
     | "allFailures";
+  /** The part of the headline that names replicas with a backlog. It stays there while only some requests fail. */
+  readonly backlog?: string;
   /** A second button, which shows something that explains the reason. */
   readonly more?: StoryButton;
   readonly question?: string;
@@ -125,4 +127,4 @@ export type StoryState = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "sharded" | "group" | "controller">>;
+  Partial<Pick<ViewState, "sharded" | "group" | "controller" | "modes" | "keptModes">>;

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { type ReplicaId, replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
+import { datasetByName } from "../../../src/data/dataset.ts";
 import { queryReplica } from "../../../src/host/replicaRunner.ts";
 import { compareSearch, type SearchableRun } from "../../../src/host/searchComparison.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
@@ -63,7 +64,9 @@ describe.each(["asynchronous", "quorum", "leaderless"] as const)("in %s mode", (
   it.each(CASES)(
     "one of $replicaCount replicas falls behind at $writesPerSecond writes a second, and recovers (seed $seed)",
     async ({ replicaCount, writesPerSecond, talk, round, seed }) => {
-      const page = new MenuRun(buildMenuConfig({ mode, replicaCount }, { writesPerSecond }, seed));
+      // A leaderless queue counts items, so it needs more of them than the tiny data set has.
+      const config = buildMenuConfig({ mode, replicaCount }, { writesPerSecond }, seed);
+      const page = new MenuRun(config, undefined, datasetByName("colours"));
       const id = replicaId(round === 2 ? 2 : replicaCount);
       await page.choose(id, "Slow down");
       expect(page.storyAfter(seconds(5)).sentence).toContain(`r${id} is falling behind.`);
