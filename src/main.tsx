@@ -8,7 +8,7 @@ import { ZERO } from "./base/units.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "./host/firstRun.ts";
 import { openSession, type PageSession } from "./host/openSession.ts";
 import { isRpcTimeout } from "./host/rpcConnection.ts";
-import { startSpareWorker } from "./host/workerLauncher.ts";
+import { allowWorkerPreloading, startSpareWorker } from "./host/workerLauncher.ts";
 import { notifyOnError } from "./view/controllers/notifyOnError.ts";
 import { SLOW_RATE } from "./view/layout/playbackSpeeds.ts";
 import { importLecturerTokenFromUrl } from "./view/storage/lecturerToken.ts";
@@ -108,6 +108,7 @@ function waitForIdle(): Promise<void> {
 /** Preloads lazy scripts, in case the network fails or a new version replaces them before they are needed. */
 async function preloadScripts(): Promise<void> {
   await sleep(BACKGROUND_WORK_DELAY_MS);
+  allowWorkerPreloading();
   await retryWithBackoff(async () => {
     await waitForIdle();
     const loaded = [await preloadLazyModules(), await startSpareWorker()];

@@ -9,6 +9,16 @@ export interface WorkerHandle {
   terminate(): void;
 }
 
+let resolvePreloading: (() => void) | undefined;
+const preloadingAllowed = new Promise<void>((resolve) => {
+  resolvePreloading = resolve;
+});
+
+/** Lets simulation workers preload their lazy modules. Until then, the download would compete with the controls. */
+export function allowWorkerPreloading(): void {
+  resolvePreloading?.();
+}
+
 /** Runs several tasks in one thread. */
 class MultiTaskWorker {
   readonly worker: WatchedWorker;
@@ -29,6 +39,7 @@ class MultiTaskWorker {
     const number = this.#made;
     this.#served.set(number, onBroken);
     this.worker.tell({ kind: "serve", number, order }, transferables);
+    if (order.part === "loop") void preloadingAllowed.then(() => this.worker.tell({ kind: "preload" }));
     return {
       terminate: () => {
         this.#served.delete(number);

@@ -17,6 +17,8 @@ export type WorkerMessage =
   | { readonly kind: "live"; readonly lock: string }
   /** Asks the worker to load the scripts for one kind of task, or for all, and to confirm. */
   | { readonly kind: "load"; readonly part: WorkerTask["part"] | "all" }
+  /** Asks a simulation worker to load its lazy modules, in case the network fails later. */
+  | { readonly kind: "preload" }
   | { readonly kind: "serve"; readonly number: number; readonly order: WorkerTask }
   | { readonly kind: "end"; readonly number: number };
 

@@ -4,6 +4,7 @@ import { type BenchmarkResult, calibrate } from "./measure.ts";
 
 const DOWNLOADS = [
   ["firstDownload", "first download, gzip, without fonts"],
+  ["controls", "download before the controls respond, gzip, without fonts"],
   ["fonts", "fonts"],
   ["phonePage", "the phones' page, gzip"],
   ["phoneWorker", "the phones' worker, gzip"],

@@ -1,11 +1,11 @@
 // The built files stay within their download budgets. Sizes are read from disk, so timing cannot change them.
 import { expect, test } from "@playwright/test";
 import { DOWNLOAD_BUDGETS_KB, listDownloadFiles, measureDownloadKb } from "../support/downloadSizes.ts";
-import { leader } from "./appDriver.ts";
+import { leader, pause, replica } from "./appDriver.ts";
 
 const dist = process.env.REPLICASCOPE_DIST ?? "dist";
 
-for (const download of ["firstDownload", "fonts", "phonePage", "phoneWorker"] as const) {
+for (const download of ["firstDownload", "controls", "fonts", "phonePage", "phoneWorker"] as const) {
   test(`${download} is within its budget of ${DOWNLOAD_BUDGETS_KB[download]} kB`, () => {
     expect(measureDownloadKb(dist, download)).toBeLessThanOrEqual(DOWNLOAD_BUDGETS_KB[download]);
   });
@@ -28,4 +28,33 @@ test("the first picture needs exactly the files that count as the first download
   await page.goto("./", { waitUntil: "commit" });
   await expect(leader(page), "the leader is drawn without any further file").toBeVisible();
   expect(served).toEqual(counted);
+});
+
+test("the controls need exactly the files in their budget, and no other script competes with them", async ({
+  page,
+}) => {
+  const counted = new Set(listDownloadFiles(dist, "controls"));
+  const requested = new Set<string>();
+  // Timers in workers fire at once, as if the controls took longer to arrive than any delay.
+  const withoutDelays = "{const wait=setTimeout;self.setTimeout=(run,ms)=>wait(run,ms<=5000?0:ms)}";
+  let requestedBeforeControls: ReadonlySet<string> | undefined;
+  await page.route("**/*", async (route) => {
+    const file = new URL(route.request().url()).pathname.slice(1) || "index.html";
+    if (/\.(html|js|css)$/.test(file)) requested.add(file);
+    if (!counted.has(file)) return;
+    if (/runWorker-/.test(file)) {
+      const response = await route.fetch();
+      return await route.fulfill({ response, body: withoutDelays + (await response.text()) });
+    }
+    if (/page-.*\.js$/.test(file)) {
+      await expect.poll(() => [...counted].filter((one) => !requested.has(one))).toEqual([]);
+      requestedBeforeControls ??= new Set(requested);
+    }
+    await route.continue();
+  });
+  await page.goto("./", { waitUntil: "commit" });
+  await pause(page);
+  await page.keyboard.press("k");
+  await expect(replica(page, "r1", "down")).toBeVisible();
+  expect(requestedBeforeControls).toEqual(counted);
 });

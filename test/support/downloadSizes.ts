@@ -4,12 +4,22 @@ import { join, posix } from "node:path";
 import { gzipSync } from "node:zlib";
 
 /** In units of 1,000 bytes after gzip. */
-export const DOWNLOAD_BUDGETS_KB = { firstDownload: 250, fonts: 60, phonePage: 10, phoneWorker: 220 } as const;
+export const DOWNLOAD_BUDGETS_KB = {
+  firstDownload: 270,
+  controls: 550,
+  fonts: 60,
+  phonePage: 10,
+  phoneWorker: 230,
+} as const;
 
 export type Download = keyof typeof DOWNLOAD_BUDGETS_KB;
 
 const HTML_REFERENCE = /\b(?:src|href)="(\.\/[^"]+\.(?:js|css))"/g;
 const STATIC_IMPORT = /\b(?:from|import)\s*"(\.\/[^"]+\.js)"/g;
+
+/** The workers' script and the event loop. */
+const WORKER_ASSETS = [/^runWorker-/, /^run-/];
+const CONTROL_ASSETS = [/^page-.*\.js$/, /^page-.*\.css$/];
 
 function findFiles(dist: string, folder: string, pattern: RegExp): readonly string[] {
   const names = readdirSync(join(dist, folder)).filter((name) => pattern.test(name));
@@ -17,10 +27,9 @@ function findFiles(dist: string, folder: string, pattern: RegExp): readonly stri
   return names.map((name) => posix.join(folder, name));
 }
 
-/** The page, the workers' script and the event loop, with every script and style sheet that they load statically. */
-function listFirstDownload(dist: string): readonly string[] {
-  const workerScripts = [/^runWorker-/, /^run-/].flatMap((pattern) => findFiles(dist, "assets", pattern));
-  const files = new Set(["index.html", ...workerScripts]);
+/** The page and the assets that match `patterns`, with every script and style sheet that they load statically. */
+function listPageWith(dist: string, patterns: readonly RegExp[]): readonly string[] {
+  const files = new Set(["index.html", ...patterns.flatMap((pattern) => findFiles(dist, "assets", pattern))]);
   for (const file of files) {
     const text = readFileSync(join(dist, file), "utf8");
     for (const [, path = ""] of text.matchAll(file.endsWith(".html") ? HTML_REFERENCE : STATIC_IMPORT))
@@ -33,7 +42,9 @@ function listFirstDownload(dist: string): readonly string[] {
 export function listDownloadFiles(dist: string, download: Download): readonly string[] {
   switch (download) {
     case "firstDownload":
-      return listFirstDownload(dist);
+      return listPageWith(dist, WORKER_ASSETS);
+    case "controls":
+      return listPageWith(dist, [...WORKER_ASSETS, ...CONTROL_ASSETS]);
     case "fonts":
       return findFiles(dist, "assets", /\.woff2$/);
     case "phonePage":

@@ -12,9 +12,6 @@ const comparison = () => import("../compareService.ts");
 const plan = () => import("../planService.ts");
 const reader = () => import("../fileReaderService.ts");
 
-/** Delays preloading so that it does not compete with the first frame. */
-const PRELOAD_DELAY_MS = 3_000;
-
 /** The stop function of each task, by task number. */
 const served = new Map<number, Promise<() => void>>();
 
@@ -22,12 +19,8 @@ async function serve(order: WorkerTask): Promise<() => void> {
   switch (order.part) {
     case "replica":
       return serveReplica(order.port);
-    case "loop": {
-      const end = (await loop()).serveSimulation(order.order);
-      // Preload the lazy modules in case the network fails later.
-      setTimeout(preloadLazyModules, PRELOAD_DELAY_MS);
-      return end;
-    }
+    case "loop":
+      return (await loop()).serveSimulation(order.order);
     case "comparison":
       return (await comparison()).serveComparison(order.start);
     case "plan":
@@ -65,6 +58,8 @@ addEventListener("message", ({ data }: MessageEvent<WorkerMessage>) => {
     holdLivenessLock(data.lock).catch(() => undefined);
   } else if (data.kind === "load") {
     load(data.part).catch(reportError);
+  } else if (data.kind === "preload") {
+    loop().then(preloadLazyModules, () => undefined);
   } else if (data.kind === "serve") {
     const end = serve(data.order);
     end.catch(reportError);
