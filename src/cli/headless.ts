@@ -2,13 +2,14 @@
 
 import { present } from "../base/assert.ts";
 import { nameOf } from "../base/ids.ts";
-import { after, type Micros, micros, toSeconds, ZERO } from "../base/units.ts";
+import { after, type Micros, micros, NEVER, toSeconds, ZERO } from "../base/units.ts";
 import { datasetByName } from "../data/dataset.ts";
 import type { ScenarioRun } from "../data/scenarios/scenario.ts";
 import { HostedRun } from "../host/hostedRun.ts";
 import { HostedShardedRun } from "../host/hostedShardedRun.ts";
 import { PortHost, serveReplica, type WorkerPort, type WorkerProvider } from "../host/portHost.ts";
-import type { Run, RunPosition } from "../model/cluster/run.ts";
+import type { Run } from "../model/cluster/run.ts";
+import { isAtMoment, isShortOfMoment, stepToMoment } from "../model/cluster/runMoment.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import { createRun, replay } from "../model/history/replay.ts";
 import { combineObservers, type Observer } from "../model/observers/combineObservers.ts";
@@ -16,6 +17,7 @@ import type { RunLatencies } from "../model/observers/latencies.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import { isForOneShard } from "../model/protocol/commands.ts";
 import { MODEL_VERSION } from "../model/protocol/config.ts";
+import type { RunMoment } from "../model/protocol/session.ts";
 import { shardName } from "../model/protocol/shards.ts";
 import { measureRun, REPORT_MONITORING } from "../model/report/measureRun.ts";
 import { ShardedRun } from "../model/shards/shardedRun.ts";
@@ -149,30 +151,18 @@ function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): 
   };
 }
 
-/** True if the run has not reached the given event count and another event is due by `until`. */
-function needsAnotherStep(
-  { totalEvents, dueAt }: Pick<Run, "totalEvents" | "dueAt">,
-  until: Micros,
-  events: number,
-): boolean {
-  return totalEvents < events && dueAt <= until;
-}
-
 /** Receives the current virtual time, up to about 1,000 times per run. */
 export type RunProgressListener = (now: Micros) => void;
 
-/** Returns a stop predicate that never stops the run but reports its progress. */
-function createProgressHook(
-  { until }: ScenarioRun,
-  run: Pick<RunPosition, "at">,
-  listener: RunProgressListener | undefined,
-): () => boolean {
+/** Returns a predicate that stops the run at `end`, and reports its progress on the way. */
+function createStopHook(run: Run, end: RunMoment, listener: RunProgressListener | undefined): () => boolean {
   let next = ZERO;
   return () => {
-    if (listener === undefined || run.at < next) return false;
-    next = after(run.at, micros(until / 1_000));
-    listener(run.at);
-    return false;
+    if (listener !== undefined && run.at >= next) {
+      next = after(run.at, micros(end.at / 1_000));
+      listener(run.at);
+    }
+    return end.hash !== undefined && isAtMoment(run, end);
   };
 }
 
@@ -182,16 +172,19 @@ export function runScenario(
   others: readonly Observer[] = [],
   listener?: RunProgressListener | undefined,
 ): HeadlessRunResult {
-  const { config, commands, until, events = 0 } = scenario;
+  const { config, commands, until, events, hash } = scenario;
+  const end: RunMoment = { at: until, events, hash };
   const run = createRun({ config }, datasetByName(config.workload.dataset), REPORT_MONITORING);
   const finish = measure(scenario, run, others);
-  const shouldStop = createProgressHook(scenario, run, listener);
+  const shouldStop = createStopHook(run, end, listener);
   for (const timed of commands) {
     run.runUntil(timed.at, shouldStop);
+    if (isAtMoment(run, end)) return finish();
     run.take(timed);
+    if (isAtMoment(run, end)) return finish();
   }
   run.runUntil(until, shouldStop);
-  while (needsAnotherStep(run, until, events)) run.step();
+  stepToMoment(run, end);
   return finish();
 }
 
@@ -201,7 +194,8 @@ export async function runScenarioOverChannels(
   others: readonly Observer[] = [],
   listener?: RunProgressListener | undefined,
 ): Promise<HeadlessRunResult> {
-  const { config, commands, until, events = 0 } = scenario;
+  const { config, commands, until, events, hash } = scenario;
+  const end: RunMoment = { at: until, events, hash };
   const inputs = { modelVersion: MODEL_VERSION, config, commands };
   const dataset = datasetByName(config.workload.dataset);
   const begun = replay(inputs, dataset, BEFORE_EVERYTHING, createRun(inputs, dataset, REPORT_MONITORING));
@@ -214,8 +208,10 @@ export async function runScenarioOverChannels(
         : new HostedRun(present(hosts[0], "a host"), scheduling, inputs, begun);
     const finish = measure(scenario, begun, others);
     await run.handOver();
-    await run.advance(until, createProgressHook(scenario, run, listener));
-    while (needsAnotherStep(run, until, events)) await run.step();
+    // The hosted run shares its state with `begun`.
+    const shouldStop = createStopHook(begun, end, listener);
+    if (!isAtMoment(begun, end)) await run.advance(until, shouldStop);
+    while (isShortOfMoment(begun, end)) await run.step(NEVER, shouldStop);
     return finish();
   } finally {
     for (const host of hosts) host.close();

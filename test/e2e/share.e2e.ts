@@ -50,6 +50,28 @@ async function share(page: Page): Promise<Shared> {
   return { address, hash, at };
 }
 
+test("a moment between two simultaneous actions keeps its hash in a link and in a file", async ({
+  still: page,
+  otherUserPage,
+}) => {
+  await page.keyboard.press("k");
+  await expect(replica(page, "r1", "down")).toBeVisible();
+  await chooseReplicaAction(page, replica(page, "r1"), /^Restart/);
+  await expect(replica(page, "r1", "down")).toHaveCount(0);
+  await page.keyboard.press("b");
+  await expect(clock(page)).not.toHaveText("5.000 s");
+  await page.keyboard.press("n");
+  await expect(replica(page, "r1", "down")).toBeVisible();
+  const { address, hash } = await share(page);
+  const downloading = page.waitForEvent("download");
+  await page.getByRole("button", { name: "File (JSON)" }).click();
+  const sim = ["--import", "tsx", "src/cli/sim.ts", await (await downloading).path()];
+  expect(execFileSync(process.execPath, sim, { cwd: root, encoding: "utf8" })).toContain(hash);
+  await otherUserPage.goto(address);
+  await expect(otherUserPage.getByText("It matches the original exactly.")).toBeVisible();
+  await expect(replica(otherUserPage, "r1", "down")).toBeVisible();
+});
+
 test("a link opens at the same time and with the same run hash in another browser", async ({
   still: page,
   otherUserPage,

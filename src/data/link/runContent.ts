@@ -1,21 +1,11 @@
 /** Types for everything that a share link or autosave restores: the run, its branches and the UI state. */
-import type { HashText } from "../../base/hash.ts";
 import type { Micros } from "../../base/units.ts";
 import type { RequiredDataset } from "../../model/protocol/dataset.ts";
 import type { Guess } from "../../model/protocol/lessonScenes.ts";
 import type { Puzzle } from "../../model/protocol/puzzle.ts";
-import type { RunInputs } from "../../model/protocol/session.ts";
+import type { RunInputs, RunMoment } from "../../model/protocol/session.ts";
 import type { LessonDefinition } from "../scenarios/lessonFile.ts";
 import type { SavedSelection } from "./savedSelection.ts";
-
-/** An exact position in a run: a time and the number of events processed by then. */
-export interface SavedRunPosition {
-  readonly at: Micros;
-  /** Number of events in all shards before this point; undefined for the point before all events at `at`. */
-  readonly events: number | undefined;
-  /** The run hash at this point, which is compared after the run was replayed. */
-  readonly hash: HashText | undefined;
-}
 
 /** A branch other than the open one. */
 export interface SavedBranch {
@@ -28,7 +18,7 @@ export interface SavedBranch {
 /** A whole run as a link, file or autosave holds it. */
 export interface RunContent {
   readonly inputs: RunInputs;
-  readonly place: SavedRunPosition;
+  readonly place: RunMoment;
   /** Autosaves only: the furthest time that the run had reached, if the user had rewound. */
   readonly reached?: Micros | undefined;
   /** Virtual seconds per real second. */

@@ -23,6 +23,7 @@ import {
   nonEmptyString,
   numberWithin,
   oneOf,
+  runHash,
   strictRecord,
 } from "../scenarios/validators.ts";
 
@@ -76,7 +77,7 @@ const document = strictRecord({
   run: scenarioFileSchema,
   events: z.optional(integerWithin(0, Number.MAX_SAFE_INTEGER)),
   reached: z.optional(durationCodec.check),
-  hash: z.optional(z.string().check(z.regex(/^[0-9a-f]{16}$/, "must be a run hash"))),
+  hash: z.optional(runHash),
   speed: numberWithin(0.001, 100),
   playing: z.optional(flag),
   lesson: z.optional(nonEmptyString),

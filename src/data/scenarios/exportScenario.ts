@@ -40,6 +40,7 @@ interface ExportMetadata {
   readonly at: Micros;
   /** Events processed so far. After single-stepping, more may be due at the same time. */
   readonly events?: number | undefined;
+  readonly hash?: HashText | undefined;
   readonly speed: number;
 }
 
@@ -134,7 +135,7 @@ export function encodeRunConfig(
  */
 export function runToScenario(
   { config, commands }: RunInputs,
-  { title, at, events, speed }: ExportMetadata,
+  { title, at, events, hash, speed }: ExportMetadata,
 ): ScenarioFile {
   const until = serializeDuration(at);
   return {
@@ -147,6 +148,7 @@ export function runToScenario(
     until,
     inclusive: true,
     ...(events === undefined ? {} : { events }),
+    ...(hash === undefined ? {} : { hash }),
   };
 }
 

@@ -2,6 +2,7 @@
  * Entry point: validates a scenario file and compiles it into the inputs of a run. Errors are returned, never thrown.
  */
 
+import type { HashText } from "../../base/hash.ts";
 import { type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
 import { withAdjustedScript } from "../../model/history/script.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
@@ -39,6 +40,8 @@ export interface ScenarioRun {
   readonly until: Micros;
   /** The exact event count at which to stop, if the run ends between two events at time `until`. */
   readonly events?: number | undefined;
+  /** The run hash at which to stop, if the run ends between two actions at time `until`. */
+  readonly hash?: HashText | undefined;
   /** The time at which the app opens the run, and the playback speed in simulated seconds per real second. */
   readonly view: { readonly at: Micros; readonly speed: number };
 }
@@ -137,8 +140,8 @@ export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides =
   if (pressed !== undefined) return failed(formatScenarioProblem(pressed));
   const { title = "", about = "", expect = [] } = file;
   const view = viewOf(file);
-  // The file counts the events up to its own end, so the number is wrong for any other end.
-  const events = choices.until === undefined ? file.events : undefined;
+  // The file describes its own end, so these are wrong for any other end.
+  const { events, hash }: Partial<ScenarioFile> = choices.until === undefined ? file : {};
   const commands = withAdjustedScript({ config, commands: made.commands });
   const scenes = (file.scenes ?? []).map(sceneCodec.read);
   const lesson = file.lesson && lessonForm.read(file.lesson);
@@ -150,6 +153,6 @@ export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides =
     );
   }
   const warnings = [...warnAboutPreset(file), ...scenarioWarnings(file, { config, commands, until, goesOn })];
-  const run = { title, about, config, commands, expect, require, until, events, view };
+  const run = { title, about, config, commands, expect, require, until, events, hash, view };
   return { ok: true, value: { ...run, lesson, scenes, puzzle, warnings } };
 }

@@ -115,3 +115,5 @@ export function listSchema<Item extends z.core.$ZodType>(item: Item, atLeast = 0
     z.minLength(atLeast, `must have at least ${atLeast} ${atLeast === 1 ? "entry" : "entries"}`),
   );
 }
+
+export const runHash = z.string("must be a run hash").check(z.regex(/^[0-9a-f]{16}$/, "must be a run hash"));

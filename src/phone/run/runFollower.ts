@@ -8,9 +8,10 @@ import type { CommitMark, FollowedRun } from "../../data/classroom/classMessages
 import { datasetByName } from "../../data/dataset.ts";
 import { readLink } from "../../data/link/link.ts";
 import type { Run } from "../../model/cluster/run.ts";
+import { stepToMoment } from "../../model/cluster/runMoment.ts";
 import { createRun, replay } from "../../model/history/replay.ts";
 import { type MonitorOptions, PAGE_MONITORING } from "../../model/observers/monitor.ts";
-import { type RunInputs, totalEvents } from "../../model/protocol/session.ts";
+import type { RunInputs, RunMoment } from "../../model/protocol/session.ts";
 
 /** A phone shows neither guarantees nor recall, so it saves the work of computing them. */
 const PHONE_MONITORING: MonitorOptions = { ...PAGE_MONITORING, verdicts: false, recall: false };
@@ -35,12 +36,10 @@ function canResume({ run, inputs: taken }: FollowResult, inputs: RunInputs, { at
 function replayToMark(inputs: RunInputs, { at, commands, stand }: CommitMark, from?: Run): FollowResult {
   const dataset = datasetByName(inputs.config.workload.dataset);
   const run = from ?? createRun(inputs, dataset, PHONE_MONITORING);
-  if (from === undefined || run.at < at || run.commands.length < commands) replay(inputs, dataset, micros(at), run);
+  const moment: RunMoment = { at: micros(at), events: stand?.events, hash: stand?.hash };
+  if (from === undefined || run.at < at || run.commands.length < commands) replay(inputs, dataset, moment, run);
+  else stepToMoment(run, moment);
   if (stand === null) return { run, inputs, check: undefined };
-  // After single-stepping, the lecturer's run may be paused between two events with the same timestamp.
-  replay(inputs, dataset, { totalEvents: totalEvents(stand.events) }, run);
-  // A step may also have taken a message to a dead replica, which changes the hash and is not counted as an event.
-  while (run.hash() !== stand.hash && run.totalEvents === stand.events && run.dueAt <= at) run.step();
   const found = [run.at, run.totalEvents, run.commands.length, run.hash()];
   return { run, inputs, check: deepEqual(found, [at, stand.events, commands, stand.hash]) ? "same" : "other" };
 }

@@ -23,7 +23,7 @@ export const MAX_SCENARIO_BYTES = 4_000_000;
 
 /** Running the resulting file on the command line gives the same run hash. */
 export function runToScenarioText({ inputs, place, speed }: RunContent, title: string): string {
-  return `${JSON.stringify(runToScenario(inputs, { title, at: place.at, events: place.events, speed }), undefined, 2)}\n`;
+  return `${JSON.stringify(runToScenario(inputs, { title, ...place, speed }), undefined, 2)}\n`;
 }
 
 /** Returns a name with the seed and time, such as `replicascope-47-at-12.300s.json`. */

@@ -1,11 +1,16 @@
 /** Captures the open run for links, files and autosaves, and reopens it at the same event with the same run hash. */
 
 import { formatClock } from "../../../../base/formatTime.ts";
-import type { RunContent, SavedRunPosition } from "../../../../data/link/runContent.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import { type TotalEvents, totalEvents } from "../../../../model/protocol/session.ts";
+import {
+  type RunMoment,
+  type SeekDestination,
+  type TotalEvents,
+  totalEvents,
+} from "../../../../model/protocol/session.ts";
 import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
 import { isDrillShown } from "../../../controllers/drillNavigation.ts";
 import { preemptRunChange, queueRunChange } from "../../../controllers/runChangeQueue.ts";
@@ -52,7 +57,7 @@ function countEvents(frame: Frame): TotalEvents {
   );
 }
 
-function getPosition(frame: Frame): SavedRunPosition {
+function getPosition(frame: Frame): RunMoment {
   return { at: frame.virtualNow, events: countEvents(frame), hash: frame.runHash };
 }
 
@@ -104,15 +109,17 @@ function findBuiltInScenario(name: string | undefined): LoadedScenario | undefin
   return found?.ok === true ? builtInToLoadedScenario(found.value) : undefined;
 }
 
-/** Falls back to seeking by time if an older model counted events differently. */
-async function seekToExactEvent({ session, frames }: AppServices, { at, events }: SavedRunPosition): Promise<Frame> {
-  const frame = await waitForFrame(frames, ({ opening }) => opening === undefined);
-  if (events === undefined || countEvents(frame) >= events) return frame;
-  await session.seek({ totalEvents: totalEvents(events) });
-  const there = await waitForFrame(frames, (next) => countEvents(next) >= events);
-  if (there.virtualNow === at) return there;
-  await session.seek(at);
-  return waitForFrame(frames, ({ virtualNow }) => virtualNow === at);
+/** Moves a run that stands at the moment's time to the exact point in that instant, and returns its frame. */
+async function seekToMoment({ session, frames }: AppServices, moment: RunMoment): Promise<Frame> {
+  const seek = (to: SeekDestination): Promise<Frame> => session.seek(to).then(() => waitForFreshFrame(frames));
+  const isThere = (frame: Frame): boolean =>
+    frame.virtualNow === moment.at && frame.runHash === (moment.hash ?? frame.runHash);
+  let frame = await waitForFrame(frames, ({ opening }) => opening === undefined);
+  if (moment.events === undefined || (isThere(frame) && countEvents(frame) === moment.events)) return frame;
+  frame = await seek(moment);
+  if (!isThere(frame) && frame.sharded !== undefined) frame = await seek({ ...moment, isUnaligned: true });
+  // An older model may have had other events, so that only the time is of use.
+  return frame.virtualNow === moment.at && countEvents(frame) === moment.events ? frame : await seek(moment.at);
 }
 
 /** The result of opening a run. `hash` tells if the run hash is the expected one. */
@@ -142,7 +149,7 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
     await session.seek(place.at);
     await waitForFreshFrame(frames);
   }
-  const there = await seekToExactEvent(services, place);
+  const there = await seekToMoment(services, place);
   if (left !== undefined) store.getState().rememberRun({ ...left, lesson: leftLesson });
   restoreViewState(services, content);
   await restoreView(services, content, isNew);

@@ -1,0 +1,26 @@
+/**
+ * Finds an exact point within one instant. An instant begins with its scheduled faults and commands, and ends with its
+ * events. A run can stand after any of them. Some do not count as events, so only the run hash tells the points apart.
+ */
+import { after, micros } from "../../base/units.ts";
+import type { RunMoment } from "../protocol/session.ts";
+import type { Run } from "./run.ts";
+
+export function isAtMoment(run: Run, { at, events, hash }: RunMoment): boolean {
+  return run.at === at && run.totalEvents === events && run.hash() === hash;
+}
+
+/** True if `moment` may still lie ahead in its instant, whose commands the run has taken. */
+export function isShortOfMoment(run: Run, { at, events = 0, hash }: RunMoment): boolean {
+  if (run.dueAt > at || run.totalEvents > events) return false;
+  return run.totalEvents < events || (hash !== undefined && run.hash() !== hash);
+}
+
+/** Processes the events of the moment's instant that come before it. The run must have reached that instant. */
+export function stepToMoment(run: Run, moment: RunMoment): void {
+  while (isShortOfMoment(run, moment)) {
+    if (run.totalEvents !== moment.events) run.step();
+    // A message to a dead replica changes only the hash, and a sharded run's step would go past it.
+    else run.runUntil(after(moment.at, micros(1)), () => true);
+  }
+}
