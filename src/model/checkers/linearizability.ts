@@ -8,10 +8,12 @@
  * {@link MAX_UNKNOWN_WRITES} writes without an outcome. An operation that ends in the microsecond in which another
  * starts is concurrent with it.
  */
+
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards.ts";
 import { AtomicRegisterChecker, type Conflict, type Zone } from "./atomicRegister.ts";
 import { describeVersion } from "./describeVersion.ts";
 
@@ -188,7 +190,9 @@ function createReadViolation(
 ): LinearizabilityViolation {
   const { client, id, startedAt } = operation;
   const shown =
-    version === undefined ? `was told that ${id} does not exist` : `read ${id} as of ${describeVersion(version)}`;
+    version === undefined
+      ? `was told that ${quoteIfAmbiguous(id)} does not exist`
+      : `read ${quoteIfAmbiguous(id)} as of ${describeVersion(version)}`;
   const writer = replacedBy?.version === undefined ? "its deletion" : describeVersion(replacedBy.version);
   const why = replacedBy === undefined ? "which nobody had written" : `although ${writer} had already taken effect`;
   const message = `${nameOf(client)} ${shown}, ${why}.`;
@@ -201,6 +205,6 @@ function createWriteViolation(
   { replacedBy }: Conflict,
 ): LinearizabilityViolation {
   const write = `${describeVersion(version)}, which ${nameOf(client)} wrote`;
-  const message = `Reads returned ${id} as of ${write}, before that write could have taken effect.`;
+  const message = `Reads returned ${quoteIfAmbiguous(id)} as of ${write}, before that write could have taken effect.`;
   return { name: "Linearizability", askedAt: startedAt, missed: replacedBy, message };
 }

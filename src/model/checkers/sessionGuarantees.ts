@@ -3,10 +3,12 @@
  * than before, and every write that was acknowledged before the read began. An operation is compared with those that
  * had ended when it started.
  */
+
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards.ts";
 import type { VerdictName } from "../protocol/verdict.ts";
 
 /** A read that broke one of these guarantees. */
@@ -95,7 +97,7 @@ export class SessionChecker {
         name,
         askedAt,
         missed: needed,
-        message: `${nameOf(client)} read ${id} as of entry ${shown.logIndex}, ${what} ${needed.logIndex}.`,
+        message: `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of entry ${shown.logIndex}, ${what} ${needed.logIndex}.`,
       });
     };
     judge("FreshReads", asked.acknowledged, "although the cluster had acknowledged entry");

@@ -12,6 +12,7 @@ import { changesClusterType } from "../protocol/convertClusterType.ts";
 import { tooSmallRegion } from "../protocol/effectiveConfig.ts";
 import { findFeatureGap, findProtocolGap } from "../protocol/features.ts";
 import { LIMITS, MAX_DURATION } from "../protocol/limits.ts";
+import { quoteIfAmbiguous } from "../protocol/shards.ts";
 import { validateLinkQuality } from "./validateLinkQuality.ts";
 import { checkDurationRange, checkIntegerRange, checkNumberRange, type Problem, problem } from "./valueChecks.ts";
 
@@ -43,7 +44,7 @@ function validateRegionalQuorums(cluster: ClusterConfig): Problem {
   const has = small.replicas.length === 1 ? "one replica" : `${small.replicas.length} replicas`;
   return problem(
     "quorumOf",
-    `The region ${small.name} has ${has}. With regional quorums, W and R cannot exceed that number.`,
+    `The region ${quoteIfAmbiguous(small.name)} has ${has}. With regional quorums, W and R cannot exceed that number.`,
   );
 }
 

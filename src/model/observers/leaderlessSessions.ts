@@ -2,12 +2,14 @@
  * Session guarantees for a leaderless cluster. Unlike `sessionGuarantees.ts`, this module compares writes by real time
  * instead of by version.
  */
+
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { describeVersion } from "../checkers/describeVersion.ts";
 import { type SessionViolation, sessionKey } from "../checkers/sessionGuarantees.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards.ts";
 import type { VerdictName } from "../protocol/verdict.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "./groundTruth.ts";
 import { explainsAbsence, followsEndOf, newestOpenDelete, openDeleteSince } from "./leaderlessTruth.ts";
@@ -126,7 +128,7 @@ export function checkSessionAnswer(
     what: string,
   ) => {
     if (isDeleted(missed)) return;
-    const message = `${nameOf(client)} read ${id} as of ${describeVersion(shown)}, ${what} ${describeVersion(missed)}.`;
+    const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(shown)}, ${what} ${describeVersion(missed)}.`;
     breaks.push({ name, askedAt, missed, message, writtenAt, deletedAt });
   };
   const lacks = (needed: RequiredWrite | undefined): needed is RequiredWrite => {

@@ -2,10 +2,12 @@
  * Guarantees for clients within a region, in a cluster in which only the replicas of the coordinator's region count.
  * They cover the reads and writes that replicas of that region coordinated, and no others.
  */
+
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { SessionViolation } from "../checkers/sessionGuarantees.ts";
 import type { ClusterConfig, Region } from "../protocol/config.ts";
 import type { RequestId } from "../protocol/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards.ts";
 import type { REGIONAL_GUARANTEES } from "../protocol/verdict.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import {
@@ -68,6 +70,6 @@ export function checkRegionAnswer(
   return breaks.map((found) => ({
     ...found,
     name: REGIONAL_NAMES[found.name],
-    message: `In ${own?.region.name} ${found.message}`,
+    message: `In ${quoteIfAmbiguous(own?.region.name ?? "")} ${found.message}`,
   }));
 }

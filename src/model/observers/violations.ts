@@ -17,6 +17,7 @@ import type { Item, Version, WriteOperation } from "../protocol/item.ts";
 import type { StoredVersion } from "../protocol/leaderless.ts";
 import type { Entry } from "../protocol/log.ts";
 import type { ObservedState } from "../protocol/replicaWork.ts";
+import { quoteIfAmbiguous } from "../protocol/shards.ts";
 import type { Effect } from "../protocol/step.ts";
 import { VERDICT_NAMES, type Verdict, type VerdictName } from "../protocol/verdict.ts";
 import { entryAt } from "../replica/log.ts";
@@ -252,7 +253,7 @@ function checkEffects(
 }
 
 function labelOf(operation: WriteOperation): string {
-  return operation.kind === "put" ? `“${operation.payload.name}”` : `The deletion of ${operation.id}`;
+  return operation.kind === "put" ? `“${operation.payload.name}”` : `The deletion of ${quoteIfAmbiguous(operation.id)}`;
 }
 
 /** True for a lost delete whose tombstone lasted for the whole grace period. */
@@ -285,7 +286,7 @@ export function reportResurrection(
   judging.verdicts.peers?.cameBack.add(write.requestId);
   const { operation, version, acknowledgedAt: since } = write;
   const { id: item } = operation;
-  const message = `${item} has reappeared. Its deletion was acknowledged as ${describeVersion(version)}.`;
+  const message = `${quoteIfAmbiguous(item)} has reappeared. Its deletion was acknowledged as ${describeVersion(version)}.`;
   const { absence } = judging.verdicts.withdrawals;
   reportViolation(judging, cluster, at, { name: "DeletedStaysDeleted", since, message, item }, absence);
 }
@@ -328,7 +329,7 @@ export function reportDirtyReads(
 ): void {
   const { readVersions, looseCommits } = judging.verdicts;
   for (const { client, itemId, askedAt: since, version } of readVersions.removed(id, undone)) {
-    const message = `${nameOf(client)} read ${itemId} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
+    const message = `${nameOf(client)} read ${quoteIfAmbiguous(itemId)} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
     reportViolation(judging, cluster, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
   }
 }

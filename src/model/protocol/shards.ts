@@ -106,10 +106,22 @@ export function withoutAddedMachines(config: ShardsConfig): ShardsConfig {
   return zones === undefined ? config : { ...config, zones };
 }
 
-/** Replaces names such as `r2` in a message about one shard. A replica for which `rename` has no name keeps its own. */
+const REPLICA_NAME = /(?<![\w-])r([1-9]\d?)(?![\w-])/;
+/** A quotation lasts to the last closing mark, because users' text may contain such marks itself. */
+const QUOTATION_OR_REPLICA_NAME = new RegExp(`“.*”|".*"|${REPLICA_NAME.source}`, "gs");
+
+/** Quotes an id or a name that a user has chosen, if a reader or {@link renameReplicas} could take it for a replica. */
+export function quoteIfAmbiguous(text: string): string {
+  return REPLICA_NAME.test(text) ? `“${text}”` : text;
+}
+
+/**
+ * Replaces names such as `r2` in a message about one shard, except in quoted text. A replica for which `rename` has no
+ * name keeps its own.
+ */
 export function renameReplicas(message: string, rename: (id: ReplicaId) => string | undefined): string {
-  return message.replace(/(?<![\w-])r([1-9]\d?)(?![\w-])/g, (name, ordinal: string) =>
-    Number(ordinal) > MAX_REPLICAS ? name : (rename(replicaId(Number(ordinal))) ?? name),
+  return message.replace(QUOTATION_OR_REPLICA_NAME, (name, ordinal: string | undefined) =>
+    ordinal === undefined || Number(ordinal) > MAX_REPLICAS ? name : (rename(replicaId(Number(ordinal))) ?? name),
   );
 }
 

@@ -45,10 +45,11 @@ function sizeOn({ width, height, unit }: MapPaintContext): number {
 }
 
 /** The category of an item with its first letter in lower case, because it is a label and not a sentence. */
-export function categoryLabelAt(model: MapModel, position: number): string {
+export function categoryLabelAt(model: Pick<MapModel, "payloads">, position: number): string {
   const payload = model.payloads[position];
   const kind = payload?.kind === "product" ? payload.category : "";
-  return kind.charAt(0).toLowerCase() + kind.slice(1);
+  // A name such as "USB cables" keeps its capitals.
+  return /.\p{Lu}/u.test(kind) ? kind : kind.toLowerCase();
 }
 
 export const CATEGORY_LABEL_STYLE: AreaLabelStyle = {
