@@ -14,27 +14,46 @@ export interface RunQueryResult<Answer> {
   readonly problem?: string;
 }
 
+type RunQuery<Answer> = (session: ClusterSession) => Promise<Answer>;
+
+interface RunQueryOptions {
+  readonly intervalMs?: number;
+  /** Returns the previous query's answer until the new one arrives. The answer must then include what was asked. */
+  readonly keepsPrevious?: boolean;
+}
+
+interface LatestResult<Answer> {
+  readonly runId: number;
+  readonly query: RunQuery<Answer>;
+  readonly result: RunQueryResult<Answer>;
+}
+
 /**
  * `query` must keep its identity between renders. The answer keeps its identity until its content changes. While it
  * belongs to another position of the run, the open diagram is marked as outdated.
  */
 export function useRunQuery<Answer>(
-  query: (session: ClusterSession) => Promise<Answer>,
-  intervalMs: number = POLL_INTERVAL_MS,
+  query: RunQuery<Answer>,
+  { intervalMs = POLL_INTERVAL_MS, keepsPrevious = false }: RunQueryOptions = {},
 ): RunQueryResult<Answer> {
   const services = useServices();
   const runId = useView((state) => state.runId);
-  const [latest, setLatest] = useState<RunQueryResult<Answer> & { readonly runId: number }>();
+  const [latest, setLatest] = useState<LatestResult<Answer>>();
   useEffect(
     () =>
       pollOnRunChange(services, {
         interval: intervalMs,
         ask: () => query(services.session),
-        onAnswer: (answer) => setLatest((known) => (deepEqual(known, { runId, answer }) ? known : { runId, answer })),
-        onProblem: (error) => setLatest({ runId, problem: errorMessage(error) }),
+        onAnswer: (answer) =>
+          setLatest((known) => {
+            const isSame = known?.runId === runId && known.query === query && deepEqual(known.result, { answer });
+            return isSame ? known : { runId, query, result: { answer } };
+          }),
+        onProblem: (error) => setLatest({ runId, query, result: { problem: errorMessage(error) } }),
         onOutdated: reportOutdated,
       }),
     [services, query, intervalMs, runId],
   );
-  return latest?.runId === runId ? latest : {};
+  if (latest?.runId !== runId) return {};
+  return latest.query === query || (keepsPrevious && latest.result.problem === undefined) ? latest.result : {};
 }

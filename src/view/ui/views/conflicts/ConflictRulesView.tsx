@@ -175,7 +175,7 @@ export default function ConflictRulesView() {
   const endedAt = useView((state) => state.conflict?.at);
   const { store } = services;
   useEffect(() => store.setState({ seenConflict: endedAt }), [store, endedAt]);
-  const asked = useView(({ question }) => (question.vector === undefined ? undefined : question.label));
+  const asked = conflicts?.queryLabel;
   useDigitKeys((digit) => {
     const rule = CONFLICT_RULE_ORDER[digit - 1];
     if (rule !== undefined) void setConflictRule(services, rule);

@@ -7,15 +7,21 @@ import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
 
 const POLL_INTERVAL_MS = 500;
 
+interface AnsweredConflicts extends Conflicts {
+  /** The label of the query that the search results answer. */
+  readonly queryLabel: string | undefined;
+}
+
 /**
  * The run's conflicts, with details for item `chosen`, or undefined while loading. Fetches once, so that the text does
  * not change while it is being read. During a partition, it polls until the first conflict appears, and again
  * after a seek to an earlier time.
  */
-export function useConflicts(chosen: string | undefined): Conflicts | undefined {
+export function useConflicts(chosen: string | undefined): AnsweredConflicts | undefined {
   const services = useServices();
-  const [conflicts, setConflicts] = useState<Conflicts>();
+  const [conflicts, setConflicts] = useState<AnsweredConflicts>();
   const query = useView((state) => state.question.vector);
+  const queryLabel = useView(({ question }) => (question.vector === undefined ? undefined : question.label));
   const at = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.at));
   const told = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.id));
   const isCut = useView(({ cuts }) => cuts.length > 0);
@@ -29,7 +35,7 @@ export function useConflicts(chosen: string | undefined): Conflicts | undefined 
       interval: POLL_INTERVAL_MS,
       ask: () => (getNow() < foundAt ? services.session.ask("conflicts", { at, id: chosen, told, query }) : undefined),
       onAnswer: (found) => {
-        setConflicts(found);
+        setConflicts({ ...found, queryLabel });
         foundAt = found.shown === undefined ? Number.POSITIVE_INFINITY : getNow();
         if (!isCut) stop();
       },
@@ -49,6 +55,6 @@ export function useConflicts(chosen: string | undefined): Conflicts | undefined 
       stop();
       unsubscribe();
     };
-  }, [services, at, chosen, told, query, place, isCut]);
+  }, [services, at, chosen, told, query, queryLabel, place, isCut]);
   return conflicts;
 }

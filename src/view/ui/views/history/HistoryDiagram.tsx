@@ -28,18 +28,16 @@ function Message({ text }: { readonly text: string }) {
 
 /** `items` are the products to choose from. Without them, the diagram has no controls that change the run. */
 function ProductHistory({ id, items }: { readonly id: string; readonly items?: readonly Item[] }) {
-  const { answer, problem } = useRunQuery(
+  const { answer: history, problem } = useRunQuery(
     useCallback((session: ClusterSession) => session.ask("itemHistory", id), [id]),
   );
-  const { answer: held } = useRunQuery(
-    useCallback(async (session: ClusterSession) => ({ id, copies: await session.ask("itemCopies", id) }), [id]),
+  const { answer: copies = [] } = useRunQuery(
+    useCallback((session: ClusterSession) => session.ask("itemCopies", id), [id]),
   );
-  const copies = held?.id === id ? held.copies : [];
   // The lesson has already shown the instructions, and its panel leaves little space for the controls.
   const isSandbox = useView(isExploringLesson);
   const isPlain = useView(hidesDots);
   const Chart = isPlain ? PlainHistory : HistoryExercise;
-  const history = answer?.id === id ? answer : undefined;
   const operations = history?.operations ?? [];
   const hasDots = !isPlain && operations.some(canTakeEffect);
   const help = (

@@ -25,23 +25,30 @@ import { useHops } from "./useHops.ts";
 import { type ShownSearch, usePairedSearch } from "./usePairedSearch.ts";
 
 interface Picture {
+  /** The replicas that answered. The chosen pair differs until its answer arrives. */
+  readonly pair: ReplicaPair;
   readonly target: Target;
   readonly sides: readonly Side[];
   /** The number of items that are not drawn. */
   readonly omitted: number;
 }
 
-function buildPicture(model: MapModel, shown: ShownSearch, pair: ReplicaPair): Picture {
+function buildPicture(model: MapModel, shown: ShownSearch): Picture {
   const items = scoreItems(model, shown.query);
   const drawn = samplePositions(items);
-  const sides = pair.flatMap((id) => {
+  const sides = shown.pair.flatMap((id) => {
     const search = judgeReplicaSearch(shown, id);
     const points = drawn.flatMap((position) => (isStoredOn(model, id, position) ? (items[position] ?? []) : []));
     const route = search?.path && findRoute(search.path);
     const startName = model.nameAt(model.positions.get(route?.stops[0]?.id ?? "") ?? -1);
     return search === undefined ? [] : { search, points, route, startName };
   });
-  return { target: createTarget(items, shown.comparison.truth), sides, omitted: items.length - drawn.length };
+  return {
+    pair: shown.pair,
+    target: createTarget(items, shown.comparison.truth),
+    sides,
+    omitted: items.length - drawn.length,
+  };
 }
 
 /** The space that a replica's text takes beside its picture, or above and below it, in em. */
@@ -91,8 +98,8 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   const isLoaded = stage.kind === "shown" && model.size > 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the model changes in place, and `version` tells when.
   const picture = useMemo(
-    () => (shown && isLoaded ? buildPicture(model, shown, pair) : undefined),
-    [model, version, isLoaded, shown, pair],
+    () => (shown && isLoaded ? buildPicture(model, shown) : undefined),
+    [model, version, isLoaded, shown],
   );
   useReportViewReady(picture !== undefined || problem !== undefined);
   useEffect(() => {
@@ -126,7 +133,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
             isRevealed &&
             hasSeveralQueries &&
             shown !== undefined &&
-            compareResults(shown.comparison, pair) === "different"
+            compareResults(shown.comparison, shown.pair) === "different"
           }
         />
       ) : (
@@ -148,7 +155,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
               {...side}
               target={picture.target}
               playback={playback}
-              chooser={isTold ? undefined : <ReplicaChooser pair={pair} id={side.search.replicaId} />}
+              chooser={isTold ? undefined : <ReplicaChooser pair={picture.pair} id={side.search.replicaId} />}
             />
           ))
         )}

@@ -22,8 +22,13 @@ export function createReplicaMapRenderer({ store, services }: MapScene): MapRend
     names: CATEGORY_LABEL_STYLE,
     points: (model) => model.pointsOf(shown()),
     asked: (model) => {
-      const { question, comparison } = services.store.getState();
-      return buildQueryOverlay(model, shown(), { question, comparison, dropped: store.getState().dropped });
+      const { question, answeredQuestion, comparison } = services.store.getState();
+      return buildQueryOverlay(model, shown(), {
+        question,
+        answeredQuestion,
+        comparison,
+        dropped: store.getState().dropped,
+      });
     },
     paintLit: (context, model, { position, tone }) => {
       const colour = model.reembedded.has(position)

@@ -39,12 +39,16 @@ export interface QueryOverlay {
 
 export interface MapQuery {
   readonly question: SearchQuery;
+  readonly answeredQuestion: SearchQuery;
   readonly comparison: SearchComparison | undefined;
   readonly dropped: DroppedMarker | undefined;
 }
 
 /** Where the user dragged the query marker. Undefined once another search has replaced it. */
-export function activeDroppedMarker({ question, dropped }: Omit<MapQuery, "comparison">): DroppedMarker | undefined {
+export function activeDroppedMarker({
+  question,
+  dropped,
+}: Pick<MapQuery, "question" | "dropped">): DroppedMarker | undefined {
   return dropped?.vector === undefined || dropped.vector === question.vector ? dropped : undefined;
 }
 
@@ -79,7 +83,7 @@ function isMissedByIndex(comparison: SearchComparison, shown: MapReplicaFilter, 
 /** Returns undefined if there is no search to show. */
 export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, asked: MapQuery): QueryOverlay | undefined {
   if (!model.isLaidOut || model.size === 0) return undefined;
-  const { question, comparison } = asked;
+  const { answeredQuestion: question, comparison } = asked;
   const dropped = activeDroppedMarker(asked);
   // The correct results are embedded by the same model as the query.
   const isNewQuery = comparison?.truth[0]?.item.embedding.model === 2;

@@ -17,6 +17,7 @@ const POLL_INTERVAL_MS = 400;
 const MAX_EXAMPLES = 32;
 
 export interface ShownSearch extends PairedSearch {
+  readonly pair: ReplicaPair;
   readonly question: SearchQuery;
 }
 
@@ -40,7 +41,7 @@ export async function askForPairedSearch(
   if (queries.length === 0) return undefined;
   const vectors = queries.map(({ vector }) => vector);
   const search = await session.ask("pairedSearch", pair, vectors, k);
-  return { ...search, question: present(queries[search.chosen], "the chosen query").question };
+  return { ...search, pair, question: present(queries[search.chosen], "the chosen query").question };
 }
 
 /** In a lesson, the queries come from its script. */
@@ -55,7 +56,7 @@ export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch |
     (session: ClusterSession) => askForPairedSearch(session, pair, offered, k),
     [pair, offered, k],
   );
-  const result = useRunQuery(query, POLL_INTERVAL_MS);
+  const result = useRunQuery(query, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
   // The Search panel and the lesson's sandbox go on with the same query, unless that would give away an answer.
   const isRevealed = useView((state) => countVisibleSearches(state) > 0);
   const chosen = lesson && (isRevealed ? result.answer?.question : EMPTY_QUERY);

@@ -159,6 +159,16 @@ describe("in free play", () => {
     expect(page.store.getState().mapPair).toEqual([r3, r1]);
   });
 
+  it("keeps the replicas that answered until another pair has answered", async () => {
+    const page = await createPage();
+    await open(page, { cluster: { searchIndex: WEAK } }, "tent");
+    await findSide("r2");
+    act(() => page.store.setState({ mapPair: [r1, r3] }));
+    expect(document.body).not.toHaveTextContent("scans every searchable item");
+    expect(screen.getByRole("region", { name: "Search on r2" })).toBeVisible();
+    expect(marksOf(await findSide("r3"), "start")).toHaveLength(1);
+  });
+
   it("blames the second model during a re-embedding, and still finds examples afterwards", async () => {
     const page = await createPage();
     const reembed = (perSecond: number) => ({

@@ -9,7 +9,7 @@ import "./search.css";
 
 export default function AnswersDialog() {
   const comparison = useView((state) => state.comparison);
-  const label = useView((state) => state.question.label);
+  const label = useView((state) => (state.comparison === undefined ? state.question : state.answeredQuestion).label);
   const shop = useView((state) => state.config?.workload ?? DEFAULT_WORKLOAD);
   return (
     <DialogFrame title={`Results from every replica: ${label}`} wide="gallery">

@@ -27,21 +27,16 @@ interface Announcement {
 
 export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchComparison }) {
   const question = useView((state) => state.question);
+  const isAnswered = useView((state) => state.answeredQuestion.vector === state.question.vector);
   const branch = useView((state) => state.travelled.branch);
   const [said, setSaid] = useState<Announcement>();
-  /** The last query announced. `stale` holds results that belong to the previous query. */
-  const told = useRef<typeof question>(undefined);
-  const stale = useRef<SearchComparison>(undefined);
-  const asked = useRef(question);
+  /** The last query announced. */
+  const told = useRef<SearchQuery>(undefined);
   useEffect(() => {
-    if (asked.current !== question) {
-      asked.current = question;
-      stale.current = comparison;
-    }
-    if (told.current === question || stale.current === comparison || question.vector === undefined) return;
+    if (told.current === question || !isAnswered) return;
     told.current = question;
     setSaid({ question, branch, text: formatAnnouncement(question.label, comparison) });
-  }, [question, branch, comparison]);
+  }, [question, isAnswered, branch, comparison]);
   return (
     <p className="only-read" role="status">
       {said?.question === question && said.branch === branch ? said.text : ""}

@@ -42,13 +42,14 @@ export function SearchPanel() {
   const isApproximate = useView(({ config }) => config?.cluster.searchIndex !== undefined);
   const ask = useView((state) => state.ask);
   const question = useView((state) => state.question);
+  const shown = useView((state) => (state.comparison === undefined ? state.question : state.answeredQuestion));
   const wanted = useView((state) => state.searchFocus);
   return (
     <>
       <SearchField className="search-form" wanted={wanted} />
-      {question.text !== "" || question.vector === undefined ? null : (
+      {shown.text !== "" || shown.vector === undefined ? null : (
         <p className="pad-y-1 apart strong row gap-0">
-          <span>{question.label}</span>
+          <span>{shown.label}</span>
           <IconButton name="Try another search" Icon={X} onClick={() => ask(EMPTY_QUERY)} />
         </p>
       )}

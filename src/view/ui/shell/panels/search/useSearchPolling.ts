@@ -21,14 +21,19 @@ function pollSearch(services: AppServices, vector: Float32Array): () => void {
       return config === undefined ? undefined : session.ask("search", vector, searchK ?? config.workload.k);
     },
     onAnswer: (comparison) => {
-      // A query can fail temporarily, for example while the worker cannot download its script.
       const { question } = store.getState();
+      if (question.vector !== vector) return;
+      // A query can fail temporarily, for example while the worker cannot download its script.
       const hasRecovered = question.problem?.startsWith(PROBLEM_PREFIX) === true;
-      store.setState({ comparison, ...(hasRecovered && { question: { ...question, problem: undefined } }) });
+      const answeredQuestion = hasRecovered ? { ...question, problem: undefined } : question;
+      store.setState({ comparison, answeredQuestion, question: answeredQuestion });
     },
     onProblem: (error) => {
       const problem = `${PROBLEM_PREFIX}${errorMessage(error)}`;
-      store.setState(({ question }) => ({ question: { ...question, problem } }));
+      store.setState(({ question, answeredQuestion, comparison }) => ({
+        question: { ...question, problem },
+        comparison: answeredQuestion.vector === vector ? comparison : undefined,
+      }));
     },
   });
 }

@@ -18,7 +18,10 @@ export function reportInterval(items: number): number {
 export function useIndexReport(): IndexReport | undefined {
   const services = useServices();
   const interval = useView(({ replicas }) => reportInterval(Math.max(0, ...replicas.map((one) => one.vectorCount))));
-  const [report, setReport] = useState<IndexReport>();
+  const subject = useView(({ runId, sharded, config }) =>
+    JSON.stringify([runId, sharded?.shown, config?.cluster.searchIndex]),
+  );
+  const [latest, setLatest] = useState<{ readonly subject: string; readonly report: IndexReport }>();
   useEffect(
     () =>
       pollOnRunChange(services, {
@@ -27,11 +30,11 @@ export function useIndexReport(): IndexReport | undefined {
           const { failure, indexing } = services.store.getState();
           return failure === undefined && indexing === undefined ? services.session.ask("indexReport") : undefined;
         },
-        onAnswer: setReport,
+        onAnswer: (report) => setLatest({ subject, report }),
         // An error that has stopped the run is shown by the banner on the stage.
         onProblem: () => undefined,
       }),
-    [services, interval],
+    [services, interval, subject],
   );
-  return report;
+  return latest?.subject === subject ? latest.report : undefined;
 }

@@ -28,6 +28,7 @@ export interface ShopPanelData {
 }
 
 interface Answer {
+  readonly runId: number;
   readonly vector: Float32Array;
   readonly comparison: SearchComparison | undefined;
   readonly problem: string | undefined;
@@ -40,7 +41,6 @@ function useNeighbours(product: Item | undefined): Answer | undefined {
   const isSeen = useView((state) => state.failure === undefined);
   const vector = product?.embedding.values;
   const [answer, setAnswer] = useState<Answer>();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another run is another shop
   useEffect(() => {
     if (!isSeen || vector === undefined) return undefined;
     const { session, store } = services;
@@ -51,12 +51,12 @@ function useNeighbours(product: Item | undefined): Answer | undefined {
         // Request one extra result, because the nearest neighbour is the product itself.
         return config === undefined ? undefined : session.ask("search", vector, config.workload.k + 1);
       },
-      onAnswer: (comparison) => setAnswer({ vector, comparison, problem: undefined }),
+      onAnswer: (comparison) => setAnswer({ runId, vector, comparison, problem: undefined }),
       onProblem: (error) =>
-        setAnswer({ vector, comparison: undefined, problem: `Could not load the shop: ${errorMessage(error)}` }),
+        setAnswer({ runId, vector, comparison: undefined, problem: `Could not load the shop: ${errorMessage(error)}` }),
     });
   }, [services, vector, isSeen, runId]);
-  return answer?.vector === vector ? answer : undefined;
+  return answer?.runId === runId && answer.vector === vector ? answer : undefined;
 }
 
 /** The displayed product, and the products to choose from: for loaded vectors only the displayed one. */

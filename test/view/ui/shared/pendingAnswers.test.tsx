@@ -1,0 +1,55 @@
+// While a request is pending, no view presents the previous answer as the answer to it.
+import { act, renderHook, waitFor } from "@testing-library/react";
+import type { ReactNode } from "react";
+import { expect, it, vi } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { setTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
+import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
+import { useRunQuery } from "../../../../src/view/ui/shared/hooks/useRunQuery.ts";
+import { useSearchPolling } from "../../../../src/view/ui/shell/panels/search/useSearchPolling.ts";
+import { useIndexReport } from "../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
+import { useShop } from "../../../../src/view/ui/shell/panels/shop/useShop.ts";
+import { useConflicts } from "../../../../src/view/ui/views/conflicts/useConflicts.ts";
+import { createHeadlessPage } from "../../../support/headlessPage.ts";
+
+async function renderInPage<Result>(useResult: () => Result) {
+  const page = await createHeadlessPage();
+  await vi.waitFor(() => expect(page.store.getState().config).toBeDefined());
+  await setTextQuery(page, "tent");
+  page.store.setState({ panel: "search" });
+  const { question, ask } = page.store.getState();
+  const askOther = () =>
+    act(() => ask({ ...question, label: "other", vector: present(question.vector, "a vector").toReversed() }));
+  const wrapper = ({ children }: { children: ReactNode }) => <AppContext value={page}>{children}</AppContext>;
+  return { ...page, askOther, ...renderHook(useResult, { wrapper }) };
+}
+
+it("withholds the answer and the error of a previous run query", async () => {
+  let query = (): Promise<string> => Promise.resolve("first");
+  const { result, rerender } = await renderInPage(() => useRunQuery(query));
+  for (const previous of [{ answer: "first" }, { problem: "failed" }]) {
+    await waitFor(() => expect(result.current).toEqual(previous));
+    query = () => Promise.reject(new Error("failed"));
+    rerender();
+    expect(result.current).toEqual({});
+  }
+});
+
+it("keeps search results and conflicts with the query that they answer", async () => {
+  const { store, result, askOther } = await renderInPage(() => {
+    useSearchPolling();
+    return useConflicts(undefined);
+  });
+  const readLabels = () => [store.getState().answeredQuestion.label, result.current?.queryLabel];
+  await waitFor(() => expect(readLabels()).toEqual(["tent", "tent"]));
+  askOther();
+  expect(readLabels()).toEqual(["tent", "tent"]);
+  await waitFor(() => expect(readLabels()).toEqual(["other", "other"]));
+});
+
+it("withholds the index report and the recommendations of a previous run", async () => {
+  const { store, result } = await renderInPage(() => [useIndexReport(), useShop().comparison]);
+  await waitFor(() => expect(result.current).not.toContain(undefined));
+  act(() => store.setState(({ runId }) => ({ runId: runId + 1 })));
+  expect(result.current).toEqual([undefined, undefined]);
+});
