@@ -32,7 +32,7 @@ function createHeader({ name, order }: ShopScreen, wanted: ShopOptions["order"])
   );
   const card = createHtmlElement(
     "div",
-    order.isLost ? "order lost" : "order",
+    order.isLost ? "order lost" : order.isAtRisk ? "order at-risk" : "order",
     createProductImage(order.picture),
     words,
   );

@@ -102,7 +102,9 @@ it("calls an order discarded on its phone, its receipt and the projector", async
   );
   await expect.poll(() => store.getState().virtualNow).toBe(END);
   const { receipts, replicas } = store.getState();
-  expect(receipts.map(describeReceiptOutcome)).toEqual(["acknowledged, then discarded by a restore"]);
+  expect(receipts.map((receipt) => describeReceiptOutcome(receipt))).toEqual([
+    "acknowledged, then discarded by a restore",
+  ]);
   expect(receipts.map((receipt) => describeReceiptReplication(receipt, replicas))).toEqual(["on 0 of 3 replicas"]);
 });
 

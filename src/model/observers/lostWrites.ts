@@ -6,7 +6,7 @@
 import { slotOf } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
-import type { Receipt } from "../protocol/receipt.ts";
+import type { UserWriteOutcome } from "../protocol/receipt.ts";
 import { versionOf } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { GroundTruth } from "./groundTruth.ts";
@@ -108,16 +108,17 @@ export function computeLosses(
   return { doomed, doomedOnLeader, ...addTallies(followed.lostTally, pending) };
 }
 
-/** The outcome of the newest user-issued write of each item, by the id of the item. A doomed write counts as lost. */
+/** The outcome of the newest user-issued write of each item, by the id of the item. */
 export function userWriteOutcomes(
   cluster: ClusterView,
   followed: LossTracking & { readonly receipts: readonly ReceiptRecord[] },
-): ReadonlyMap<string, Receipt["outcome"]> {
-  const doomed = new Set([...computeLosses(cluster, followed).doomed].map(({ requestId }) => requestId));
+): ReadonlyMap<string, UserWriteOutcome> {
+  const { doomed, doomedOnLeader } = computeLosses(cluster, followed);
+  const atRisk = new Set([...doomed, ...doomedOnLeader].map(({ requestId }) => requestId));
   return new Map(
     followed.receipts.map(({ write: { operation, requestId, outcome }, isLost, isDiscarded }) => [
       operation.id,
-      isLost || doomed.has(requestId) ? "lost" : isDiscarded ? "discarded" : outcome,
+      atRisk.has(requestId) ? "atRisk" : isLost ? "lost" : isDiscarded ? "discarded" : outcome,
     ]),
   );
 }

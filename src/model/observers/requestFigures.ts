@@ -131,6 +131,18 @@ function listOngoingOutages({ writes, writesFailingAt }: RequestAccount, now: Mi
   });
 }
 
+/** While some clients are still in an outage, only their current waits count, so that it names no client that has recovered. */
+function withCurrentWaits(span: OutageSpan, writes: readonly RequestStream[], now: Micros): OutageSpan {
+  const waits = new Map<ClientId, number>();
+  for (const stream of writes) {
+    const { client, wait } = stream;
+    if (wait === undefined || (wait.pausedAt === undefined && findNotableStretch(stream, now) === undefined)) continue;
+    const waited = measureWait(wait, now);
+    if (span.waits.some(([id]) => id === client)) waits.set(client, Math.max(waited, waits.get(client) ?? 0));
+  }
+  return waits.size === 0 ? span : { ...span, waits: [...waits] };
+}
+
 /** `accounts` are those that the writes in `streams` come from. */
 export function buildRequestsFrame(
   streams: RequestStreams,
@@ -142,6 +154,15 @@ export function buildRequestsFrame(
   const all: OutageHistory = { spans: [], omitted };
   const spans = accounts.flatMap((account) => [...account.writeOutages.spans, ...listOngoingOutages(account, now)]);
   for (const span of spans.sort((a, b) => a.from - b.from)) addOutageSpan(all, span);
+  const newest = all.spans.pop();
+  if (newest !== undefined)
+    all.spans.push(
+      withCurrentWaits(
+        newest,
+        accounts.flatMap(({ writes }) => writes),
+        now,
+      ),
+    );
   return {
     writes: describeStatus(streams.writes, now),
     reads: describeStatus(streams.reads, now),

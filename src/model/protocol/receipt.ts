@@ -81,3 +81,6 @@ export interface UserSearch {
   /** Items that the answer should have included: the replica lacked them, or its approximate index missed them. */
   readonly missing: readonly UserSearchHit[];
 }
+
+/** `atRisk`: acknowledged, and still in some log, but due to be rolled back. */
+export type UserWriteOutcome = Receipt["outcome"] | "atRisk";

@@ -71,7 +71,7 @@ export interface WriteOutage {
   readonly from: Micros;
   /** Undefined while the outage lasts. */
   readonly to: Micros | undefined;
-  /** The clients that waited at least half as long as the worst affected client. */
+  /** The clients that waited at least half as long as the worst affected client. While some still wait, only those count. */
   readonly clients: readonly ClientId[];
 }
 

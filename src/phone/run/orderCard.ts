@@ -9,7 +9,7 @@ import type { Run } from "../../model/cluster/run.ts";
 import { userWriteOutcomes } from "../../model/observers/lostWrites.ts";
 import { monitorOf } from "../../model/observers/monitor.ts";
 import { receiptFrame } from "../../model/observers/writeReceipts.ts";
-import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
+import { listAwaitedReplicas, type Receipt, type UserWriteOutcome } from "../../model/protocol/receipt.ts";
 import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 
 export interface OrderCard {
@@ -20,6 +20,7 @@ export interface OrderCard {
   /** Says which replicas have the order. */
   readonly note: string;
   readonly isLost: boolean;
+  readonly isAtRisk?: boolean;
 }
 
 function describeReplicas({ state }: Run, copies: readonly ReplicaId[]): string {
@@ -30,7 +31,8 @@ function describeReplicas({ state }: Run, copies: readonly ReplicaId[]): string 
 }
 
 function describeOutcome(
-  { outcome, clientId, askedAt, latency }: Receipt,
+  outcome: UserWriteOutcome,
+  { clientId, askedAt, latency }: Receipt,
   othersLost: number,
 ): readonly [string, string] {
   const shop = `Client ${nameOf(clientId)}`;
@@ -40,6 +42,8 @@ function describeOutcome(
       return ["Order sent.", `${shop} is waiting for an acknowledgement.`];
     case "acknowledged":
       return ["Your order is confirmed.", told];
+    case "atRisk":
+      return ["Your order is at risk.", `${told} Too few replicas have it.`];
     case "lost":
       return [
         "Your order was lost.",
@@ -75,16 +79,16 @@ export function buildOrderCard(run: Run, number: number): OrderCard | undefined 
     };
   }
   const outcomes = userWriteOutcomes(run.state, monitorOf(run.state));
-  const kept = receiptFrame(run.state, truth.lineage, record);
-  const receipt = { ...kept, outcome: outcomes.get(phoneOrderId(number)) ?? kept.outcome };
+  const receipt = receiptFrame(run.state, truth.lineage, record);
+  const outcome = outcomes.get(phoneOrderId(number)) ?? receipt.outcome;
   const othersLost = [...orders.keys()].filter(
     (other) => other !== number && outcomes.get(phoneOrderId(other)) === "lost",
   );
-  const [title, more] = describeOutcome(receipt, othersLost.length);
+  const [title, more] = describeOutcome(outcome, receipt, othersLost.length);
   const running = run.state.members.flatMap(({ id, alive, status }) =>
     alive ? { replicaId: id, awaited: status.awaited } : [],
   );
   const awaited = listAwaitedReplicas(receipt, running).map(nameOf);
   const note = `${describeReplicas(run, receipt.copies)}${awaited.length === 0 ? "" : `, waiting for ${formatList(awaited)}`}`;
-  return { ...product, title, more, note, isLost: receipt.outcome === "lost" };
+  return { ...product, title, more, note, isLost: outcome === "lost", isAtRisk: outcome === "atRisk" };
 }

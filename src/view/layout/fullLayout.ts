@@ -10,7 +10,7 @@ import type { StageFit } from "./fitToViewport.ts";
 import { withInSyncOutline } from "./inSyncOutline.ts";
 import { listNonVoterLinks, withNonVoters } from "./nonVoterPlacement.ts";
 import { computePartitionBoundary } from "./partitionBoundary.ts";
-import { placeClientsForPartition } from "./partitionedClients.ts";
+import { findAskedReplica, placeClientsForPartition } from "./partitionedClients.ts";
 import { placeRegions } from "./regionOutlines.ts";
 import { withLossNote } from "./replicaAnnotations.ts";
 import { fillReservedPlaces, vacateUnusedPlaces, withAnnouncedSides } from "./reservedPlaces.ts";
@@ -23,6 +23,7 @@ import { placeTag } from "./tagPlacement.ts";
 const STEPS: LazyLayoutSteps = {
   withFarLinks: withDistantLinks,
   wallBetween: computePartitionBoundary,
+  findAskedReplica,
   placeTag,
   placeRegions,
   placeRegionDistances,

@@ -41,7 +41,9 @@ function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[
     Math.max(share * scale, Math.min(scale, MIN_SCALE)),
   );
   return forms.flatMap((form) =>
-    [...new Set(scales)].map((smaller) => stageSizes(scope, form, smaller, ring.showsIndex && !isSpent)),
+    [...new Set(scales)].map((smaller) =>
+      stageSizes(scope, { ...form, backlogLines: 0 }, smaller, ring.showsIndex && !isSpent),
+    ),
   );
 }
 

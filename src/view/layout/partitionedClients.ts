@@ -1,14 +1,14 @@
 /** Moves each client that a partition separates from its home replica next to a replica that it can reach. */
 import { present } from "../../base/assert.ts";
+import type { ReplicaId } from "../../base/ids.ts";
 import { placeInColumns } from "./clientColumns.ts";
 import type { StageFit } from "./fitToViewport.ts";
-import { distance } from "./geometry.ts";
 import { type ClientPlacement, findReplicaPosition, placeClient, type ReplicaPosition } from "./labelPlacement.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
 import type { ClientHome, StageInput } from "./stageInput.ts";
 import type { StageSize } from "./stageSizes.ts";
 
-/** Returns the home replica if it is reachable or none is. Otherwise returns the reachable replicas, nearest first. */
+/** The reachable replicas in the order in which the client tries them, from its home on. Without any, only its home. */
 function reachableReplicas(
   { clientId, home }: ClientHome,
   fit: StageFit,
@@ -19,7 +19,14 @@ function reachableReplicas(
   const own = stands.filter(
     ({ replicaId }) => partitionGroupIndex(groups, replicaId) === partitionGroupIndex(groups, clientId),
   );
-  return own.length === 0 || own.includes(from) ? [from] : own.sort((a, b) => distance(from, a) - distance(from, b));
+  if (own.length === 0) return [from];
+  return [...own.filter(({ replicaId }) => replicaId >= home), ...own.filter(({ replicaId }) => replicaId < home)];
+}
+
+/** The replica to which a client's link leads: the one that it asks, or else the first that its retries will reach. */
+export function findAskedReplica(client: ClientHome, fit: StageFit, groups: StageInput["groups"]): ReplicaId {
+  const reachable = reachableReplicas(client, fit, groups).map(({ replicaId }) => replicaId);
+  return reachable.find((id) => id === client.fallback) ?? reachable[0] ?? client.home;
 }
 
 /** A client that does not fit on its own side stays by its home replica, with its link shown as disconnected. */

@@ -5,16 +5,19 @@ import type { Micros } from "../../base/units.ts";
 import type { Region } from "../../model/protocol/config.ts";
 import type { Countdown } from "../../model/protocol/controller.ts";
 import { hasIndexOrRefresh } from "../../model/protocol/effectiveConfig.ts";
-import type { Frame } from "../../model/protocol/frame.ts";
+import type { ClientFrame, Frame } from "../../model/protocol/frame.ts";
 import { votersOf } from "../../model/protocol/membership.ts";
 import type { RegionRoundTrip } from "../../model/protocol/roundTrips.ts";
 import type { Box, Point } from "./geometry.ts";
+import { partitionGroupIndex } from "./partitionGroups.ts";
 import type { StageScope, StageSize } from "./stageSizes.ts";
 
 /** A client and the replica it is drawn next to when there is no partition. */
 export interface ClientHome {
   readonly clientId: ClientId;
   readonly home: ReplicaId;
+  /** The replica that the client has turned to because its home is down, paused, slowed or cut off. */
+  readonly fallback?: ReplicaId | undefined;
 }
 
 /** A replica whose messages take longer than the other replicas' messages. */
@@ -110,6 +113,14 @@ function listNonVoters({ replicas, config }: Frame, ring: readonly ReplicaId[]):
   return all.filter((outsider) => !hidden.includes(outsider));
 }
 
+/** A client that only has a faulty link keeps that link on the stage, so that the user can see and repair the fault. */
+function findFallback({ replicas, groups }: Frame, { clientId, home, readsAt }: ClientFrame): ReplicaId | undefined {
+  if (readsAt === home) return undefined;
+  const own = replicas.find(({ replicaId }) => replicaId === home);
+  const isHealthy = own?.alive && !own.status.conditions.paused && own.status.conditions.slowFactor === 1;
+  return isHealthy && partitionGroupIndex(groups, home) === partitionGroupIndex(groups, clientId) ? undefined : readsAt;
+}
+
 /** `frame` must exclude replicas that have left. `shop` is the client whose results window is open. */
 export function buildStageInput(frame: Frame, scope: StageScope = "all", shop?: ClientId): StageInput {
   const { cluster } = frame.config;
@@ -123,9 +134,10 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all", shop?: 
     ring,
     outside: listNonVoters(frame, ring),
     // A removed replica's client moves straight to the position it will have after that replica has left.
-    clients: clients.map(({ clientId, home }) => ({
-      clientId,
-      home: ring.find((id) => id >= home) ?? ring[0] ?? home,
+    clients: clients.map((client) => ({
+      clientId: client.clientId,
+      home: ring.find((id) => id >= client.home) ?? ring[0] ?? client.home,
+      fallback: findFallback(frame, client),
     })),
     groups: frame.groups,
     regions,
@@ -153,6 +165,6 @@ export function nonVotersKey({ outside = [] }: StageInput): string {
 /** A key that changes exactly when the layout has to be computed again. */
 export function layoutKey(size: StageSize, cast: StageInput): string {
   const { groups, healed, readsLogs, loser, faulty, feeder, held } = cast;
-  const figures = `${membersKey(size, cast)} ${nonVotersKey(cast)} ${feeder} ${held?.at.x} ${held?.at.y}`;
+  const figures = `${membersKey(size, cast)} ${nonVotersKey(cast)} ${cast.clients.map(({ fallback }) => fallback)} ${feeder} ${held?.at.x} ${held?.at.y}`;
   return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([cast.reserved, cast.inSync, cast.countdowns])}`;
 }

@@ -22,6 +22,7 @@ import {
 import {
   type AnchoredBox,
   type CardPlacement,
+  type ClientPlacement,
   clientBoxes,
   type ReplicaPosition,
   replicaDisc,
@@ -36,6 +37,7 @@ import {
   withPartitionCrossing,
 } from "./linkPaths.ts";
 import type { computePartitionBoundary, PartitionBoundary } from "./partitionBoundary.ts";
+import type { findAskedReplica } from "./partitionedClients.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
 import type { placeRegions, RegionOutline } from "./regionOutlines.ts";
 import type { StageInput } from "./stageInput.ts";
@@ -93,6 +95,7 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
 export interface LazyLayoutSteps {
   readonly withFarLinks: typeof withDistantLinks;
   readonly wallBetween: typeof computePartitionBoundary;
+  readonly findAskedReplica: typeof findAskedReplica;
   readonly placeTag: typeof placeTag;
   readonly placeRegions: typeof placeRegions;
   readonly placeRegionDistances: typeof placeRegionDistances;
@@ -128,7 +131,13 @@ export function computeStageLayout(
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = createPathLookup(size, placed, lines, cast.groups);
-  const drawn = linksOf(placed, cast, pathBetween);
+  const drawn = linksOf(placed, cast, pathBetween, ({ clientId, owner }) => {
+    const client = cast.clients.find((one) => one.clientId === clientId);
+    // A client that found no space on its own side has a disconnected link to its home instead.
+    const isOnOwnSide =
+      partitionGroupIndex(cast.groups, clientId) === partitionGroupIndex(cast.groups, owner.replicaId);
+    return client && isOnOwnSide ? late?.findAskedReplica(client, placed, cast.groups) : undefined;
+  });
   const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled) ?? { distant: new Map(), taken: walled };
   const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
   const regions = late?.placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken) ?? [];
@@ -169,6 +178,7 @@ function linksOf(
   { links, stands, shops, shape, sizes }: StageFit,
   { ring, outside = [] }: StageInput,
   pathBetween: StageLayout["pathBetween"],
+  findAsked?: (client: ClientPlacement) => ReplicaId | undefined,
 ): readonly DrawnLink[] {
   const isDirect = (link: StageFit["links"][number]) =>
     stands.every((stand) => stand === link.a || stand === link.b || distanceToSegment(stand, link) > sizes.reach);
@@ -177,7 +187,7 @@ function linksOf(
     ...links.filter((link) => shape !== "row" || isDirect(link)).map(({ a, b }) => [a.replicaId, b.replicaId] as const),
     // These have no path in a cluster without a controller.
     ...members.map((id) => [id, CONTROLLER] as const),
-    ...shops.map(({ clientId, owner }) => [clientId, owner.replicaId] as const),
+    ...shops.map((shop) => [shop.clientId, findAsked?.(shop) ?? shop.owner.replicaId] as const),
   ];
   return ends.flatMap(([from, to]) => {
     const path = pathBetween(from, to);

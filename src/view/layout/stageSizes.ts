@@ -25,6 +25,8 @@ export interface DisplayVariant {
   readonly isTerse: boolean;
   /** True when a card has a line for the commit index and the number of vectors, not only for problems. */
   readonly hasNote: boolean;
+  /** Lines that a plain card reserves for lag and queue. With too few, lag and queue take the title's line too. */
+  readonly backlogLines: 0 | 1 | 2;
   /** Whether a client's last request is always shown, rather than only on hover or focus. */
   readonly hasClientWords: boolean;
   /**
@@ -35,7 +37,14 @@ export interface DisplayVariant {
   readonly least: number;
 }
 
-const WORDS = { shows: "words", isTerse: false, hasNote: false, hasClientWords: false, least: 0.5 } as const;
+const WORDS = {
+  shows: "words",
+  isTerse: false,
+  hasNote: false,
+  backlogLines: 0,
+  hasClientWords: false,
+  least: 0.5,
+} as const;
 const TERSE = { ...WORDS, isTerse: true, least: 0.24 } as const;
 
 /** Ordered from most to least detailed. */
@@ -50,10 +59,13 @@ const DETAILED_VARIANTS: readonly DisplayVariant[] = [
 ];
 
 const PLAIN_VARIANTS: readonly DisplayVariant[] = [
-  { ...WORDS, detail: "plain", worth: 1 },
-  { ...TERSE, detail: "plain", worth: 0.82 },
-  { ...TERSE, detail: "plain", shows: "log", worth: 0.55 },
-  { ...TERSE, detail: "plain", shows: "nothing", least: 0.18, worth: 0.3 },
+  { ...WORDS, detail: "plain", backlogLines: 1, worth: 1 },
+  { ...TERSE, detail: "plain", backlogLines: 2, worth: 0.82 },
+  { ...WORDS, detail: "plain", worth: 0.78 },
+  { ...TERSE, detail: "plain", backlogLines: 1, worth: 0.76 },
+  { ...TERSE, detail: "plain", worth: 0.56 },
+  { ...TERSE, detail: "plain", shows: "log", worth: 0.38 },
+  { ...TERSE, detail: "plain", shows: "nothing", least: 0.18, worth: 0.21 },
 ];
 
 /** Each scope's variants, and its maximum scale for a cluster of three replicas. */
@@ -136,7 +148,7 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
 
 /** The browser lays out the text within this size, and drops words that do not fit. */
 function cardSize(
-  { detail, shows, isTerse, hasNote }: DisplayVariant,
+  { detail, shows, isTerse, hasNote, backlogLines }: DisplayVariant,
   cellWidth: number,
   cellHeight: number,
 ): StageSize {
@@ -144,8 +156,12 @@ function cardSize(
   if (shows === "nothing") return { width: 0, height: 0 };
   if (shows === "log") return { width: log, height: cellHeight + 4 };
   if (detail === "mini") return { width: Math.max(log, 78), height: cellHeight + 26 };
-  if (isTerse) return { width: Math.max(log + LOG_LABEL_WIDTH, 78), height: cellHeight + 21 };
-  if (detail === "plain") return { width: Math.max(log + 48, 140), height: cellHeight + 26 };
+  if (isTerse)
+    return {
+      width: Math.max(log + (backlogLines === 1 ? 0 : LOG_LABEL_WIDTH), 78),
+      height: cellHeight + 21 + 15 * backlogLines,
+    };
+  if (detail === "plain") return { width: Math.max(log + 48, 140), height: cellHeight + 26 + 22 * backlogLines };
   if (detail === "short") return { width: Math.max(log + LOG_LABEL_WIDTH, 116), height: cellHeight + 36 };
   return {
     width: Math.max(log + LOG_LABEL_WIDTH, 190),

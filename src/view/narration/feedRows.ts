@@ -8,7 +8,7 @@ import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from
 import { nameAsOf, shownName } from "../names/shownNames.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
 import { formatCount, formatNames } from "../store/format.ts";
-import { describeEvent, type NarrationContext } from "./eventText.ts";
+import { describeEvent, isAtRisk, type NarrationContext } from "./eventText.ts";
 
 type LossEvent = Extract<ClusterEvent, { readonly source: "world" }> & {
   readonly fact: Extract<WorldEvent, { readonly kind: "writeLost" }>;
@@ -196,6 +196,8 @@ export function describeFeedRow(row: FeedRow, context: NarrationContext): string
     case "event":
       return describeEvent(row.event, context);
     case "losses":
+      if (isAtRisk(row.losses[0], context))
+        return `${plural(row.losses.length, "acknowledged write")} at risk: the old leader will roll them back`;
       return `${plural(row.losses.length, "acknowledged write")} lost${nameAsOf(row.losses[0].at, () => describeCause(row.cause, context))}`;
     case "unknown":
       return describeUnknown(row.writes);

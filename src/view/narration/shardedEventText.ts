@@ -9,7 +9,6 @@ import type { LaneMark, RunState } from "../store/runState.ts";
 import type { ShardSelection } from "../store/shardSelection.ts";
 import { formatBranchName, type NarrationContext } from "./commandText.ts";
 import { describeEvent } from "./eventText.ts";
-import { formatItem } from "./itemNames.ts";
 
 function inShard(shard: number | undefined, words: string): string {
   return shard === undefined ? words : `Shard ${shardName(shard)}: ${words}`;
@@ -27,9 +26,7 @@ export function formatRoutedCommandName(
   return shard === undefined ? nameAsMachines(describe) : inShard(shard, describe());
 }
 
-export function describeTimelineMark({ kind, event, words, ofStore }: LaneMark, context: NarrationContext): string {
-  if (kind === "atRisk" && event.fact.kind === "writeLost")
-    return `The acknowledged write of ${formatItem(event.fact.id, context)} is at risk: the old leader will roll it back`;
+export function describeTimelineMark({ event, words, ofStore }: LaneMark, context: NarrationContext): string {
   if (ofStore === undefined) return words === undefined ? describeEvent(event, context) : withShownNames(words);
   const { shard, isAimed } = ofStore;
   const describe = (): string =>

@@ -1,5 +1,6 @@
 /** Describes a write receipt: the request, its outcome and which replicas have stored it. */
 
+import type { ClusterEvent } from "../../model/protocol/events.ts";
 import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
@@ -9,10 +10,14 @@ import { describeWriteVersion } from "./eventText.ts";
 import { formatReplicaNames } from "./storyPhrases.ts";
 
 /** The displayed outcome of a write. Each has its own sign, so that colour is never the only difference. */
-export type ReceiptState = Receipt["outcome"] | "rolledBack";
+export type ReceiptState = Receipt["outcome"] | "rolledBack" | "atRisk";
 
 /** The displayed outcome of a write. A rollback replaces an earlier outcome, unless some disk has the write again. */
-export function getReceiptState({ outcome, rolledBack, copies }: Receipt): ReceiptState {
+export function getReceiptState(
+  { requestId, outcome, rolledBack, copies }: Receipt,
+  eventsAtRisk: readonly ClusterEvent[] = [],
+): ReceiptState {
+  if (eventsAtRisk.some(({ fact }) => fact.kind === "writeLost" && fact.requestId === requestId)) return "atRisk";
   if (outcome === "lost" || outcome === "discarded") return outcome;
   return rolledBack.length > 0 && copies.length === 0 ? "rolledBack" : outcome;
 }
@@ -23,14 +28,14 @@ const outcomeText: Record<ReceiptState, string> = {
   unknown: "outcome unknown: it may have succeeded",
   failed: "failed: nothing was written",
   rolledBack: "rolled back",
+  atRisk: "acknowledged, but at risk",
   lost: "acknowledged, then lost",
   discarded: "acknowledged, then discarded by a restore",
 };
 
 /** The outcome of a write in words, such as "acknowledged after 21 ms, redirected once". */
-export function describeReceiptOutcome(receipt: Receipt): string {
+export function describeReceiptOutcome(receipt: Receipt, state: ReceiptState = getReceiptState(receipt)): string {
   const { latency, redirects } = receipt;
-  const state = getReceiptState(receipt);
   const took = latency === undefined || state !== "acknowledged" ? "" : ` after ${describeDuration(latency)}`;
   const detour = redirects === 0 ? "" : `, redirected ${redirects === 1 ? "once" : `${redirects} times`}`;
   return `${outcomeText[state]}${took}${detour}`;

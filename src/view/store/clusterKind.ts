@@ -3,6 +3,7 @@
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster, type ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunState } from "./runState.ts";
+import { selectEventsAtRisk } from "./timelineMarks.ts";
 
 /** Defaults to "led" (leader-based) before a run is open. */
 export function selectClusterKind({ config }: Partial<Pick<RunState, "config">>): ClusterKind {
@@ -14,9 +15,10 @@ export function selectHasController({ config }: Partial<Pick<RunState, "config">
 }
 
 /** What the sentence about an event depends on, apart from the names of items. */
-export function getEventContext(state: Pick<RunState, "config" | "lanes">) {
+export function getEventContext(state: RunState) {
   return {
     leaderships: state.lanes.leaderships,
+    eventsAtRisk: selectEventsAtRisk(state),
     kind: selectClusterKind(state),
     hasController: selectHasController(state),
   };

@@ -59,7 +59,13 @@ export interface ClassCustomers {
    * and there are none.
    */
   readonly orders:
-    | { readonly given: number; readonly saved: number; readonly lost: number; readonly discarded?: number }
+    | {
+        readonly given: number;
+        readonly saved: number;
+        readonly lost: number;
+        readonly atRisk?: number;
+        readonly discarded?: number;
+      }
     | undefined;
 }
 

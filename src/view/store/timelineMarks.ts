@@ -1,24 +1,44 @@
-/** The timeline's markers as of now. They call a write lost only when the counters do. */
+/** The loss events whose writes are still only at risk, and the timeline's markers with those events relabelled. */
+import type { ClusterEvent } from "../../model/protocol/events.ts";
 import { classifyLosses } from "./lostWrites.ts";
 import type { LaneMark, RunState } from "./runState.ts";
 
 type Marks = readonly LaneMark[];
 
-/** The timeline compares lists by identity, so an unchanged result must be the same list. */
-const relabelled = new WeakMap<Marks, { readonly pending: Marks; readonly marks: Marks }>();
+interface Relabelled {
+  readonly events: readonly ClusterEvent[];
+  readonly marks: Marks;
+}
 
-export function selectTimelineMarks(state: RunState): Marks {
+const NO_EVENTS: readonly ClusterEvent[] = [];
+
+/** Views compare lists by identity, so an unchanged result must be the same list. */
+const relabelled = new WeakMap<Marks, Relabelled>();
+
+function relabel(state: RunState): Relabelled | undefined {
   const { marks } = state.allShards ?? state.lanes;
   // Doomed writes have no marker yet, and earlier markers belong to earlier losses.
   const count = classifyLosses(state).pending - state.doomedWrites;
-  if (count <= 0) return marks;
+  if (count <= 0) return undefined;
   const past = marks.filter(({ kind, event }) => kind === "lost" && event.sequence <= state.travelled.fact);
-  const pending = past.slice(-count);
-  if (pending.length === 0) return marks;
+  const events = past.slice(-count).map(({ event }) => event);
+  if (events.length === 0) return undefined;
   const known = relabelled.get(marks);
-  if (known?.pending.length === pending.length && known.pending[0] === pending[0]) return known.marks;
-  const atRisk = new Set(pending);
-  const result = marks.map((mark): LaneMark => (atRisk.has(mark) ? { ...mark, kind: "atRisk" } : mark));
-  relabelled.set(marks, { pending, marks: result });
+  if (known?.events.length === events.length && known.events[0] === events[0]) return known;
+  const atRisk = new Set(events);
+  const result: Relabelled = {
+    events,
+    marks: marks.map((mark) => (atRisk.has(mark.event) ? { ...mark, kind: "atRisk" } : mark)),
+  };
+  relabelled.set(marks, result);
   return result;
+}
+
+export function selectTimelineMarks(state: RunState): Marks {
+  return relabel(state)?.marks ?? (state.allShards ?? state.lanes).marks;
+}
+
+/** The `writeLost` events of the writes that an old leader has yet to roll back, oldest first. */
+export function selectEventsAtRisk(state: RunState): readonly ClusterEvent[] {
+  return relabel(state)?.events ?? NO_EVENTS;
 }

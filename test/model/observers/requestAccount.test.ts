@@ -70,6 +70,25 @@ it("shows no recovery between the rare failures of different clients", () => {
   expect(outagesOf(runTo(later, 15.4))).toEqual([[12, undefined, 1]]);
 });
 
+it("stops naming a client that can write again while another client's outage goes on", () => {
+  const file = {
+    cluster: { mode: "leaderless", replicas: 5 },
+    workload: { writesPerSecond: 6 },
+    actions: [
+      {
+        at: "2s",
+        do: "partition",
+        groups: [
+          ["r1", "r2", "c2"],
+          ["r3", "r4", "r5", "c1", "c3"],
+        ],
+      },
+    ],
+  };
+  const named = [7, 8, 9, 16].map((time) => requestsOf(runTo(file, time)).writeOutages.at(-1)?.clients);
+  expect(named).toEqual([[1, 2], [2], [2], [2]].map((clients) => clients.map(clientId)));
+});
+
 it("shows no outage in a cluster that is merely slow", () => {
   const run = runTo(
     {

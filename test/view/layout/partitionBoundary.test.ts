@@ -1,7 +1,7 @@
 // Tests that a partition line crosses every blocked link, touches nothing else and moves no replica.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
-import { type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
+import { clientId, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { nextBelow, rngStream } from "../../../src/base/rng.ts";
 import { millis } from "../../../src/base/units.ts";
 import type { RegionRoundTrip } from "../../../src/model/protocol/roundTrips.ts";
@@ -133,6 +133,17 @@ describe("a client that a partition separates from its home", () => {
     expect(
       computeFullLayout(DESK, { ...cast, groups: [cast.clients.slice(0, 1).map(({ clientId }) => clientId)] }).tag,
     ).toBeDefined();
+  });
+
+  it.each([
+    [undefined, 3],
+    [replicaId(2), 3],
+    [replicaId(4), 4],
+  ])("is linked to the replica that it asks, or else reaches next (fallback %s)", (fallback, asked) => {
+    const c1 = clientId(1);
+    const clients = [{ clientId: c1, home: replicaId(1), fallback }];
+    const { links } = computeFullLayout(DESK, { ...buildLayoutInput(5, 1), clients, groups: sidesOf([1, 2]) });
+    expect(links.filter(({ from }) => from === c1).map(({ to }) => to)).toEqual([asked]);
   });
 
   it("stays put, with a mark on its link, if no replica is on its side", () => {

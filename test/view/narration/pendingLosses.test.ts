@@ -4,15 +4,19 @@ import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
-import { PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
+import { userWriteOutcomes } from "../../../src/model/observers/lostWrites.ts";
+import { monitorOf, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
+import { buildFeedRows, describeFeedRow } from "../../../src/view/narration/feedRows.ts";
 import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { describeTimelineMark } from "../../../src/view/narration/shardedEventText.ts";
 import { selectShardedStory } from "../../../src/view/narration/shardedStories.ts";
+import { getReceiptState } from "../../../src/view/narration/writeReceiptText.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
+import { getEventContext } from "../../../src/view/store/clusterKind.ts";
 import { selectLossFigures } from "../../../src/view/store/lostWrites.ts";
-import { selectTimelineMarks } from "../../../src/view/store/timelineMarks.ts";
+import { selectEventsAtRisk, selectTimelineMarks } from "../../../src/view/store/timelineMarks.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
 import { captureRunFrame } from "../../support/narrationChecker.ts";
@@ -54,8 +58,13 @@ function watchHeal(cluster: object, leader: string, others: readonly string[], m
     return {
       ...selectLossFigures(state),
       sentence: (selectShardedStory(state) ?? selectStory(state)).sentence,
+      ownWrites: run instanceof InlineRun ? [...userWriteOutcomes(run.state, monitorOf(run.state)).values()] : [],
+      receipts: state.receipts.map((receipt) => getReceiptState(receipt, selectEventsAtRisk(state))),
+      feed: buildFeedRows(state.feed)
+        .map((row) => describeFeedRow(row, getEventContext(state)))
+        .join("\n"),
       kinds: [...new Set(marks.map(({ kind }) => kind))],
-      words: marks.map((mark) => describeTimelineMark(mark, { leaderships: [] })).join(),
+      words: marks.map((mark) => describeTimelineMark(mark, getEventContext(state))).join(),
     };
   };
   return { healed: look(millis(8_001)), rolledBack: look(seconds(10)) };
@@ -71,6 +80,36 @@ it("calls writes at risk until the old leader rolls them back", () => {
   expect(healed.words).toContain("is at risk");
   expect(healed.words).not.toContain("lost");
   expect(rolledBack).toMatchObject({ kinds: ["lost"], sentence: `${rolledBack.lost} acknowledged writes were lost.` });
+});
+
+it("does so in the event list", () => {
+  const { healed, rolledBack } = watchHeal({}, "r1", ["r2", "r3"]);
+  expect(healed.feed).toContain("at risk");
+  expect(healed.feed).not.toContain("lost");
+  expect(rolledBack.feed).toContain("lost");
+  expect(rolledBack.feed).not.toContain("at risk");
+});
+
+it("keeps writes at risk apart from those that an earlier partition lost", () => {
+  const actions = [
+    { at: "1s", do: "partition", groups: [["r1", "c1"]], for: "2s" },
+    { at: "4s", do: "transfer", replica: "r1" },
+    { at: "6s", do: "partition", groups: [["r1", "c1"]], for: "2s" },
+  ];
+  const { healed, rolledBack } = watchHeal({}, "r1", [], { actions });
+  expect(healed.kinds).toEqual(["lost", "atRisk"]);
+  expect(Math.min(healed.lost, healed.atRisk)).toBeGreaterThan(0);
+  expect(rolledBack).toMatchObject({ kinds: ["lost"], atRisk: 0 });
+});
+
+it("does so for receipts and the phones' orders", () => {
+  const actions = [
+    { at: "1s", do: "partition", groups: [["r1", "c1"]], for: "7s" },
+    { at: "2s", do: "write", client: "c1", id: "order", text: "teal" },
+  ];
+  const { healed, rolledBack } = watchHeal({}, "r1", [], { actions });
+  expect(healed).toMatchObject({ lost: 0, ownWrites: ["atRisk"], receipts: ["atRisk"] });
+  expect(rolledBack).toMatchObject({ atRisk: 0, ownWrites: ["lost"], receipts: ["lost"] });
 });
 
 const THREE_SHARDS = { shards: { count: 3, machines: 3 } };

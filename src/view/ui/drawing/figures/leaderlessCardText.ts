@@ -1,6 +1,7 @@
 /** Builds the text and icons on a leaderless replica's card. */
 import { plural } from "../../../../base/formatText.ts";
 import { formatCount } from "../../../store/format.ts";
+import { arrangeBacklog, type CardSpace } from "./backlogText.ts";
 import { ENVELOPE_SIZE, envelopePaths } from "./hintIcon.ts";
 import type { LeaderlessViewModel, ReplicationProgress } from "./leaderlessViewModel.ts";
 import type { CardText } from "./replicaCard.ts";
@@ -11,10 +12,19 @@ function buildStaleSpan(stale: number): TextSpan {
 }
 
 /** The simple view shows only problems and stored hints. */
-export function simpleLeaderlessCardText({ name, isDown, state, hints }: LeaderlessViewModel, stale: number): CardText {
+export function simpleLeaderlessCardText(
+  { name, isDown, state, hints, late }: LeaderlessViewModel,
+  stale: number,
+  space: CardSpace,
+): CardText {
   const kept = hints === undefined ? [{ text: state }] : [{ text: plural(hints.count, "hint") }, { text: hints.whose }];
   return {
-    title: isDown ? [{ text: `${name} is down` }] : [...kept, buildStaleSpan(stale)],
+    ...arrangeBacklog(
+      isDown ? [{ text: `${name} is down` }] : kept,
+      isDown && space.backlogLines === 0 ? "" : late,
+      buildStaleSpan(stale),
+      space,
+    ),
     cells: "",
     note: [],
     row: [],

@@ -12,8 +12,9 @@ import type {
   WrittenItem,
 } from "../../../../model/protocol/frame.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { formatCount, formatNames } from "../../../store/format.ts";
+import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
 import { filterVoters } from "../../../store/membershipView.ts";
+import { LONG_LAG } from "./backlogText.ts";
 import { coordinatorHue } from "./coordinatorHues.ts";
 import type { ItemCellState } from "./itemShapes.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
@@ -32,6 +33,8 @@ export interface LeaderlessViewModel {
   readonly name: string;
   readonly isDown: boolean;
   readonly lacks: number;
+  /** The formatted lag if it is long. Otherwise empty. */
+  readonly late: string;
   /** For each hash range, whether this replica matches the merged data of all replicas. */
   readonly ranges: readonly boolean[];
   /** Colour number of the replica. */
@@ -137,6 +140,7 @@ export function buildLeaderlessViewModel(
     name,
     isDown: !alive,
     lacks: peer.lacks,
+    late: apart === undefined && replica.lag >= LONG_LAG ? describeDuration(replica.lag) : "",
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
     unsettledHue: findUnsettledHue(peer, written, cluster),
@@ -210,6 +214,7 @@ function accessibleName(
     const receivers = hints.filter(({ count: waiting }) => waiting > 0).map(({ to }) => to);
     parts.push(`holds ${plural(story.hints.count, "hint")} for ${formatNames(receivers)}`);
   }
+  if (story.late !== "") parts.push(`lag ${story.late}`);
   parts.push(...story.faults.map(({ spoken }) => spoken));
   return parts.join(", ");
 }

@@ -84,7 +84,7 @@ export function createLogFigure(parent: Element) {
     lastStart = start;
   };
 
-  return { element, resize, draw };
+  return { element, rule: marks.rule, resize, draw };
 }
 
 function isSameList(one: readonly number[], other: readonly number[]): boolean {

@@ -27,12 +27,13 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   const draw = (story: ReplicaViewModel, strip: LogFigureView, attention: ReplicaUiState) => {
     if (at === undefined) return;
     const { sizes, replica } = at;
-    const { detail, isTerse, hasNote, cellWidth, cellHeight } = sizes;
+    const { detail, isTerse, backlogLines, hasNote, cellWidth, cellHeight } = sizes;
     const { realNow, isUnhurried, glides, isOpen, gone } = attention;
     const isPlain = detail === "plain";
     // A learner's ring fills up as it catches up.
     body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined);
     card.cells.draw(strip, glides);
+    writeAttributes(card.cells.rule, { class: story.isLossPending ? "warning" : "lost" });
     const lag = lagDwell.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";
     const queueDepth = queueDwell.isSettled(story.queueDepth > 0, realNow, isUnhurried) ? story.queueDepth : 0;
     const missing = strip.cells.flatMap(({ term }, slot) => (term === 0 && (strip.terms[slot] ?? 0) > 0 ? [slot] : []));
@@ -50,7 +51,10 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
       const [isFull, hasGoneLine] = [detail === "full", replica.lossNote !== undefined];
       const facts = { lag, queueDepth, isTerse };
       if (isPlain)
-        card.say(simpleCardText(story, { ...facts, missing: missing.length, gone, hasGoneLine }), hasGoneLine);
+        card.say(
+          simpleCardText(story, { ...facts, backlogLines, missing: missing.length, gone, hasGoneLine }),
+          hasGoneLine,
+        );
       else card.say(detailedCardText(story, { ...facts, isFull, hasNote }), isFull || (detail === "short" && isOpen));
     }
     body.draw(story, attention);

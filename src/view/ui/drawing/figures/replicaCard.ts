@@ -17,6 +17,8 @@ import { createTextLine, type TextSpan } from "./textLine.ts";
 /** Each line lists its most important words first, because words that do not fit are dropped. */
 export interface CardText {
   readonly title: readonly TextSpan[];
+  /** Lag and queue in the simple view. These words are never dropped. */
+  readonly backlog?: readonly TextSpan[];
   /** The label shown after the row of cells. */
   readonly cells: string;
   readonly note: readonly TextSpan[];
@@ -36,6 +38,7 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   const drawing = appendSvg(log, "svg");
   const cells = makeCells(drawing);
   const name = appendHtml(appendHtml(log, "span", "stage-log-name"), "span", "");
+  const backlog = createTextLine(element, "stage-backlog");
   const lower = appendHtml(element, "span", "stage-lower");
   const note = createTextLine(lower, "stage-note");
   const row = createTextLine(lower, "stage-row");
@@ -58,6 +61,8 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
 
   const say = (words: CardText, isOpen: boolean) => {
     title.say(words.title);
+    backlog.say(words.backlog ?? []);
+    writeAttribute(element, "data-untitled", words.title.length === 0 ? "" : undefined);
     writeText(name, words.cells);
     writeStyle(log, "--log-label", `${words.cells === "" ? 0 : LOG_LABEL_WIDTH}px`);
     note.say(words.note);

@@ -1,5 +1,6 @@
 /** Builds the text and icons on the card of a replica in a leader-based cluster. */
 import { formatCount } from "../../../store/format.ts";
+import { arrangeBacklog, type CardSpace } from "./backlogText.ts";
 import { buildQuorumIcons } from "./membershipIndicators.ts";
 import type { CardText } from "./replicaCard.ts";
 import type { ReplicaViewModel } from "./replicaViewModel.ts";
@@ -13,7 +14,7 @@ export interface ReplicaBacklog {
   readonly isTerse: boolean;
 }
 
-interface SimpleCardOptions extends ReplicaBacklog {
+interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
   /** Number of entries that the drawn log has as dashed cells, because this replica lacks them. */
   readonly missing: number;
   /** Lost writes that only this replica had stored. */
@@ -25,9 +26,11 @@ interface SimpleCardOptions extends ReplicaBacklog {
 /** The simple view shows only the replica's state and problems. */
 export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions): CardText {
   const { queueDepth, missing, gone, hasGoneLine, isTerse } = facts;
-  const hasQueue = queueDepth > 0 && missing > 0;
-  const depth = hasQueue && !isTerse ? `queue ${formatCount(queueDepth)}` : "";
-  const late = hasQueue && story.late !== "" ? `lag ${story.late}` : "";
+  const hasQueue = queueDepth > 0 && (story.late !== "" || (missing > 0 && !isTerse));
+  const queue: TextSpan = {
+    text: hasQueue ? `queue ${formatCount(queueDepth)}` : "",
+    look: story.late === "" ? "faint small" : "small",
+  };
   const isGoneTold = gone > 0 && !hasGoneLine;
   const loss = isGoneTold
     ? lostWritesSpan(story.name, gone, true)
@@ -36,20 +39,21 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
   const isLossFirst = (isGoneTold || (isTerse && !hasMajority(story))) && loss.text !== "";
   const state = stateOf(story);
   // The title has space for about two facts, and a follower's problems matter more than its role.
-  const hidesState = isLossFirst || (state === "follower" && (loss.text !== "" || late !== ""));
+  const hidesState = isLossFirst || (state === "follower" && loss.text !== "");
+  const title: readonly TextSpan[] = [
+    ...(hidesState ? [] : withVoters(state, story, isTerse)),
+    loss,
+    { text: story.apart?.received ?? "", look: "faint small" },
+    {
+      text: story.shape === "dead" && story.apart?.isRemoved === false ? story.apart.words : "",
+      look: "faint small",
+    },
+    { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
+  ];
+  // That a replica is down matters more than how far it is behind.
+  const keepsTitle = story.shape === "dead" && facts.backlogLines < (isTerse ? 2 : 1);
   return {
-    title: [
-      ...(hidesState ? [] : withVoters(state, story, isTerse)),
-      loss,
-      { text: story.apart?.received ?? "", look: "faint small" },
-      {
-        text: story.shape === "dead" && story.apart?.isRemoved === false ? story.apart.words : "",
-        look: "faint small",
-      },
-      { text: late, look: "warning small" },
-      { text: depth, look: "faint small" },
-      { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
-    ],
+    ...arrangeBacklog(title, keepsTitle ? "" : story.late, queue, facts),
     cells: "log",
     note: hasGoneLine ? [lostWritesSpan(story.name, gone, false)] : [],
     row: [],
@@ -115,7 +119,7 @@ export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOpt
   return {
     title: buildDetailedTitle(story, facts),
     cells: "log",
-    note: isNoted ? [recordWord(story.note)] : [],
+    note: isNoted ? [recordWord(story)] : [],
     row: hasNote || !isNoted ? rowOf(story, isFull ? lag : "", queueDepth) : [],
   };
 }
@@ -144,10 +148,15 @@ function titleState(story: ReplicaViewModel, { isFull, isTerse }: DetailedCardOp
   return shape === "dead" ? "down" : shape;
 }
 
-function recordWord(note: ReplicaViewModel["note"]): TextSpan {
+function recordWord({ note, isLossPending }: ReplicaViewModel): TextSpan {
   const { text, kind } = note;
   if (kind === "plain") return { text, look: "faint" };
-  if (kind === "doomed") return { text, look: "lost strong", signs: signs("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9") };
+  if (kind === "doomed")
+    return {
+      text,
+      look: isLossPending ? "warning strong" : "lost strong",
+      signs: signs("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9"),
+    };
   const bar = (share: number) => `M0 0H${56 * Math.max(0, Math.min(1, share))}V7H0Z`;
   return { text, look: "faint", signs: signs("progress", 56, 7, bar(note.share), bar(1)) };
 }

@@ -10,6 +10,7 @@ import { shownName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/logGapText.ts";
 import { describeDuration, formatCount } from "../../../store/format.ts";
 import { classifyLosses, type LossSplit } from "../../../store/lostWrites.ts";
+import { LONG_LAG } from "./backlogText.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
   describeNonVoter,
@@ -68,6 +69,8 @@ interface ClusterContext {
   readonly highestTerm: number;
   /** Name of the current leader; undefined when there is no leader. */
   readonly leader: string | undefined;
+  /** In microseconds; 0 without a leader. */
+  readonly leaderLag: number;
   readonly losses: LossSplit;
   /** Each leader's view of its followers, starting with the current leader. */
   readonly progress: ReplicaFrame["status"]["progress"];
@@ -111,6 +114,7 @@ export function buildClusterContext(frame: Frame): ClusterContext {
   return {
     highestTerm: leaders[0]?.status.currentTerm ?? 0,
     leader: leaders[0] && shownName(leaders[0].replicaId),
+    leaderLag: leaders[0]?.lag ?? 0,
     losses: classifyLosses(frame),
     progress: leaders.flatMap(({ status }) => status.progress),
     frame,
@@ -127,8 +131,6 @@ const MIN_LAG = micros(50);
  * leader that cannot commit is really behind.
  */
 const MIN_LEADER_LAG = seconds(1);
-/** Shortest lag that a customer could notice. */
-const LONG_LAG = seconds(1);
 
 export function buildReplicaViewModel(
   replica: ReplicaFrame,
@@ -145,6 +147,8 @@ export function buildReplicaViewModel(
   // Entries from before a replica joined do not count as lag.
   const mayLag = !isComplete && apart === undefined;
   const isBehind = replica.alive && mayLag && replica.lag >= (shape === "leader" ? MIN_LEADER_LAG : MIN_LAG);
+  // While nothing commits, the replicas that have every entry lag just as much as their leader.
+  const trailsLeader = replica.queueDepth > 0 || replica.lag > cluster.leaderLag;
   // After a membership change, pre-votes are counted too: they show why no leader can be elected.
   const stands = shape === "candidate" && (status.role === "candidate" || cluster.frame.group !== undefined);
   // During joint consensus, show the voter set that is further from a majority.
@@ -168,11 +172,14 @@ export function buildReplicaViewModel(
     votes,
     answering: tallyResponsiveVoters(replica, cluster.frame),
     apart,
-    queueDepth: shape === "leader" || votes !== undefined || isComplete ? 0 : replica.queueDepth,
+    queueDepth: isComplete ? 0 : replica.queueDepth,
     owedByDead: cluster.leader === undefined,
     lag: isBehind ? describeDuration(replica.lag) : "",
     unapplied,
-    late: mayLag && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG) ? describeDuration(replica.lag) : "",
+    late:
+      mayLag && trailsLeader && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG)
+        ? describeDuration(replica.lag)
+        : "",
     faults: listMachineFaults(replica),
   };
   return { ...story, accessibleName: accessibleName(story, replica, cluster) };
@@ -243,6 +250,7 @@ function accessibleName(
   if (replica.alive && replica.status.takeover) parts.push("taking over");
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);
+  if (lag !== "" && story.late !== "" && story.queueDepth > 0) parts.push(`queue ${formatCount(story.queueDepth)}`);
   parts.push(...faults.map(({ spoken }) => spoken));
   if (replica.doomedCount > 0) parts.push(`${plural(replica.doomedCount, "acknowledged write")} will be rolled back`);
   // The log of a newcomer ends before entry 0 until its snapshot has arrived.

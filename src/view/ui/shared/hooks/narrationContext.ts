@@ -7,6 +7,7 @@ import { itemNames } from "../../../../data/itemNames.ts";
 import type { NarrationContext } from "../../../narration/eventText.ts";
 import { getWrittenName } from "../../../narration/itemNames.ts";
 import { getEventContext, selectClusterKind, selectHasController } from "../../../store/clusterKind.ts";
+import { selectEventsAtRisk } from "../../../store/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useView } from "./appContext.ts";
 
@@ -25,14 +26,15 @@ export function createNarrationContext(state: () => ViewState): NarrationContext
   };
 }
 
-/** Re-renders when the leadership history or the kind of cluster changes. */
+/** Re-renders when the leadership history, the writes at risk or the kind of cluster changes. */
 export function useNarrationContext(): NarrationContext {
   const { store } = useServices();
   const leaderships = useView((state) => state.lanes.leaderships);
   const kind = useView(selectClusterKind);
   const hasController = useView(selectHasController);
+  const eventsAtRisk = useView(selectEventsAtRisk);
   return useMemo(
-    () => ({ ...createNarrationContext(store.getState), leaderships, kind, hasController }),
-    [store, leaderships, kind, hasController],
+    () => ({ ...createNarrationContext(store.getState), leaderships, kind, hasController, eventsAtRisk }),
+    [store, leaderships, kind, hasController, eventsAtRisk],
   );
 }

@@ -10,6 +10,7 @@ import { describeEvent, getEventImportance } from "../../../narration/eventText.
 import { getEventContext } from "../../../store/clusterKind.ts";
 import type { RunState } from "../../../store/runState.ts";
 import { isShardOverview } from "../../../store/shardSelection.ts";
+import { selectEventsAtRisk } from "../../../store/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { getCurrentStory } from "../../shared/hooks/shownStory.ts";
@@ -111,7 +112,7 @@ export function LiveRegion() {
         isSame && isEventListOpen(store.getState())
           ? filterAnnounceableEvents(findKeyEventsSince(feed, heardTo), announced)
           : [];
-      const [before, after] = [asked, { receipts, searches }];
+      const [before, after] = [asked, { receipts, searches, eventsAtRisk: selectEventsAtRisk(store.getState()) }];
       place = now;
       heardTo = newest;
       asked = after;

@@ -1,25 +1,38 @@
 /** Screen reader announcements for the results of the user's own writes and searches. */
+
+import type { ClusterEvent } from "../../../../model/protocol/events.ts";
 import type { Receipt, UserSearch } from "../../../../model/protocol/receipt.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../narration/clientSearchText.ts";
-import { describeReceiptOutcome, describeReceiptRequest } from "../../../narration/writeReceiptText.ts";
+import {
+  describeReceiptOutcome,
+  describeReceiptRequest,
+  getReceiptState,
+} from "../../../narration/writeReceiptText.ts";
 
 export interface UserRequests {
   readonly receipts: readonly Receipt[];
   readonly searches: readonly UserSearch[];
+  readonly eventsAtRisk?: readonly ClusterEvent[];
 }
 
 /** Returns one sentence, without a full stop, for each request whose outcome has changed since `before`. */
 export function describeFinishedRequests(before: UserRequests, now: UserRequests): readonly string[] {
-  const wrote = now.receipts.filter(({ requestId, outcome }) => {
+  const wrote = now.receipts.filter((write) => {
+    const { requestId, outcome } = write;
     const known = before.receipts.find((receipt) => receipt.requestId === requestId);
-    return outcome !== "pending" && known?.outcome !== outcome;
+    const wasAtRisk = known !== undefined && getReceiptState(known, before.eventsAtRisk) === "atRisk";
+    const isNowLost = wasAtRisk && getReceiptState(write, now.eventsAtRisk) === "lost";
+    return isNowLost || (outcome !== "pending" && known?.outcome !== outcome);
   });
   const searched = now.searches.filter(({ requestId, outcome }) => {
     const known = before.searches.find((search) => search.requestId === requestId);
     return outcome !== "pending" && known?.outcome !== outcome;
   });
   return [
-    ...wrote.map((receipt) => `${describeReceiptRequest(receipt)}: ${describeReceiptOutcome(receipt)}`),
+    ...wrote.map(
+      (receipt) =>
+        `${describeReceiptRequest(receipt)}: ${describeReceiptOutcome(receipt, getReceiptState(receipt, now.eventsAtRisk))}`,
+    ),
     ...searched.map((search) =>
       [describeSearchOutcome(search), describeSearchQuality(search)]
         .filter(Boolean)

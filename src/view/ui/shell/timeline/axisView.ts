@@ -152,10 +152,9 @@ export class AxisView {
     return { window: this.#window, width: Math.max(1, this.#width), now: this.#now, playhead: this.#playhead };
   }
 
-  /** The replica that is highlighted because it is under the pointer or selected. */
+  /** The replica that is highlighted because it is under the pointer or focused. A selection outlasts its menu. */
   get #emphasised(): ReplicaId | undefined {
-    const { hovered, selection } = this.#state;
-    return hovered ?? (selection?.kind === "replica" ? selection.replicaId : undefined);
+    return this.#state.hovered;
   }
 
   /** The configuration of a leaderless cluster; undefined for a leader-based cluster. */
@@ -205,7 +204,7 @@ export class AxisView {
 
   /** Responds to a change of the store. New events are drawn with the next frame, a highlighted replica immediately. */
   readonly #onStoreChange = (state: ViewState, before: ViewState): void => {
-    if (state.hovered !== before.hovered || state.selection !== before.selection || !state.playing) this.#draw();
+    if (state.hovered !== before.hovered || !state.playing) this.#draw();
     this.#reader.refresh();
   };
 

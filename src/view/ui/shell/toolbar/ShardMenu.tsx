@@ -6,7 +6,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { shardName } from "../../../../model/protocol/shards.ts";
 import { diagnoseShards } from "../../../narration/shardProblemLabels.ts";
 import { countFailedWrites } from "../../../store/failedRequests.ts";
-import { countLostWrites } from "../../../store/lostWrites.ts";
+import { classifyLosses } from "../../../store/lostWrites.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
@@ -26,10 +26,12 @@ function listChoices({ sharded, config, clients }: ViewState): readonly ShardCho
   const problems = diagnoseShards(sharded, config.cluster, clients);
   const shards = sharded.shards.map((own, shard): ShardChoice => {
     const why = problems[shard]?.why;
-    const [lost, failed] = [countLostWrites(own).total, countFailedWrites(own)];
+    const { lost, pending } = classifyLosses(own);
+    const failed = countFailedWrites(own);
     const notes = [
       ...(why === undefined ? [] : [`cannot write: ${why}`]),
       ...(lost === 0 ? [] : [plural(lost, "lost write")]),
+      ...(pending === 0 ? [] : [`${plural(pending, "write")} at risk`]),
       ...(failed === 0 ? [] : [plural(failed, "failed write")]),
     ];
     return { shard, name: `Shard ${shardName(shard)}`, note: notes.join(", ") || undefined };

@@ -5,6 +5,7 @@ import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../
 import { seekTo } from "../../../controllers/seek.ts";
 import { classifyLosses } from "../../../store/lostWrites.ts";
 import { getShownShard } from "../../../store/shardSelection.ts";
+import { selectEventsAtRisk } from "../../../store/timelineMarks.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
 import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "./writeListText.ts";
@@ -88,7 +89,12 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
 
 export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
   const { ended, lost, isLate, fate } = write;
-  const isAtRisk = useView((state) => classifyLosses(state).lost === 0) || fate !== "lost";
+  const isAtRisk = useView(
+    (state) =>
+      fate !== "lost" ||
+      classifyLosses(state.sharded?.shards[write.shard] ?? state).lost === 0 ||
+      selectEventsAtRisk(state).some(({ sequence }) => sequence === lost?.sequence),
+  );
   const acknowledged = { ...ended, verb: isLate ? FAILURE_LABELS.succeededLate : "Acknowledged" };
   return (
     <WriteRow

@@ -62,8 +62,10 @@ function PhonesByClient({ shops }: { readonly shops: readonly ClientAudience[] }
 }
 
 /** Draws one phone per order, sorted by outcome so that no student can be identified. */
-function Orders({ given, saved, lost }: NonNullable<ClassCustomers["orders"]>) {
-  const states = Array.from({ length: given }, (_, at) => (at < lost ? "lost" : at < lost + saved ? "saved" : "open"));
+function Orders({ given, saved, lost, atRisk = 0 }: NonNullable<ClassCustomers["orders"]>) {
+  const states = Array.from({ length: given }, (_, at) =>
+    at < lost ? "lost" : at < lost + atRisk ? "atRisk" : at < lost + atRisk + saved ? "saved" : "open",
+  );
   return (
     <div className="class-session-crowd-picture" data-orders="">
       <Phones states={states} most={given} shape={10} />

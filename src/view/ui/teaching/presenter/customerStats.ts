@@ -39,17 +39,19 @@ export function groupPhonesByClient(
   return { product: named?.payload.name ?? "", shops };
 }
 
-/** Counts the phone orders issued so far, and how many were acknowledged, lost or discarded by a restore. */
+/** Counts the phone orders issued so far, and how many were acknowledged, at risk, lost or discarded by a restore. */
 export function countOrderOutcomes({ inputs, commands, outcomes }: RunProgress): NonNullable<ClassCustomers["orders"]> {
   const fates = [...findPhoneOrders(inputs.commands.slice(0, commands)).keys()].map((number) =>
     outcomes.get(phoneOrderId(number)),
   );
   const withFate = (wanted: string) => fates.filter((fate) => fate === wanted).length;
+  const atRisk = withFate("atRisk");
   const discarded = withFate("discarded");
   return {
     given: fates.length,
     saved: withFate("acknowledged"),
     lost: withFate("lost"),
+    ...(atRisk > 0 && { atRisk }),
     ...(discarded > 0 && { discarded }),
   };
 }

@@ -17,11 +17,18 @@ function counted(count: number, of: string, one: string, many: string): string {
   return `${count}${of} ${count === 1 ? one : many}`;
 }
 
-function describeOrders({ given, saved, lost, discarded = 0 }: NonNullable<ClassCustomers["orders"]>): string {
+function describeOrders({
+  given,
+  saved,
+  lost,
+  atRisk = 0,
+  discarded = 0,
+}: NonNullable<ClassCustomers["orders"]>): string {
   const of = ` of ${given} ${given === 1 ? "order" : "orders"}`;
   if (discarded > 0)
     return `A restore discarded ${discarded}${of}${lost > 0 ? `, and ${counted(lost, "", "was", "were")} lost` : ""}.`;
   if (lost > 0) return `${counted(lost, of, "was", "were")} lost.`;
+  if (atRisk > 0) return `${counted(atRisk, of, "is", "are")} at risk.`;
   if (saved > 0) return `${counted(saved, of, "was", "were")} acknowledged.`;
   return given === 0 ? "Order something on your phone." : `${counted(given, "", "phone has", "phones have")} ordered.`;
 }
@@ -47,7 +54,7 @@ export function summarizeCustomers(
     below: "Each phone’s order is one write in this run.",
     picture: "orders",
   } as const;
-  if (orders !== undefined && orders.lost + (orders.discarded ?? 0) > 0) return onOrders;
+  if (orders !== undefined && orders.lost + (orders.atRisk ?? 0) + (orders.discarded ?? 0) > 0) return onOrders;
   if (old > 0 && !isMarked) return onShops("Compare prices with your neighbour.", `Searching for “${search}”.`);
   if (old > 0) {
     const servers = [...new Set(shops.filter(({ sees }) => sees === "old").map(({ server }) => server))];

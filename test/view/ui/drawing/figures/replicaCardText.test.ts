@@ -21,24 +21,29 @@ function cardTexts(
   if (replica === undefined) throw new Error("no replica");
   const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
   const { lag, queueDepth } = story;
-  const { title, note } = simpleCardText(story, {
+  const {
+    title,
+    backlog = [],
+    note,
+  } = simpleCardText(story, {
     lag,
     queueDepth,
     missing,
+    backlogLines: 1,
     gone,
     isTerse,
     hasGoneLine: gone > 0 && !isTerse,
   });
-  return [...title, ...note].flatMap(({ text }) => (text === "" ? [] : [text]));
+  return [...title, ...backlog, ...note].flatMap(({ text }) => (text === "" ? [] : [text]));
 }
 
-it("calls writes at risk only if their number matches the lost-writes counter", () => {
+it("calls writes at risk even after earlier losses", () => {
   const doomed = (alive: boolean) => ({ doomedCount: 14, alive, strip: aStrip("11111", 2) });
   expect(cardTexts(doomed(false))).toEqual(["r1 is down", "14 at risk"]);
-  expect(cardTexts(doomed(false), { lostBefore: 3 })).toEqual(["r1 is down", "14 not on r2"]);
+  expect(cardTexts(doomed(false), { lostBefore: 3 })).toEqual(["r1 is down", "14 at risk"]);
   // A phone fits only one of the two.
   expect(cardTexts(doomed(false), { isTerse: true })).toEqual(["14 at risk"]);
-  expect(cardTexts(doomed(true), { lostBefore: 3 })).toEqual(["14 not on r2"]);
+  expect(cardTexts(doomed(true), { lostBefore: 3 })).toEqual(["14 at risk"]);
 });
 
 it("reports the lost writes that only this replica had", () => {
@@ -51,6 +56,17 @@ it("reports the lost writes that only this replica had", () => {
 it("counts a queue beside a follower's role", () => {
   expect(cardTexts({ queueDepth: 3 }, { missing: 3 })).toEqual(["follower", "queue 3"]);
   expect(cardTexts({ queueDepth: 24 }, { missing: 3 })).toEqual(["follower", "queue 24"]);
+});
+
+it("shows lag and queue in every role, and instead of the role on a small card", () => {
+  const behind = { lag: seconds(3), queueDepth: 11 };
+  const backlog = ["lag 3.0 s", "queue 11"];
+  for (const role of ["follower", "candidate", "leader"] as const) {
+    const parts = { ...behind, status: { role } };
+    expect(cardTexts(parts)).toEqual([expect.any(String), ...backlog]);
+    expect(cardTexts(parts, { isTerse: true })).toEqual(backlog);
+  }
+  expect(cardTexts({ ...behind, doomedCount: 6 })).toEqual(["6 at risk", ...backlog]);
 });
 
 it("keeps the role, lag and queue on the smallest detailed card", () => {

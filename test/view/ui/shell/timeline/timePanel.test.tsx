@@ -1,5 +1,5 @@
 /** Tests the timeline panel through its accessible roles and names. */
-import { fireEvent, screen, within } from "@testing-library/react";
+import { act, fireEvent, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
@@ -183,6 +183,14 @@ describe("the axis", () => {
     expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r3");
     expect(row(/^Queue/)).toBe("4");
     expect(row(/^Write$/)).toBe("unknown");
+  });
+
+  it("reports the worst lag unless another replica is under the pointer", async () => {
+    const { store } = await showHistoryWithWrites();
+    act(() => store.setState({ selection: { kind: "replica", replicaId: r1 } }));
+    expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r3");
+    act(() => store.getState().hover(r1));
+    expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r1");
   });
 
   it("shows the values under the pointer, and highlights the lagging replica", async () => {

@@ -1,11 +1,12 @@
 /** One row of the Events tab: a timestamp, a sentence and a button that explains why the event happened. */
-import { X } from "lucide-react";
+import { TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ClusterEvent, WorldEvent } from "../../../../../model/protocol/events.ts";
 import {
   describeEvent,
   getEventImportance,
+  isAtRisk,
   isLossOrViolation,
   type NarrationContext,
 } from "../../../../narration/eventText.ts";
@@ -23,15 +24,20 @@ function isExplainable({ fact }: ClusterEvent): boolean {
   return !UNEXPLAINED_KINDS.has(fact.kind);
 }
 
-/** A cross before the sentence about a lost write, for users who cannot see that it is red. */
-export function LossIcon() {
-  return <X size={16} strokeWidth={3} aria-hidden="true" />;
+/** A cross for a lost write or a warning sign for a write at risk, for users who cannot tell red from amber. */
+export function LossIcon({ isWarning }: { readonly isWarning: boolean }): ReactNode {
+  return isWarning ? (
+    <TriangleAlert size={16} aria-hidden="true" />
+  ) : (
+    <X size={16} strokeWidth={3} aria-hidden="true" />
+  );
 }
 
 interface EventLineProps {
   readonly event: ClusterEvent;
   /** True if the event is after the playhead. */
   readonly isLater: boolean;
+  readonly isWarning?: boolean;
   readonly children: ReactNode;
 }
 
@@ -39,10 +45,10 @@ interface EventLineProps {
 const CLASS_BY_IMPORTANCE = { turn: "ink strong", step: "quiet", routine: "faint" } as const;
 
 /** A row in the list of events: the time of `event`, followed by `children`. */
-export function EventLine({ event, isLater, children }: EventLineProps) {
+export function EventLine({ event, isLater, isWarning, children }: EventLineProps) {
   return (
     <li
-      className={`rows pairs small ${isLater ? "faint" : isLossOrViolation(event) ? "lost strong" : CLASS_BY_IMPORTANCE[getEventImportance(event)]}`}
+      className={`rows pairs small ${isLater ? "faint" : isWarning ? "warning strong" : isLossOrViolation(event) ? "lost strong" : CLASS_BY_IMPORTANCE[getEventImportance(event)]}`}
     >
       {isLater ? <span className="only-read">Upcoming: </span> : null}
       <span className="faint to-right">{formatClock(event.at)}</span>
@@ -57,10 +63,11 @@ interface RowProps extends Pick<EventLineProps, "event" | "isLater"> {
 
 export function EventRow({ event, context, isLater }: RowProps) {
   const words = describeEvent(event, context);
+  const isWarning = isAtRisk(event, context);
   return (
-    <EventLine event={event} isLater={isLater}>
+    <EventLine event={event} isLater={isLater} isWarning={isWarning}>
       <span>
-        {isLossOrViolation(event) ? <LossIcon /> : null}
+        {isLossOrViolation(event) ? <LossIcon isWarning={isWarning} /> : null}
         {words}
         {isExplainable(event) ? (
           <WhyButton question={{ kind: "fact", at: event.at, sequence: event.sequence }} about={words} />

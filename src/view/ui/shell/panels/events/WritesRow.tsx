@@ -1,5 +1,5 @@
 /** One row for writes that were lost together, or for a series of writes with an unknown outcome. */
-import type { NarrationContext } from "../../../../narration/eventText.ts";
+import { isAtRisk, type NarrationContext } from "../../../../narration/eventText.ts";
 import { describeFeedRow, type FeedRow, getRowEvents } from "../../../../narration/feedRows.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
@@ -16,16 +16,19 @@ export function WritesRow({ row, context, isLater }: WritesRowProps) {
   const openDialog = useView((state) => state.openDialog);
   const [first] = getRowEvents(row);
   const words = describeFeedRow(row, context);
+  const isWarning = isAtRisk(first, context);
   const list = row.kind === "losses" ? "lost" : "failed";
   return (
-    <EventLine event={first} isLater={isLater}>
+    <EventLine event={first} isLater={isLater} isWarning={isWarning}>
       <span>
-        {list === "lost" ? <LossIcon /> : null}
+        {list === "lost" ? <LossIcon isWarning={isWarning} /> : null}
         {words}
         <WhyButton question={{ kind: "fact", at: first.at, sequence: first.sequence }} about={words} />{" "}
         {/* The list ends at the playhead. */}
         {isLater ? null : (
-          <LinkButton onPress={() => openDialog({ kind: "writes", list })}>List all {list} writes</LinkButton>
+          <LinkButton onPress={() => openDialog({ kind: "writes", list })}>
+            List all {isWarning ? "writes at risk" : `${list} writes`}
+          </LinkButton>
         )}
       </span>
     </EventLine>

@@ -1,5 +1,5 @@
 /** Lists the user's writes, newest first, with each one's outcome and the replicas that have stored it. */
-import { ArchiveRestore, Check, CircleDashed, CircleHelp, CircleX, Undo2, X } from "lucide-react";
+import { ArchiveRestore, Check, CircleDashed, CircleHelp, CircleX, TriangleAlert, Undo2, X } from "lucide-react";
 import { type ReactElement, type Ref, useRef } from "react";
 import type { Receipt } from "../../../../../model/protocol/receipt.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
@@ -13,6 +13,7 @@ import {
 } from "../../../../narration/writeReceiptText.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { filterVoters } from "../../../../store/membershipView.ts";
+import { selectEventsAtRisk } from "../../../../store/timelineMarks.ts";
 import { Swatch } from "../../../drawing/productImages/Swatch.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Section } from "../../../shared/controls/Section.tsx";
@@ -26,6 +27,7 @@ const signs: Record<ReceiptState, ReactElement> = {
   failed: <CircleX size={16} aria-hidden="true" />,
   rolledBack: <Undo2 size={16} aria-hidden="true" />,
   discarded: <ArchiveRestore size={16} aria-hidden="true" />,
+  atRisk: <TriangleAlert size={16} aria-hidden="true" />,
   lost: <X size={16} strokeWidth={3} aria-hidden="true" />,
 };
 
@@ -39,7 +41,7 @@ function ReceiptRow({ receipt, ref }: ReceiptRowProps) {
   const replicas = useView((state) => state.replicas);
   const isPaused = useView(({ playing }) => !playing);
   const { retry } = useView(selectClusterKindText);
-  const state = getReceiptState(receipt);
+  const state = getReceiptState(receipt, useView(selectEventsAtRisk));
   const details = [describeReceiptEntry(receipt), describeReceiptReplication(receipt, replicas)].filter(
     (part) => part !== "",
   );
@@ -49,9 +51,9 @@ function ReceiptRow({ receipt, ref }: ReceiptRowProps) {
         {receipt.operation.kind === "put" ? <Swatch payload={receipt.operation.payload} /> : null}
         {describeReceiptRequest(receipt)}
       </p>
-      <p className={state === "lost" ? "row lost strong" : "row"}>
+      <p className={state === "lost" ? "row lost strong" : state === "atRisk" ? "row warning strong" : "row"}>
         {signs[state]}
-        <span>{describeReceiptOutcome(receipt)}</span>
+        <span>{describeReceiptOutcome(receipt, state)}</span>
       </p>
       <p className="quiet" aria-hidden="true">
         {filterVoters(replicas)

@@ -83,6 +83,15 @@ function explainMember(role: MemberRole) {
 
 const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
 const BAR = "M-10-4h20v8h-20Z";
+function crossedCell(tone: "warning" | "lost"): ReactNode {
+  return (
+    <>
+      {logCell("committed", "M-4-5L4 5M4-5L-4 5")}
+      <path className={tone} strokeWidth={4} d="M-8 11H8" />
+    </>
+  );
+}
+
 const BOX = "M-4.5-4.5h9v9h-9Z";
 
 /** Labels and icons for leader-based clusters. */
@@ -128,15 +137,8 @@ const MARKS: Readonly<
   waiting: { name: "queued", sign: <path className="filled quiet" d={BOX} /> },
   owed: { name: "waiting for a leader", sign: <path className="quiet" d={BOX} /> },
   dropped: { name: "dropped", sign: <path strokeWidth={2} d={burstPath(0.5)} /> },
-  doomed: {
-    name: "acknowledged, to be rolled back",
-    sign: (
-      <>
-        {logCell("committed", "M-4-5L4 5M4-5L-4 5")}
-        <path className="lost" strokeWidth={4} d="M-8 11H8" />
-      </>
-    ),
-  },
+  atRisk: { name: "acknowledged, at risk", sign: crossedCell("warning") },
+  doomed: { name: "acknowledged, but lost", sign: crossedCell("lost") },
   members: {
     name: "membership change",
     sign: (

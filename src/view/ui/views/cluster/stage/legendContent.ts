@@ -7,6 +7,7 @@ import type { MessageShape } from "../../../../../model/protocol/messages.ts";
 import { isInFlight } from "../../../../layout/messagePositions.ts";
 import { describeOmittedEntries } from "../../../../narration/logGapText.ts";
 import { type MemberRole, roleOfMember } from "../../../../store/controllerStatusText.ts";
+import { classifyLosses } from "../../../../store/lostWrites.ts";
 import { withCurrentMembers } from "../../../../store/membershipView.ts";
 import { messageHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
@@ -33,6 +34,7 @@ export type LegendMark =
   | "waiting"
   | "owed"
   | "dropped"
+  | "atRisk"
   | "doomed"
   | "voters"
   | "members"
@@ -122,6 +124,7 @@ export function buildLegendContent(
   const cellHues = {
     committed: hueOfMost("committed"),
     appended: hueOfMost("appended") || hueOfMost("committed"),
+    atRisk: hueOfMost("doomed"),
     doomed: hueOfMost("doomed"),
     olderTerm: GREY_HUE,
     leader: hueOfRole("leader"),
@@ -157,7 +160,8 @@ function marksOf(frame: Frame, tooQuick: boolean, isDetailed: boolean): readonly
   const hasLeader = replicas.some((replica) => replica.alive && replica.status.role === "leader");
   const marks: LegendMark[] = [];
   if (tooQuick) marks.push("traffic");
-  if (replicas.some((replica) => replica.doomedCount > 0)) marks.push("doomed");
+  if (replicas.some((replica) => replica.doomedCount > 0))
+    marks.push(classifyLosses(frame).pending > 0 ? "atRisk" : "doomed");
   if (listGreyTerms(frame).length > 0) marks.push("olderTerm");
   if (describeOmittedEntries(frame.stripIndices) !== "") marks.push("folded");
   if (!tooQuick && frame.flights.some(({ lostAt }) => lostAt !== undefined && lostAt <= frame.virtualNow))
