@@ -111,6 +111,14 @@ const READS: readonly SeededNarrationScenario[] = [
   [readingOf(3, "quorum", { only: ["heal"], opening: { kind: "setGameDay", plan: RANDOM_FAULTS }, obeys: 0 }), 2],
   [readingOf(4, "quorum", { setting: wildSetting, scriptEnd: seconds(4) }), 1],
   [readingOf(3, "quorum", { setting: randomSlowdown, only: ["slow", "setLink"] }), 1, 3],
+  [
+    readingOf(3, "quorum", {
+      only: ["heal"],
+      obeys: 0,
+      opening: { kind: "slow", replicaId: replicaId(3), factor: 30 },
+    }),
+    1,
+  ],
   [readingOf(3, "synchronous", { setting: randomSlowdown, only: ["slow"] }), 2],
   [readingOf(1, "quorum"), 1],
   [readingOf(3, "quorum", { run: { cluster: { ...DEFAULT_CLUSTER, regions } }, obeys: 0.8, isLate: true }), 1, 3],
@@ -163,6 +171,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^The clients use # different embedding models/,
   /^r# is slow, and so are writes/,
   /^r# (?:is|are) slow\. Writes continue without/,
+  /^r# (?:is|are) slow, but fast enough to keep up/,
   /^The link between r# is slow/,
   /^The link between r# and its client is slow/,
   /^# links are slow/,

@@ -91,6 +91,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^# \w+ has # conflicting versions/,
   /^r# (?:is|are) slow, and so are writes/,
   /^r# (?:is|are) slow\. Writes continue without/,
+  /^r# (?:is|are) slow, but fast enough to keep up/,
   /^(?:The link between r#.* is slow|# links are slow)/,
 ];
 
@@ -119,6 +120,7 @@ const READS: readonly SeededNarrationScenario[] = [
   [withoutRepair, 2],
   [readingOf(3), 1],
   [readingOf(5), 1],
+  [{ ...readingOf(3), only: ["heal"], obeys: 0, opening: { kind: "slow", replicaId: replicaId(3), factor: 30 } }, 1],
   [{ ...readingOf(3), setting: randomSlowdown, only: ["slow", "setLink"] }, 1],
   [inRegions, 5],
   [reembedding, 5],
