@@ -1,5 +1,6 @@
 /** Checks the sentences that sum up a partition: the results of each mode, and the jump of the term. */
 
+import { replicaId } from "../../src/base/ids.ts";
 import { buildCounts } from "../../src/model/observers/buildFrame.ts";
 import { computeLosses } from "../../src/model/observers/lostWrites.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
@@ -26,6 +27,15 @@ export const OUTCOME_CLAIMS: readonly NarrationClaim[] = [
   [
     /^(?:It was|They were) acknowledged in (.+) mode$/,
     (t, [, modes = ""]) => modes.split(/, | and /).every((mode) => countsOf(t, mode).gone > 0),
+  ],
+  [
+    /^r(\d) jumped from term (\d+) to (\d+), because it missed (\w+) elections, each with a new term$/,
+    (t, [, who, from, to, many = ""]) => {
+      const terms = t.events.flatMap(({ fact }) =>
+        fact.kind === "electionStarted" && fact.term > Number(from) && fact.term <= Number(to) ? fact.term : [],
+      );
+      return t.term(replicaId(Number(who))) === Number(to) && new Set(terms).size === parseNumberWord(many);
+    },
   ],
   [/^What if writes waited for a majority$/, (t) => t.required < t.majority],
   [/^What if writes waited for no follower$/, (t) => t.required > 1],

@@ -21,8 +21,8 @@ export interface ModeAccount {
   readonly periods: { readonly from: Micros; readonly mode: ReplicationMode }[];
   /** In the order of their last use. */
   readonly outcomes: Map<ReplicationMode, ModeOutcomes>;
-  /** The acknowledgements that were in flight at the last switch, with the mode in which they were sent. */
-  inFlight: Map<RequestId, ReplicationMode>;
+  /** The acknowledgements that no client has received yet, with the mode in which their leader sent them. */
+  readonly inFlight: Map<RequestId, ReplicationMode>;
 }
 
 export function createModeAccount(mode: ReplicationMode): ModeAccount {
@@ -50,22 +50,26 @@ function getOutcomes({ outcomes }: ModeAccount, mode: ReplicationMode): ModeOutc
 }
 
 /** Call this when the settings may have changed. */
-export function recordMode(account: ModeAccount, { config, queue, now }: ClusterView): void {
-  const former = findModeAt(account, now);
-  if (former === config.cluster.mode) return;
-  const inFlight = new Map<RequestId, ReplicationMode>();
-  for (const queued of queue.unordered()) {
-    if (queued.kind !== "message" || queued.message.kind !== "clientReply") continue;
-    const { requestId, answer } = queued.message;
-    if (answer.kind === "acknowledged") inFlight.set(requestId, account.inFlight.get(requestId) ?? former);
-  }
-  account.inFlight = inFlight;
-  beginPeriod(account, now, config.cluster.mode);
+export function recordMode(account: ModeAccount, { config: { cluster }, now }: ClusterView): void {
+  if (findModeAt(account, now) !== cluster.mode) beginPeriod(account, now, cluster.mode);
+}
+
+/** Lost acknowledgements never arrive, so the oldest are forgotten. One that still arrives counts for the mode at that time. */
+const MAX_ACKNOWLEDGEMENTS_IN_FLIGHT = 2_000;
+
+export function recordSentAcknowledgement(
+  { inFlight }: ModeAccount,
+  requestId: RequestId,
+  mode: ReplicationMode,
+): void {
+  inFlight.set(requestId, mode);
+  if (inFlight.size > MAX_ACKNOWLEDGEMENTS_IN_FLIGHT) inFlight.delete(inFlight.keys().next().value ?? requestId);
 }
 
 /** Counts an acknowledgement that a client has received, and returns its mode. */
 export function countAcknowledgement(account: ModeAccount, requestId: RequestId, at: Micros): ReplicationMode {
   const mode = account.inFlight.get(requestId) ?? findModeAt(account, at);
+  account.inFlight.delete(requestId);
   getOutcomes(account, mode).acknowledged += 1;
   return mode;
 }

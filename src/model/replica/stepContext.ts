@@ -25,6 +25,11 @@ export function send(context: StepContext, to: Address, message: Message): void 
   effects.push({ kind: "send", to, message: state.configurations.length === 0 ? message : naming(state, message) });
 }
 
+/** A slow or paused leader learns of a new mode late, so only the leader knows in which mode it acknowledges a write. */
+export function sendAcknowledgement({ state, effects }: StepContext, to: Address, message: Message): void {
+  effects.push({ kind: "send", to, message: naming(state, message), acknowledgedIn: state.config.mode });
+}
+
 /**
  * Attaches the last committed membership to client replies, so that clients discover membership changes. Other messages
  * are returned unchanged.

@@ -305,9 +305,7 @@ function compareWithKeptModes({ facts, past }: StoryContext): Partial<Story> | u
   if (compared === undefined || last?.command.kind !== "heal") return undefined;
   // Just after the switch, the headline has to introduce the mode.
   const isReplayed = last.event.at <= (facts.keptModes?.at ?? 0);
-  return isReplayed
-    ? { note: `The run was replayed from the start. ${compared.sentence}` }
-    : { ...compared, note: "The leaderless figures cover the whole run, including the faults that were replayed." };
+  return isReplayed ? { note: `This run has had no leader from the start. ${compared.sentence}` } : compared;
 }
 
 function narrateHealthy(context: StoryContext): Story {

@@ -1,19 +1,20 @@
 /** Says what happened to the writes of each replication mode. */
 
 import { plural } from "../../base/formatText.ts";
-import { countFailures } from "../../model/protocol/requests.ts";
+import { formatClock } from "../../base/formatTime.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
 import { formatCount, formatList } from "../store/format.ts";
-import { type ModeFacts, rankOtherModes, selectComparedModes } from "../store/modeResults.ts";
+import { countComparedFailures, type ModeFacts, rankOtherModes, selectComparedModes } from "../store/modeResults.ts";
 import type { ModeResult } from "../store/runState.ts";
 import { describeFailures } from "./counterText.ts";
 import type { StoryContext } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
 
 /** For example "Quorum mode lost nothing, but 12 writes failed." */
-function summarizeMode({ mode, lost, atRisk, failures }: ModeResult): string {
+function summarizeMode(result: ModeResult): string {
+  const { mode, lost, atRisk } = result;
   const name = `${MODE_TITLES[mode]} mode`;
-  const failed = countFailures(failures);
+  const failed = countComparedFailures(result);
   if (lost === 0 && atRisk > 0) return `${name} has ${plural(atRisk, "write")} at risk.`;
   if (lost === 0) return `${name} lost nothing${failed === 0 ? "" : `, but ${plural(failed, "write")} failed`}.`;
   return `${name} lost ${plural(lost, "write")}${failed === 0 ? "" : `, and ${formatCount(failed)} more failed`}.`;
@@ -51,13 +52,15 @@ export function attributeLosses({ modes = [] }: ModeFacts, fate: "lost" | "atRis
 }
 
 /** Every figure of a mode, for its tooltip and the list of guarantees. */
-export function describeModeResult({ mode, acknowledged, lost, atRisk, failures, branch }: ModeResult): string {
+export function describeModeResult({ mode, acknowledged, lost, atRisk, failures, branch, replay }: ModeResult): string {
   const where = branch === undefined ? "" : ` in the branch “${branch}”`;
   return [
     `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}${where}, and lost ${lost === 0 ? "none" : formatCount(lost)}.`,
     atRisk > 0 ? `${plural(atRisk, "is", "are")} at risk.` : [],
     describeFailures(failures) ?? "No write failed.",
-    mode === "leaderless" ? "These figures cover the whole run, including the faults that were replayed." : [],
+    replay?.failed
+      ? `The counter leaves out the ${formatCount(replay.failed)} that failed before ${formatClock(replay.until)}, when the earlier faults were replayed.`
+      : [],
   ]
     .flat()
     .join(" ");

@@ -182,6 +182,17 @@ export interface ModeResult extends Pick<ModeCounts, "mode" | "acknowledged" | "
   readonly atRisk: number;
   /** The name of the branch that the result comes from, unless that is the open one. */
   readonly branch?: string;
+  /** The part of `failures` from the replay that a switch made, which the comparison of the modes leaves out. */
+  readonly replay?: { readonly until: Micros; readonly failed: number };
+}
+
+/** The results of the branch that a switch to or from leaderless mode has left behind. */
+export interface KeptModes {
+  /** The time at which that branch ends. */
+  readonly at: Micros;
+  readonly modes: readonly ModeResult[];
+  /** The open run's results at that time. Empty if the open run had not reached it. */
+  readonly replayed: readonly ModeResult[];
 }
 
 export interface RunState {

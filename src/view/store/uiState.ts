@@ -16,7 +16,7 @@ import type { Lecture } from "./lectureState.ts";
 import type { LessonDraft } from "./lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
 import { type OpenViews, withViews } from "./openViews.ts";
-import type { ModeResult } from "./runState.ts";
+import type { KeptModes } from "./runState.ts";
 import type { MainViewName } from "./views.ts";
 import type { WhatIfState } from "./whatIfState.ts";
 
@@ -315,8 +315,7 @@ export interface UiState extends OpenViews {
   readonly currentBranch: BranchName;
   /** The highest id that a branch has had. */
   readonly branchesMade: number;
-  /** The results of the branch that a switch to or from leaderless mode has left behind, up to the time `at`. */
-  readonly keptModes: { readonly at: Micros; readonly modes: readonly ModeResult[] } | undefined;
+  readonly keptModes: KeptModes | undefined;
   readonly undoRuns: readonly SavedRun[];
   readonly redoRuns: readonly SavedRun[];
 }

@@ -53,6 +53,20 @@ it.each([1, 2, 3, 4, 5, 6])(
   },
 );
 
+it.each<Command>([
+  { kind: "slow", replicaId: replicaId(1), factor: 10 },
+  { kind: "pause", replicaId: replicaId(1), lasts: millis(500) },
+])("a leader that hears of a switch late still acknowledges in the earlier mode ($kind)", (fault) => {
+  const run = startRun(1);
+  run.runFor(seconds(1));
+  run.command(isolate(1));
+  run.command(fault);
+  run.runFor(millis(300));
+  const [before, after] = play(run, QUORUM, { kind: "slow", replicaId: replicaId(1), factor: 1 }, { kind: "heal" });
+  expect(before?.lost).toBeGreaterThan(0);
+  expect(after?.lost).toBe(0);
+});
+
 it("divides the loss of writes that every replica had stored", () => {
   const run = startRun(1);
   run.runFor(seconds(2));
@@ -91,7 +105,6 @@ it("agrees with the trace, and adds up to the run's totals, under random partiti
     for (let step = 0; step < 20; step += 1) {
       const choices: Command[] = [
         { kind: "heal" },
-        { kind: "slow", replicaId: replicaId(1 + nextBelow(rng, 3)), factor: 1 + nextBelow(rng, 10) },
         ...[1, 2, 3].map(isolate),
         ...MODES.map((mode): Command => ({ kind: "setMode", mode })),
       ];

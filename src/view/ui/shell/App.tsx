@@ -3,7 +3,7 @@
 import { CSPProvider } from "@base-ui/react/csp-provider";
 import { useEffect, useLayoutEffect, useState } from "react";
 import { isDiagramName } from "../../../model/protocol/diagrams.ts";
-import { findKeptBranch, showKeptModes } from "../../controllers/keptModes.ts";
+import { watchKeptModes } from "../../controllers/keptModes.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isPageView } from "../../store/views.ts";
@@ -280,8 +280,7 @@ function Page({ services }: { readonly services: AppServices }) {
     if (services.store.getState().showsAll) services.store.setState({ sheetOpen: !hasNoRoom });
   }, [services, hasNoRoom]);
   useEffect(() => listenForBackButton(services), [services]);
-  const keptBranch = useView(findKeptBranch);
-  useEffect(() => keptBranch && showKeptModes(services, keptBranch), [services, keptBranch]);
+  useEffect(() => watchKeptModes(services), [services]);
   usePaletteShortcut(services);
   useTheme();
   useFocusRecovery([picture, isShopOpen, isOfShards].join());

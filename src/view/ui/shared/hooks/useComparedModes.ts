@@ -1,10 +1,9 @@
-import { useShallow } from "zustand/react/shallow";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { selectComparedModes } from "../../../store/modeResults.ts";
 import type { ModeResult } from "../../../store/runState.ts";
-import { useView } from "./appContext.ts";
+import { useEqualView } from "./appContext.ts";
 
 /** The modes to show side by side. Empty while a lesson asks a question, whose answer they could give away. */
 export function useComparedModes(): readonly ModeResult[] {
-  return useView(useShallow((state) => (hasOpenQuestion(state) ? [] : selectComparedModes(state))));
+  return useEqualView((state) => (hasOpenQuestion(state) ? [] : selectComparedModes(state)));
 }

@@ -3,7 +3,6 @@
 import { Check, Minus, TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { countFailures } from "../../../../model/protocol/requests.ts";
 import { type RunSummary, summarizeRun } from "../../../narration/counterText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { countDrillFailures } from "../../../store/drillResult.ts";
@@ -11,7 +10,7 @@ import { countFailedRequests, NO_FAILED_REQUESTS } from "../../../store/failedRe
 import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { selectLossFigures } from "../../../store/lostWrites.ts";
-import { rankOtherModes } from "../../../store/modeResults.ts";
+import { countComparedFailures, rankOtherModes } from "../../../store/modeResults.ts";
 import type { ModeResult } from "../../../store/runState.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
@@ -30,8 +29,9 @@ const NONE: readonly string[] = [];
 
 const SHORT_MODE_TITLES: typeof MODE_TITLES = { ...MODE_TITLES, asynchronous: "Async", synchronous: "Sync" };
 
-function ModeLine({ result: { mode, lost, atRisk, failures } }: { readonly result: ModeResult }): ReactNode {
-  const failed = countFailures(failures);
+function ModeLine({ result }: { readonly result: ModeResult }): ReactNode {
+  const { mode, lost, atRisk } = result;
+  const failed = countComparedFailures(result);
   const [count, fate] =
     lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, "at risk"] : [failed, "failed"];
   return (

@@ -4,6 +4,7 @@ import { Check, X } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { countFailures } from "../../../../../model/protocol/requests.ts";
+import { isStorefrontOpen } from "../../../../controllers/storefront.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeFailedWrites, summarizeFailedWrites } from "../../../../narration/counterText.ts";
 import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
@@ -204,6 +205,8 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
     ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
   );
   const modes = useComparedModes();
+  // The narrow column beside the search results has no room for the modes.
+  const isBesideSearch = useView(isStorefrontOpen);
   const isSplit = modes.length > 0;
   const cell = useRef<HTMLElement>(null);
   useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
@@ -218,7 +221,7 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
           <dd className="counters-value row bold unbroken flagged">1</dd>
         </dl>
       ) : null}
-      {modes.map((result) => (
+      {(isBesideSearch ? [] : modes).map((result) => (
         <ModeCounter key={result.mode} result={result} />
       ))}
       {/* Beside a wrong answer or a restore's counters, "nothing lost" would be understood as "everything is fine". */}
