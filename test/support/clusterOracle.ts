@@ -8,7 +8,12 @@ import { type Address, type ClientId, majorityOf, type ReplicaId, replicaId } fr
 import { type Micros, micros, seconds } from "../../src/base/units.ts";
 import { writeTargets } from "../../src/model/client/state.ts";
 import type { InlineRun } from "../../src/model/cluster/inlineRun.ts";
-import { currentClusterConfig, currentHomeReplica, membershipOf } from "../../src/model/cluster/membership.ts";
+import {
+  committedMembers,
+  currentClusterConfig,
+  currentHomeReplica,
+  membershipOf,
+} from "../../src/model/cluster/membership.ts";
 import { causallyFollows } from "../../src/model/leaderless/conflictResolution.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { type ClusterConfig, kindOfCluster } from "../../src/model/protocol/config.ts";
@@ -18,6 +23,7 @@ import { compareVersions, type Version } from "../../src/model/protocol/item.ts"
 import { meanLatency } from "../../src/model/protocol/latency.ts";
 import type { StoredVersion } from "../../src/model/protocol/leaderless.ts";
 import type { Entry } from "../../src/model/protocol/log.ts";
+import { voterSetsOf } from "../../src/model/protocol/membership.ts";
 import { lastLogTerm, termAt } from "../../src/model/replica/log.ts";
 
 const NUMBERS = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
@@ -443,6 +449,12 @@ export class ClusterOracle {
     const { writeQuorum, readQuorum } = this.config;
     const { askBeforeWriting, conflictRule } = leaderlessConfigOf(this.config);
     const asks = askBeforeWriting || conflictRule !== "lastWrite";
+    // During a membership change, a write needs a quorum of the old voters and a quorum of the new ones.
+    const { state } = this.run;
+    const hasQuorumOf = (voters: readonly ReplicaId[]) =>
+      voters.filter((id) => this.counts(taker, id)).length >=
+      replicasToAcknowledge(state.config.cluster, voters.length);
+    if (!voterSetsOf(committedMembers(state)).every(hasQuorumOf)) return false;
     return (
       this.isAwake(taker) && this.peerCopies(taker) >= writeQuorum && (!asks || this.peerAnswers(taker) >= readQuorum)
     );
