@@ -124,8 +124,7 @@ it("accepts one order per phone in the lesson on failover, and shows each phone 
   expect(await orderOf(phones)).toMatchObject({ title: "Your order is confirmed.", note: "only r1 has it" });
 
   await session.runTo(millis(11_000));
-  expect(await orderOf(phones)).toMatchObject({ title: "Your order is at risk.", note: "only r1 (down) has it" });
-  expect(countOrderOutcomes(await session.ask("progress"))).toMatchObject({ lost: 0, atRisk: phones });
+  expect(await orderOf(phones)).toMatchObject({ title: "Your order was lost.", note: "only r1 (down) has it" });
   await session.runTo(millis(12_900));
   const progress = await session.ask("progress");
   expect(countOrderOutcomes(progress)).toEqual({ given: phones, saved: 0, lost: phones });

@@ -259,6 +259,7 @@ export function aFrame(parts: Partial<Frame> = {}): Frame {
     counters: calmCounters,
     requests: calmRequests,
     modes: [],
+    pendingLosses: parts.doomedWrites ?? Math.max(...replicas.map(({ doomedCount }) => doomedCount)),
     doomedWrites: Math.max(...replicas.map(({ doomedCount }) => doomedCount)),
     receipts: [],
     searches: [],

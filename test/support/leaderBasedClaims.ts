@@ -406,7 +406,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [
     /^(\d+) acknowledged writes? will be rolled back$/,
     ({ run: { state }, lacking }, [, many]) =>
-      Math.max(lacking, computeLosses(state, monitorOf(state)).doomedOnLeader.length) === Number(many),
+      Math.max(lacking, computeLosses(state, monitorOf(state)).pending.length) === Number(many),
   ],
   [
     /^Only (r\d) (?:had (?:it|them)|has (?:it|them)(?=, and))(, and the new leader's log wins)?$/,

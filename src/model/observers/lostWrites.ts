@@ -89,8 +89,23 @@ function tallyDoomedSettled(cluster: ClusterView, truth: GroundTruth): WriteTall
 export interface Losses extends WriteTally {
   /** The doomed writes, each once. */
   readonly doomed: ReadonlySet<AcknowledgedWrite>;
-  /** The longest list of writes that a live replica which still acts as leader will roll back. */
-  readonly doomedOnLeader: readonly AcknowledgedWrite[];
+  /** The lost or doomed writes that are shown as only at risk. */
+  readonly pending: readonly AcknowledgedWrite[];
+}
+
+/**
+ * Decides for every view which losses are still only at risk. The writes that a replica will roll back count as lost
+ * together, as soon as one is gone for good, unless that replica still acts as leader and so still serves them.
+ */
+function listPendingLosses(
+  { members }: ClusterView,
+  byReplica: readonly (readonly AcknowledgedWrite[])[],
+): readonly AcknowledgedWrite[] {
+  const pending = byReplica.filter(
+    (writes, slot) =>
+      (members[slot]?.alive && members[slot].status.role === "leader") || !writes.some(({ lost }) => lost),
+  );
+  return [...new Set(pending.flat())];
 }
 
 /** The lost and doomed writes of a cluster. */
@@ -100,12 +115,8 @@ export function computeLosses(
   byReplica = doomedByReplica(cluster, followed),
 ): Losses {
   const doomed = new Set(byReplica.flat().filter(({ lost }) => !lost));
-  const pending = tallyWrites([...doomed], tallyDoomedSettled(cluster, followed.truth));
-  const onLeaders = byReplica.filter(
-    (_, slot) => cluster.members[slot]?.alive && cluster.members[slot].status.role === "leader",
-  );
-  const doomedOnLeader = onLeaders.reduce((most, one) => (one.length > most.length ? one : most), []);
-  return { doomed, doomedOnLeader, ...addTallies(followed.lostTally, pending) };
+  const tally = tallyWrites([...doomed], tallyDoomedSettled(cluster, followed.truth));
+  return { doomed, pending: listPendingLosses(cluster, byReplica), ...addTallies(followed.lostTally, tally) };
 }
 
 /** The outcome of the newest user-issued write of each item, by the id of the item. */
@@ -113,12 +124,13 @@ export function userWriteOutcomes(
   cluster: ClusterView,
   followed: LossTracking & { readonly receipts: readonly ReceiptRecord[] },
 ): ReadonlyMap<string, UserWriteOutcome> {
-  const { doomed, doomedOnLeader } = computeLosses(cluster, followed);
-  const atRisk = new Set([...doomed, ...doomedOnLeader].map(({ requestId }) => requestId));
+  const { doomed, pending } = computeLosses(cluster, followed);
+  const gone = new Set([...doomed].map(({ requestId }) => requestId));
+  const atRisk = new Set(pending.map(({ requestId }) => requestId));
   return new Map(
     followed.receipts.map(({ write: { operation, requestId, outcome }, isLost, isDiscarded }) => [
       operation.id,
-      atRisk.has(requestId) ? "atRisk" : isLost ? "lost" : isDiscarded ? "discarded" : outcome,
+      atRisk.has(requestId) ? "atRisk" : isLost || gone.has(requestId) ? "lost" : isDiscarded ? "discarded" : outcome,
     ]),
   );
 }

@@ -94,7 +94,7 @@ export function buildModeCounts(
 ): readonly ModeCounts[] {
   const recovered = tallyEntries(discarded, discarded.recovered);
   const doomed = tallyWrites([...losses.doomed]);
-  const onLeader = tallyWrites(losses.doomedOnLeader);
+  const pending = tallyWrites(losses.pending);
   const stranded = tallyWrites(strandedWrites);
   return [...modes.outcomes].map(([mode, { acknowledged, failures }]) => ({
     mode,
@@ -102,7 +102,7 @@ export function buildModeCounts(
     failures: { ...failures },
     counters: { acknowledgedWritesLost: lostTally[mode], writesRecovered: recovered[mode] },
     doomedWrites: doomed[mode],
-    doomedOnLeader: onLeader[mode],
+    pendingLosses: pending[mode],
     stranded: stranded[mode],
   }));
 }

@@ -370,6 +370,8 @@ export interface Frame {
   readonly modes: readonly ModeCounts[];
   /** Number of acknowledged writes that will be lost, because the leader with the highest term lacks them. */
   readonly doomedWrites: number;
+  /** How many of the lost and doomed writes are shown as only at risk. */
+  readonly pendingLosses: number;
   /** Absent if there are none. */
   readonly stranded?: StrandedWrites | undefined;
   /** Number of answers to clients by their quality; undefined if no observer measures it. */
@@ -447,8 +449,8 @@ export interface ShardFrame {
   readonly savedLately: number;
   /** Number of acknowledged writes of this shard that will be lost, as in {@link Frame}. */
   readonly doomedWrites: number;
-  /** The most writes that a live replica which still acts as leader will roll back. */
-  readonly doomedOnLeader: number;
+  /** How many of the lost and doomed writes are shown as only at risk. */
+  readonly pendingLosses: number;
   readonly stranded?: StrandedWrites | undefined;
   /** The verdicts of all properties violated in this shard, whether or not they were guaranteed. */
   readonly broken: readonly Verdict[];

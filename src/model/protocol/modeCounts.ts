@@ -13,6 +13,6 @@ export interface ModeCounts {
   readonly failures: FailureCounts;
   readonly counters: { readonly acknowledgedWritesLost: number; readonly writesRecovered?: number };
   readonly doomedWrites: number;
-  readonly doomedOnLeader: number;
+  readonly pendingLosses: number;
   readonly stranded: number;
 }

@@ -107,7 +107,7 @@ function shardFrame(
       (at) => between(at, state.now) <= seconds(1),
     ).length,
     doomedWrites: losses.doomed.size,
-    doomedOnLeader: losses.doomedOnLeader.length,
+    pendingLosses: losses.pending.length,
     broken: verdicts.filter(({ count }) => count > 0),
   };
   return { frame, verdicts };

@@ -8,7 +8,7 @@ import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList } from "../store/format.ts";
-import { countLostWrites, sumShardLosses } from "../store/lostWrites.ts";
+import { countLostWrites } from "../store/lostWrites.ts";
 import { listShardCountdowns } from "../store/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
@@ -229,7 +229,7 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
   const many = plural(total, "acknowledged write");
   const where = lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
   const others = lost.length - lossy.length;
-  const verb = sumShardLosses(context.sharded.shards).pending > 0 ? "will lose" : "lost";
+  const verb = context.sharded.shards.some(({ pendingLosses }) => pendingLosses > 0) ? "will lose" : "lost";
   return {
     sentence: `${where} ${verb} ${many}.`,
     reason: withLateLosses(

@@ -115,6 +115,7 @@ export type StoryState = Pick<
   | "counters"
   | "requests"
   | "doomedWrites"
+  | "pendingLosses"
   | "searches"
   | "embedding"
   | "conflict"

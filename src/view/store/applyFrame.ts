@@ -155,6 +155,7 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
     counters: keepIfEqual(before.counters, all?.counters ?? counters),
     requests: keepIfEqual(before.requests, (all && sharded?.requests) ?? frame.requests),
     doomedWrites: all?.doomedWrites ?? doomedWrites,
+    pendingLosses: (all ?? frame).pendingLosses,
     modes: keepIfEqual(before.modes, sumModeCounts(isWhole ? sharded.shards : [frame])),
     stranded: keepIfEqual(before.stranded, (all ?? frame).stranded),
     verdicts: keepIfEqual(before.verdicts, all?.verdicts ?? verdicts),

@@ -1,6 +1,5 @@
-/** Decides which acknowledged writes the screen calls lost (red), and which it calls at risk (amber). */
+/** Counts the acknowledged writes that the screen calls lost (red), and those that it calls at risk (amber). */
 
-import type { Frame, ShardFrame } from "../../model/protocol/frame.ts";
 import type { ModeCounts } from "../../model/protocol/modeCounts.ts";
 import { type RunWithHistory, selectDrillResult } from "./drillResult.ts";
 import type { RunState } from "./runState.ts";
@@ -27,34 +26,12 @@ export interface LossSplit {
   readonly pending: number;
 }
 
-type LossFacts =
-  | Pick<ShardFrame | ModeCounts, "counters" | "doomedWrites" | "doomedOnLeader">
-  | (Pick<RunState | Frame, "counters" | "doomedWrites" | "replicas"> & Partial<Pick<RunState, "allShards">>);
-
-function countDoomedOnLeader(facts: LossFacts): number {
-  if ("doomedOnLeader" in facts) return facts.doomedOnLeader;
-  const counts = facts.replicas.map((one) =>
-    one.alive && ("role" in one ? one : one.status).role === "leader" ? one.doomedCount : 0,
-  );
-  return Math.max(0, ...counts);
-}
-
-/**
- * A write is only at risk while it is doomed, or while it is in the log of an old leader that has not heard of its
- * successor and so has rolled nothing back. Writes that were lost earlier in the run do not change this.
- */
-export function classifyLosses(facts: LossFacts): LossSplit {
-  // In the shard overview, the counters are totals, but the replicas belong to one shard.
-  if ("allShards" in facts && facts.allShards !== undefined) return facts.allShards.losses;
-  const { total, doomed } = countLostWrites(facts);
-  const pending = Math.min(total, Math.max(doomed, countDoomedOnLeader(facts)));
+export function classifyLosses(
+  facts: Pick<RunState | ModeCounts, "counters" | "doomedWrites" | "pendingLosses">,
+): LossSplit {
+  const { total } = countLostWrites(facts);
+  const pending = Math.min(total, facts.pendingLosses);
   return { lost: total - pending, pending };
-}
-
-export function sumShardLosses(shards: readonly ShardFrame[]): LossSplit {
-  return shards
-    .map(classifyLosses)
-    .reduce((sum, one) => ({ lost: sum.lost + one.lost, pending: sum.pending + one.pending }), { lost: 0, pending: 0 });
 }
 
 /** Disjoint counts, which every counter and the list of writes share. */

@@ -145,8 +145,6 @@ export interface LaneMark {
 export interface ShardOverviewState {
   /** Names of the shards to which the displayed verdicts belong. */
   readonly worst: readonly string[];
-  /** The totals of `classifyLosses` over all shards. */
-  readonly losses: { readonly lost: number; readonly pending: number };
   /** The leaders of each shard over time, with the machine on which each of them was. */
   readonly leaders: readonly (readonly (Leadership & { readonly machine: MachineId })[])[];
   readonly marks: readonly LaneMark[];
@@ -217,6 +215,7 @@ export interface RunState {
   readonly requests: RequestsFrame | undefined;
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;
+  readonly pendingLosses: number;
   /** The modes that the run has used. The current mode comes last. */
   readonly modes: readonly ModeResult[];
   /** In the shard overview, the total of all shards, without holders. */
@@ -287,6 +286,7 @@ export function createEmptyRunState(): RunState {
     counters: undefined,
     requests: undefined,
     doomedWrites: 0,
+    pendingLosses: 0,
     modes: [],
     stranded: undefined,
     customers: undefined,

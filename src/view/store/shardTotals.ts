@@ -6,7 +6,6 @@
 import { replicaId, slotOf } from "../../base/ids.ts";
 import type { Counters, Frame, ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { machineAt, shardName } from "../../model/protocol/shards.ts";
-import { sumShardLosses } from "./lostWrites.ts";
 import type { LaneMark, RunState } from "./runState.ts";
 import { createTimelineMark } from "./timeSeries.ts";
 
@@ -32,7 +31,8 @@ export function aggregateShards(
   frame: Pick<Frame, "counters" | "runId" | "virtualNow" | "travelled">,
   sharded: ShardedClusterFrame,
   before: Pick<RunState, "runId" | "travelled" | "allShards">,
-): Pick<Frame, "counters" | "doomedWrites" | "stranded" | "verdicts" | "cuts"> & Pick<RunState, "allShards"> {
+): Pick<Frame, "counters" | "doomedWrites" | "pendingLosses" | "stranded" | "verdicts" | "cuts"> &
+  Pick<RunState, "allShards"> {
   const { counters, virtualNow, travelled } = frame;
   const sum = (of: (counters: Counters) => number) =>
     sharded.shards.reduce((total, shard) => total + of(shard.counters), 0);
@@ -56,13 +56,13 @@ export function aggregateShards(
       eventsProcessed: sum(({ eventsProcessed }) => eventsProcessed),
     },
     doomedWrites: sharded.shards.reduce((total, { doomedWrites }) => total + doomedWrites, 0),
+    pendingLosses: sharded.shards.reduce((total, { pendingLosses }) => total + pendingLosses, 0),
     stranded: stranded === 0 ? undefined : { count: stranded, holders: [] },
     verdicts: sharded.verdicts,
     cuts: sharded.cuts,
     allShards: {
       worst: findWorstShards(sharded),
       ...(known ?? { leaders, marks: marksOf(sharded) }),
-      losses: sumShardLosses(sharded.shards),
     },
   };
 }

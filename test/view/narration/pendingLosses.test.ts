@@ -112,6 +112,16 @@ it("does so for receipts and the phones' orders", () => {
   expect(rolledBack).toMatchObject({ atRisk: 0, ownWrites: ["lost"], receipts: ["lost"] });
 });
 
+it("calls a dead leader's writes lost together, not one by one as their entries are replaced", () => {
+  const actions = [
+    { at: "1s", do: "partition", groups: [["r1", "c1", "c2"]], for: "5s" },
+    { at: "6s", do: "crash", replica: "r1" },
+  ];
+  const { rolledBack } = watchHeal({}, "r1", [], { actions });
+  expect(rolledBack.atRisk).toBe(0);
+  expect(rolledBack.lost).toBeGreaterThan(90);
+});
+
 const THREE_SHARDS = { shards: { count: 3, machines: 3 } };
 
 it.each([

@@ -74,7 +74,12 @@ describe("the first screen", () => {
   it("shows writes that survive on one replica as at risk, not lost", async () => {
     const [first, ...others] = healthyTrio.replicas;
     if (first === undefined) throw new Error("There is no replica.");
-    const frame = { ...healthyTrio, replicas: [{ ...first, doomedCount: 4 }, ...others], doomedWrites: 4 };
+    const frame = {
+      ...healthyTrio,
+      replicas: [{ ...first, doomedCount: 4 }, ...others],
+      doomedWrites: 4,
+      pendingLosses: 4,
+    };
     await renderApp({ frame, shows: "plain" });
     expect(screen.getByRole("button", { name: /^4 at risk only on r1/ })).toBeVisible();
   });

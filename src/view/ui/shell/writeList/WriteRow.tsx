@@ -89,12 +89,13 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
 
 export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
   const { ended, lost, isLate, fate } = write;
-  const isAtRisk = useView(
-    (state) =>
-      fate !== "lost" ||
-      classifyLosses(state.sharded?.shards[write.shard] ?? state).lost === 0 ||
-      selectEventsAtRisk(state).some(({ sequence }) => sequence === lost?.sequence),
-  );
+  const isAtRisk = useView((state) => {
+    const losses = classifyLosses(state.sharded?.shards[write.shard] ?? state);
+    if (fate === "stranded" || losses.lost === 0) return true;
+    return fate === "doomed"
+      ? losses.pending > 0
+      : selectEventsAtRisk(state).some(({ sequence }) => sequence === lost?.sequence);
+  });
   const acknowledged = { ...ended, verb: isLate ? FAILURE_LABELS.succeededLate : "Acknowledged" };
   return (
     <WriteRow

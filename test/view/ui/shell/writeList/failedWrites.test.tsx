@@ -100,7 +100,9 @@ it("tells refused writes from unknown outcomes, and accounts for writes that the
 });
 
 it("shows the same number of writes at risk in the toolbar as on the stage", async () => {
-  await renderApp({ frame: { ...healthyTrio, doomedWrites: 3, stranded: { count: 2, holders: [] } } });
+  await renderApp({
+    frame: { ...healthyTrio, doomedWrites: 3, pendingLosses: 3, stranded: { count: 2, holders: [] } },
+  });
   expect(counter(/^5 at risk/)).toBeVisible();
   expect(screen.getByRole("button", { name: /5 acknowledged writes at risk\. List the writes$/ })).toBeVisible();
 });

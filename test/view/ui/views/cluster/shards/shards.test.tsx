@@ -201,7 +201,9 @@ describe("a sharded cluster", () => {
     const frame = captureShardedFrame(shardedRunWith());
     const { sharded } = frame;
     if (sharded === undefined) throw new Error("There is no store.");
-    const shards = sharded.shards.map((shard, at) => (at === 3 ? { ...shard, doomedWrites: 2 } : shard));
+    const shards = sharded.shards.map((shard, at) =>
+      at === 3 ? { ...shard, doomedWrites: 2, pendingLosses: 2 } : shard,
+    );
     const { emit } = await renderApp({ frame: { ...frame, sharded: { ...sharded, shards } }, shows: "plain" });
     await grid();
     await emit();
