@@ -1,4 +1,5 @@
 /** Checks the sentences about backlogs, and about faults that leave the cluster working. */
+
 import { present } from "../../src/base/assert.ts";
 import { type Address, isClient, nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../src/base/rng.ts";
@@ -6,7 +7,8 @@ import { millis, seconds, ZERO } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { DEFAULT_NETWORK, qualityBetween } from "../../src/model/protocol/config.ts";
 import { leaderlessConfigOf } from "../../src/model/protocol/effectiveConfig.ts";
-import { compareVersions } from "../../src/model/protocol/item.ts";
+import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
+import { localClock } from "../../src/model/replica/state.ts";
 import { describeDuration } from "../../src/view/store/format.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";
@@ -54,6 +56,13 @@ const wasLast = (t: ClusterOracle, kind: Command["kind"], id = target(t)): boole
   lastFault(t).command.kind === kind && target(t) === id;
 const allCoordinate = (t: ClusterOracle): boolean => t.members.every(({ id }) => !t.isAwake(id) || t.peerSaves(id));
 
+/** A timestamp comes from the coordinator's clock, which may be wrong. */
+function writtenAt(t: ClusterOracle, { stamp }: Version): number {
+  if (stamp === undefined) return 0;
+  const { now } = t.run.state;
+  return stamp.at + now - localClock(t.member(stamp.coordinator), now);
+}
+
 /** Whether `id` lacks a write from before `time` that the leader has or, without a leader, any replica has. */
 function lacksWriteBefore(t: ClusterOracle, id: ReplicaId, time: number): boolean {
   const [leader] = t.leaders;
@@ -67,13 +76,13 @@ function lacksWriteBefore(t: ClusterOracle, id: ReplicaId, time: number): boolea
   return [...items].some((item) => {
     const newest = t.members
       .flatMap((one) => versionsOf(one.id).get(item) ?? [])
-      .map(({ version }) => version)
-      .sort(compareVersions)
+      .sort((a, b) => compareVersions(a.version, b.version))
       .at(-1);
-    const own = versionsOf(id).get(item)?.at(-1)?.version;
-    return (
-      newest !== undefined && (newest.stamp?.at ?? 0) <= time && (own === undefined || compareVersions(own, newest) < 0)
-    );
+    if (newest === undefined || writtenAt(t, newest.version) > time) return false;
+    const own = versionsOf(id).get(item)?.at(-1);
+    if (own !== undefined) return compareVersions(own.version, newest.version) < 0;
+    // A replica does not need the tombstone of an item that it does not have.
+    return newest.item !== undefined || t.run.replicas.get(id)?.store.items.has(item) === true;
   });
 }
 

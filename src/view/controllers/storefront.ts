@@ -10,7 +10,7 @@ import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import { findBackloggedWrite, isSlow } from "../narration/backlogStories.ts";
 import { selectStory } from "../narration/selectStory.ts";
 import { createStoryContext } from "../narration/storyContext.ts";
-import { currentLeader } from "../store/clusterSelectors.ts";
+import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
 import { isLessonOpen, selectLessonProgress } from "../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
@@ -97,7 +97,7 @@ export function openStorefrontForReplica({ store }: AppServices, server: Replica
     state.setPanel("search");
     return;
   }
-  const beside = state.clients.find(({ home }) => home === server);
+  const beside = state.clients.find(({ clientId, home }) => home === server && isConnected(state.cuts, clientId, home));
   const shop = beside?.clientId ?? state.clients[0]?.clientId;
   // A client soon takes its searches from a slow replica to another one.
   const isAvoided = state.replicas.some((one) => one.replicaId === server && isSlow(one));

@@ -276,7 +276,7 @@ function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, wat
     return {
       sentence: restored.sentence,
       reason: sentence,
-      step: { label: "Close the search", action: { kind: "closeWindow" } },
+      step: { label: "Back to the cluster", action: { kind: "closeWindow" } },
     };
   return {
     sentence,

@@ -105,6 +105,14 @@ describe.each(["asynchronous", "quorum", "leaderless"] as const)("in %s mode", (
   });
 });
 
+it("searches on an isolated replica, not on the one that its client has moved to", async () => {
+  const page = new MenuRun(buildMenuConfig({}));
+  await page.choose(r3, "Isolate");
+  page.storyAfter(seconds(3));
+  await page.choose(r3, "Search here");
+  expect(page.store.getState().watched?.server).toBe(r3);
+});
+
 it("keeps a query that the user typed", async () => {
   const config = buildMenuConfig({});
   const page = new MenuRun(config);
