@@ -97,7 +97,7 @@ function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: Re
   if (first === undefined || (leader && isSlow(leader)) || !canWriteWithout(health, leader, isSlow)) return undefined;
   const isGrowing =
     run.workload.writesPerSecond > 0 &&
-    behind.every(({ conditions }) => estimateSlowLoad(run, conditions.slowFactor) > 1);
+    behind.every(({ conditions, inboxDepth }) => inboxDepth > 0 && estimateSlowLoad(run, conditions.slowFactor) > 1);
   const backlog = `${nameSubject(behind)} ${isGrowing ? "falling behind" : "slow and behind"}.`;
   const cause = isGrowing
     ? `Messages arrive faster than ${behind.length === 1 ? "it" : "they"} can process them. `
