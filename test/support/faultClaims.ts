@@ -229,11 +229,17 @@ const MACHINE_CLAIMS: readonly NarrationClaim[] = [
   [/^Some replicas cannot reach a quorum for a write$/, (t) => !allCoordinate(t)],
 ];
 
+/** A write that is younger than this may not have reached another replica. */
+const TRAVEL_TIME = millis(15);
+
 const PAST_FAULT_CLAIMS: readonly NarrationClaim[] = [
   about(/^r\d restarted with an empty disk$/, (t, id) => wasLast(t, "wipe", id)),
   [/^It leads with the data that it has now$/, (t) => t.isLeading(target(t))],
   [/^It still lacks data that other replicas have$/, (t) => lacksWriteBefore(t, target(t), Number.POSITIVE_INFINITY)],
-  [/^It has since copied the data of the other replicas$/, (t) => !lacksWriteBefore(t, target(t), lastFault(t).at - 1)],
+  [
+    /^It has since copied what the other replicas had then$/,
+    (t) => !lacksWriteBefore(t, target(t), lastFault(t).at - TRAVEL_TIME),
+  ],
   about(/^r\d was paused for (.*)$/, (t, id, time) => {
     const { command } = lastFault(t);
     return command.kind === "pause" && command.replicaId === id && describeDuration(command.lasts ?? ZERO) === time;

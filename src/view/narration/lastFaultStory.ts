@@ -69,7 +69,7 @@ function explainWipe(context: StoryContext, replica: ReplicaSummary, at: Micros)
   const lacksOlderData = replica.lagEntries > 0 && replica.lag >= between(at, context.facts.virtualNow);
   return replica.isEmpty || lacksOlderData || hasBacklog(context, replica)
     ? "It still lacks data that other replicas have."
-    : "It has since copied the data of the other replicas.";
+    : "It has since copied what the other replicas had then.";
 }
 
 function describePastFault(context: StoryContext, { command, at, replica, leader }: LastFault): Story | undefined {
