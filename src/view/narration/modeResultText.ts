@@ -55,7 +55,7 @@ export function attributeLosses({ modes = [] }: ModeFacts, fate: "lost" | "atRis
 export function describeModeResult({ mode, acknowledged, lost, atRisk, failures, branch, replay }: ModeResult): string {
   const where = branch === undefined ? "" : ` in the branch “${branch}”`;
   return [
-    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}${where}, and lost ${lost === 0 ? "none" : formatCount(lost)}.`,
+    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}${where}, and lost ${lost === 0 ? "none" : formatCount(lost)} of them.`,
     atRisk > 0 ? `${plural(atRisk, "is", "are")} at risk.` : [],
     describeFailures(failures) ?? "No write failed.",
     replay?.failed

@@ -1,0 +1,148 @@
+// The demo that a lecturer improvises in free play, performed with the mouse. The run stays paused, and the test moves
+// the clock instead of waiting. It types only those times and the number of replicas.
+import type { Locator, Page } from "@playwright/test";
+import { chooseReplicaAction, clock, goTo, headline, openPaused, replica, replicas } from "./appDriver.ts";
+import { expectAccessible } from "./axe.ts";
+import { expect, test } from "./fixtures.ts";
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole("button", { name, exact: true });
+const story = (page: Page) => page.getByRole("region", { name: "What happens" });
+const counters = (page: Page) => page.getByRole("region", { name: "Acknowledged and lost writes" });
+const modeCounter = (page: Page, mode: string) => button(counters(page), new RegExp(`^${mode}`));
+const openModes = (page: Page) => page.locator(".mode-button").click();
+
+async function readSeconds(page: Page): Promise<number> {
+  return (await clock(page).innerText()).split(":").reduce((sum, part) => 60 * sum + Number.parseFloat(part), 0);
+}
+
+async function skipTo(page: Page, seconds: number): Promise<void> {
+  await goTo(page, seconds.toFixed(3));
+  await expect.poll(() => readSeconds(page)).toBeCloseTo(seconds, 2);
+}
+
+async function skip(page: Page, seconds: number): Promise<void> {
+  await skipTo(page, (await readSeconds(page)) + seconds);
+}
+
+async function chooseMode(page: Page, mode: string): Promise<void> {
+  await openModes(page);
+  await button(page.getByRole("dialog", { name: "Replication mode" }), new RegExp(`^${mode}`)).click();
+  await expect(page.locator(".mode-button")).toContainText(mode);
+}
+
+async function readNumber(locator: Locator, pattern: RegExp): Promise<number> {
+  await expect(locator).toContainText(pattern, { useInnerText: true });
+  return Number(pattern.exec(await locator.innerText())?.[1]);
+}
+
+/** The number in the label of a replica's card that matches `pattern`. A card keeps labels that it has hidden. */
+async function readLabel(figure: Locator, pattern: RegExp): Promise<number> {
+  const label = await figure.getByText(pattern).filter({ visible: true }).first().textContent();
+  return Number(pattern.exec(label ?? "")?.[1]);
+}
+
+const LAG = /^lag ([\d.]+) s$/;
+const QUEUE = /^queue (\d+)$/;
+
+async function slowAndRestore(page: Page, backlog: RegExp): Promise<void> {
+  const follower = replica(page, "r2");
+  const readTerms = () =>
+    replicas(page)
+      .getByText(/^term \d+$/)
+      .allTextContents();
+  const terms = await readTerms();
+  await chooseReplicaAction(page, follower, "Slow down");
+  await skip(page, 3);
+  const [lag, queue] = [await readLabel(follower, LAG), await readLabel(follower, backlog)];
+  await skip(page, 2);
+  await expect.poll(() => readLabel(follower, LAG)).toBeGreaterThan(lag);
+  await expect.poll(() => readLabel(follower, backlog)).toBeGreaterThan(queue);
+  await expect(headline(page)).toContainText("r2 is falling behind.");
+
+  await chooseReplicaAction(page, follower, "Search here");
+  await expect(headline(page)).toHaveText(/^r2 is slow and is missing \d+ writes\.$/);
+  await expect(story(page)).toContainText("results are stale");
+  await button(page, /^Close/).click();
+
+  await chooseReplicaAction(page, follower, "Restore normal speed");
+  await skip(page, 4);
+  await expect(headline(page)).toHaveText("r2 is at normal speed and has caught up.");
+  await expect(follower.getByText(LAG).filter({ visible: true })).toHaveCount(0);
+  expect(await readTerms()).toEqual(terms);
+}
+
+async function partitionInHalves(page: Page, lagging = 2): Promise<void> {
+  await button(page, /^Partition/).click();
+  const dialog = page.getByRole("dialog", { name: "Partition the network" });
+  await expect(dialog).toContainText("dragging a line");
+  await button(dialog, "Halves").click();
+  await button(dialog, "Partition the network").click();
+  await expect(dialog).toHaveCount(0);
+  await skip(page, 6);
+  await expect(replicas(page).getByText(LAG).filter({ visible: true })).toHaveCount(lagging);
+}
+
+async function heal(page: Page): Promise<void> {
+  await button(page, /^Heal/).last().click();
+  await expect(button(page, /^Partition/)).toBeVisible();
+  await skip(page, 4);
+}
+
+test("the class sees what a slow follower and a partition cost in each mode", async ({ page, otherUserPage }) => {
+  await openPaused(page, "./");
+  await openModes(page);
+  await button(page, "Describe your cluster…").click();
+  await page.getByRole("textbox", { name: "Replicas" }).fill("5");
+  await button(page.getByRole("dialog"), /^Start/).click();
+  await button(page, "From the beginning").click();
+  await expect(replicas(page)).toHaveCount(5);
+
+  await chooseMode(page, "Asynchronous");
+  await slowAndRestore(page, QUEUE);
+  await partitionInHalves(page);
+  await expect(headline(page)).toHaveText("r1 lacks a majority but still acknowledges writes.");
+  await expect(button(counters(page), /^\d+ at risk/)).toHaveClass(/ warning/);
+  expect(await readLabel(replica(page, "r1"), QUEUE)).toBeGreaterThan(0);
+  await heal(page);
+  const lost = await readNumber(headline(page), /^(\d+) acknowledged writes were lost\.$/);
+  await expect(button(counters(page), new RegExp(`^${lost} lost`))).toHaveClass(/ lost/);
+
+  await chooseMode(page, "Quorum");
+  const switchedAt = await readSeconds(page);
+  await expect(modeCounter(page, "Asynchronous")).toContainText(`: ${lost} lost,`);
+  const asynchronous = (await modeCounter(page, "Asynchronous").textContent()) ?? "";
+  await slowAndRestore(page, QUEUE);
+  await partitionInHalves(page);
+  await expect(headline(page)).toHaveText(/^r\d lacks a majority and cannot acknowledge writes\.$/);
+  await heal(page);
+  const failed = await readNumber(headline(page), /^Quorum mode lost nothing, but (\d+) writes failed\.$/);
+  await expect(story(page)).toContainText(`Asynchronous mode lost ${lost} writes`);
+  const quorum = `Quorum: 0 lost, ${failed} failed`;
+  await expect(modeCounter(page, "\\w+:")).toHaveText([asynchronous, quorum]);
+  const end = await readSeconds(page);
+  await skipTo(page, switchedAt + 1);
+  await expect(modeCounter(page, "\\w+:")).toHaveText([asynchronous, "Quorum: 0 lost, 0 failed"]);
+  await skipTo(page, end);
+
+  await chooseMode(page, "Leaderless");
+  await expect(headline(page)).toHaveText("There is no leader. Any replica accepts writes.");
+  await expect(modeCounter(page, "Leaderless")).toHaveText(/^Leaderless \(whole run\): 0 lost,\s+[1-9]\d* failed$/);
+  await slowAndRestore(page, /^(\d+) stale$/);
+  // The minority stores the writes that fail there, so each side lacks something.
+  await partitionInHalves(page, 5);
+  await expect(headline(page)).toHaveText("r1 and r5 are isolated. r1's client cannot write.");
+  await heal(page);
+  const last = await readNumber(headline(page), /^Leaderless mode lost nothing, but (\d+) writes failed\.$/);
+  const results = [asynchronous, quorum, `Leaderless (after replay): 0 lost, ${last} failed`];
+  await expect(modeCounter(page, ".+:")).toHaveText(results);
+  await expectAccessible(page, "the results of three modes");
+
+  await button(page, /^Share/).click();
+  await otherUserPage.goto(await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue());
+  await expect(modeCounter(otherUserPage, ".+:")).toHaveText(results);
+  await otherUserPage.setViewportSize({ width: 390, height: 844 });
+  await button(otherUserPage, `Async: ${lost} lost Leaderless: ${last} failed`).click();
+  await expect(otherUserPage.getByRole("dialog")).toContainText(`and lost none of them. ${failed} writes failed:`);
+});
