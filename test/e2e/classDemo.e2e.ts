@@ -128,14 +128,15 @@ test("the class sees what a slow follower and a partition cost in each mode", as
 
   await chooseMode(page, "Leaderless");
   await expect(headline(page)).toHaveText("There is no leader. Any replica accepts writes.");
-  await expect(modeCounter(page, "Leaderless")).toHaveText(/^Leaderless \(whole run\): 0 lost,\s+[1-9]\d* failed$/);
+  await expect(modeCounter(page, "Leaderless")).toHaveText("Leaderless: 0 lost, 0 failed");
+  await expect(story(page)).toContainText("In a replay of all the earlier faults, leaderless mode lost nothing, but");
   await slowAndRestore(page, /^(\d+) stale$/);
   // The minority stores the writes that fail there, so each side lacks something.
   await partitionInHalves(page, 5);
   await expect(headline(page)).toHaveText("r1 and r5 are isolated. r1's client cannot write.");
   await heal(page);
   const last = await readNumber(headline(page), /^Leaderless mode lost nothing, but (\d+) writes failed\.$/);
-  const results = [asynchronous, quorum, `Leaderless (after replay): 0 lost, ${last} failed`];
+  const results = [asynchronous, quorum, `Leaderless: 0 lost, ${last} failed`];
   await expect(modeCounter(page, ".+:")).toHaveText(results);
   await expectAccessible(page, "the results of three modes");
 

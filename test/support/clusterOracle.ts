@@ -373,6 +373,13 @@ export class ClusterOracle {
     return this.unled ? 0 : this.doomed.length;
   }
 
+  /** Counts the doomed writes, and the overwritten writes that are still in the log of a deposed leader. */
+  get awaitingRollback(): number {
+    const isServed = ({ logIndex, term }: Version) =>
+      this.leaders.some((id) => termAt(this.member(id).disk, logIndex) === term);
+    return this.lacking + this.#past.told.filter(isServed).length;
+  }
+
   get doomed() {
     const { truth } = monitorOf(this.run.state);
     const [leader] = this.leaders;

@@ -105,6 +105,16 @@ function hasSpareCopy(t: ClusterOracle): boolean {
   return t.members.every(({ id }) => id === slow || t.peerCopies(id) - Number(isCounted(id)) >= t.config.writeQuorum);
 }
 
+/** Whether some write cannot be acknowledged by the replicas with healthy disks, and the leader. */
+function needsSlowDisk(t: ClusterOracle): boolean {
+  const [leader] = t.leaders;
+  const quick = t.members.filter(({ id, conditions }) => id === leader || conditions.extraDiskSync === 0);
+  const countCopies = (from: ReplicaId) =>
+    quick.filter(({ id, conditions }) => t.isAwake(id) && t.linked(from, id) && !conditions.refusesWrites).length;
+  if (leader !== undefined) return countCopies(leader) < t.needed(leader);
+  return quick.length === 0 || quick.some(({ id }) => countCopies(id) < t.config.writeQuorum);
+}
+
 /** A claim about the first replica that the sentence names. */
 function about(pattern: RegExp, holds: (t: ClusterOracle, id: ReplicaId, detail?: string) => boolean): NarrationClaim {
   return [pattern, (t, match) => holds(t, parseFirstReplicaId(match.input), match[1])];
@@ -191,6 +201,7 @@ const MACHINE_CLAIMS: readonly NarrationClaim[] = [
   ],
   [/^Writes can be acknowledged without waiting for this disk$/, hasSpareCopy],
   [/^Writes must wait for this disk$/, (t) => !hasSpareCopy(t)],
+  [/^Writes must wait for one of the slow disks$/, needsSlowDisk],
   about(
     /^A record on r\d's disk is corrupt$|^Clients cannot notice that, because r\d answers from memory$|^What if r\d has to restart$/,
     (t, id) => {

@@ -2,8 +2,6 @@
 
 import { nameOf } from "../../src/base/ids.ts";
 import { modelUsedBy } from "../../src/model/client/workload.ts";
-import { computeLosses } from "../../src/model/observers/lostWrites.ts";
-import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseReplicaIds } from "./clusterOracle.ts";
 import { FAILING_CLIENT_CLAIMS } from "./failingClientClaims.ts";
 import { FAULT_CLAIMS } from "./faultClaims.ts";
@@ -403,11 +401,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   ],
   // Lost writes.
   [/^(\d+) acknowledged writes? (?:was|were) lost$/, (t, [, many]) => t.gone === Number(many)],
-  [
-    /^(\d+) acknowledged writes? will be rolled back$/,
-    ({ run: { state }, lacking }, [, many]) =>
-      Math.max(lacking, computeLosses(state, monitorOf(state)).pending.length) === Number(many),
-  ],
+  [/^(\d+) acknowledged writes? will be rolled back$/, (t, [, many]) => t.awaitingRollback === Number(many)],
   [
     /^Only (r\d) (?:had (?:it|them)|has (?:it|them)(?=, and))(, and the new leader's log wins)?$/,
     (t, [, who = "", replaced]) =>

@@ -37,6 +37,10 @@ export const OUTCOME_CLAIMS: readonly NarrationClaim[] = [
       return t.term(replicaId(Number(who))) === Number(to) && new Set(terms).size === parseNumberWord(many);
     },
   ],
+  [
+    /^The (?:write|deletion|latest update) was acknowledged in (\w+) mode and then lost$/,
+    (t, [, mode]) => t.lost > 0 && countsOf(t, mode).gone >= t.lost,
+  ],
   [/^What if writes waited for a majority$/, (t) => t.required < t.majority],
   [/^What if writes waited for no follower$/, (t) => t.required > 1],
   [

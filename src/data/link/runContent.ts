@@ -1,7 +1,9 @@
 /** Types for everything that a share link or autosave restores: the run, its branches and the UI state. */
+
 import type { Micros } from "../../base/units.ts";
 import type { RequiredDataset } from "../../model/protocol/dataset.ts";
 import type { Guess } from "../../model/protocol/lessonScenes.ts";
+import type { ModeSwitch } from "../../model/protocol/modeCounts.ts";
 import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import type { RunInputs, RunMoment } from "../../model/protocol/session.ts";
 import type { LessonDefinition } from "../scenarios/lessonFile.ts";
@@ -13,6 +15,7 @@ export interface SavedBranch {
   readonly inputs: RunInputs;
   /** The simulated time at which the user left the branch. */
   readonly at: Micros;
+  readonly modeSwitch?: ModeSwitch | undefined;
 }
 
 /** A whole run as a link, file or autosave holds it. */
@@ -33,6 +36,7 @@ export interface RunContent {
   /** The k of the user's searches. Defaults to the k of the simulated clients. */
   readonly neighbours?: number | undefined;
   readonly branch: string | undefined;
+  readonly modeSwitch?: ModeSwitch | undefined;
   readonly branches: readonly SavedBranch[];
   /** The scenes and questions of a lesson. Absent for a plain run. */
   readonly chapter?: LessonDefinition | undefined;

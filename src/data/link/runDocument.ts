@@ -26,7 +26,6 @@ import {
   runHash,
   strictRecord,
 } from "../scenarios/validators.ts";
-
 import { durationCodec } from "../scenarios/valueCodecs.ts";
 import { markLegacyScript } from "./legacyScript.ts";
 import {
@@ -36,6 +35,7 @@ import {
   type SavedBranch,
   type SavedLessonProgress,
 } from "./runContent.ts";
+import { decodeModeSwitch, modeSwitchSchema } from "./savedModeSwitch.ts";
 import { savedSelectionSchema } from "./savedSelection.ts";
 
 /** Version of the documents that are written; newer ones are refused. */
@@ -50,6 +50,7 @@ const branch = strictRecord({
   actions: z.optional(listSchema(actionCodec.check)),
   /** The whole branch, instead of `shares` and `actions`, when its configuration differs from the open run's. */
   run: z.optional(scenarioFileSchema),
+  modeSwitch: z.optional(modeSwitchSchema),
 });
 
 const finite = numberWithin(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
@@ -87,6 +88,7 @@ const document = strictRecord({
   selected: z.optional(z.catch(savedSelectionSchema, {})),
   neighbours: z.optional(integerWithin(1, 50)),
   branch: z.optional(nonEmptyString),
+  modeSwitch: z.optional(modeSwitchSchema),
   branches: z.optional(listSchema(branch)),
   scene: z.optional(savedScene),
   within: z.optional(
@@ -117,8 +119,8 @@ function commonPrefixLength(a: RunInputs, b: RunInputs): number {
   return differs < 0 ? left.length : differs;
 }
 
-function branchDocument({ name, inputs, at }: SavedBranch, open: RunInputs): BranchDocument {
-  const left = { name, at: serializeDuration(at) };
+function branchDocument({ name, inputs, at, modeSwitch }: SavedBranch, open: RunInputs): BranchDocument {
+  const left = { name, at: serializeDuration(at), modeSwitch };
   if (configText(inputs) !== configText(open)) return { ...left, run: runToScenario(inputs, { at, speed: 1 }) };
   const shares = commonPrefixLength(open, inputs);
   return { ...left, shares, actions: commandsToActions(inputs.commands.slice(shares), inputs.config) };
@@ -170,6 +172,7 @@ export function serializeRunDocument(content: RunContent): string {
     selected: content.selected,
     neighbours,
     branch: name,
+    modeSwitch: content.modeSwitch,
     branches: branches.length === 0 ? undefined : branches.map((kept) => branchDocument(kept, inputs)),
     scene: scene && sceneDocument(scene),
     within: within && { lesson: within.lesson, scene: sceneDocument(within.scene), choiceOrder: CHOICE_ORDER },
@@ -201,7 +204,9 @@ function decodeBranch(kept: BranchDocument, found: LinkDocument): ScenarioResult
   const { run } = found;
   const file = kept.run ?? { ...run, actions: [...(run.actions ?? []).slice(0, shares), ...actions] };
   const made = decodeRun(file, found);
-  return made.ok ? { ok: true, value: { name, at: parseDuration(at), inputs: made.value } } : made;
+  return made.ok
+    ? { ok: true, value: { name, at: parseDuration(at), inputs: made.value, ...decodeModeSwitch(kept.modeSwitch) } }
+    : made;
 }
 
 function newerVersionError(json: unknown): string | undefined {
@@ -244,6 +249,7 @@ function decodeContent(found: LinkDocument): LinkResult {
       ...(found.selected === undefined ? {} : { selected: found.selected }),
       ...(neighbours === undefined ? {} : { neighbours }),
       branch: found.branch,
+      ...decodeModeSwitch(found.modeSwitch),
       branches,
       ...(chapter === undefined ? {} : { chapter }),
       ...(scene === undefined ? {} : { scene: decodeScene(scene) }),

@@ -1,4 +1,5 @@
 /** What happened to the writes of one cluster or shard in each replication mode. */
+import type { Micros } from "../../base/units.ts";
 import type { ReplicationMode } from "./config.ts";
 import type { FailureCounts } from "./requests.ts";
 
@@ -15,4 +16,21 @@ export interface ModeCounts {
   readonly doomedWrites: number;
   readonly pendingLosses: number;
   readonly stranded: number;
+}
+
+/** A mode's counts as the screen shows them. */
+export interface ModeResult extends Pick<ModeCounts, "mode" | "acknowledged" | "failures"> {
+  readonly lost: number;
+  readonly atRisk: number;
+  /** True if the result includes the replay of the faults from before the switch to this mode. */
+  readonly includesReplay?: boolean | undefined;
+}
+
+/** A switch to or from leaderless mode, which replays the run in a new branch. That run has none of the earlier results. */
+export interface ModeSwitch {
+  readonly at: Micros;
+  /** The results of all modes just before the switch. */
+  readonly earlier: readonly ModeResult[];
+  /** The new mode's result at the end of the replay. Absent in a branch that starts before that time. */
+  readonly replayed?: ModeResult | undefined;
 }

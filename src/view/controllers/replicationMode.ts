@@ -5,8 +5,11 @@
 
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import { changesClusterType } from "../../model/protocol/convertClusterType.ts";
+import type { Frame } from "../../model/protocol/frame.ts";
+import type { ModeResult, ModeSwitch } from "../../model/protocol/modeCounts.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
 import { convertRunToMode, describeModeConversion } from "../store/modeConversion.ts";
+import { hasHarmedWrites, listModeResults, sumModeCounts } from "../store/modeResults.ts";
 import { afterPreview } from "./closePreview.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
 import { rewriteRun } from "./runLifecycle.ts";
@@ -25,11 +28,34 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
   await rewriteRun(services, (inputs, now) => {
     if (!changesClusterType(inputs.config.cluster.mode, mode)) return undefined;
     const feed = inputs.config.shards === undefined ? services.store.getState().feed : [];
+    const { currentBranch } = services.store.getState();
+    const earlier = listModeResults({ currentBranch, virtualNow: now, modes: readModeResults(services.frames.own) });
     return {
       inputs: convertRunToMode(mode, inputs, now, feed),
       name: `${MODE_TITLES[mode]}, from the beginning`,
       tellsAnew: true,
       says: (kept) => describeModeConversion(mode, kept, inputs),
+      afterwards: async () => recordModeSwitch(services, mode, { at: now, earlier }),
     };
+  });
+}
+
+function readModeResults(frame: Frame | undefined): readonly ModeResult[] {
+  return frame === undefined ? [] : sumModeCounts(frame.sharded?.shards ?? [frame]);
+}
+
+/** Gives the new branch the earlier results and, with its first frame, the result of the replay. */
+function recordModeSwitch({ store, frames }: AppServices, mode: ReplicationMode, change: ModeSwitch): void {
+  const { currentBranch } = store.getState();
+  if (!change.earlier.some(hasHarmedWrites)) return;
+  let isDone = false;
+  const unsubscribe = frames.subscribe((frame) => {
+    const isOpen = store.getState().currentBranch.id === currentBranch.id;
+    if (isDone || (isOpen && frame.config.cluster.mode !== mode)) return;
+    isDone = true;
+    // The first call comes before `subscribe` has returned.
+    queueMicrotask(() => unsubscribe());
+    const modeSwitch = { ...change, replayed: readModeResults(frame).at(-1) };
+    if (isOpen) store.setState({ currentBranch: { ...currentBranch, modeSwitch } });
   });
 }

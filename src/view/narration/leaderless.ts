@@ -26,7 +26,7 @@ import { narrateLastFault } from "./lastFaultStory.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { assessClientAvailability, type ClientAvailability } from "./leaderlessAvailability.ts";
 import { offerShowLoss } from "./lostWriteStories.ts";
-import { compareModes } from "./modeResultText.ts";
+import { compareModesAfterRepair, summarizeMode } from "./modeResultText.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite } from "./requestStories.ts";
 import { describeSeparation } from "./separationText.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
@@ -298,14 +298,17 @@ function describeRecovery(context: StoryContext): Pick<Story, "sentence" | "reas
     : undefined;
 }
 
-/** After a partition, or after the replay of one, compares the result with the modes that had a leader. */
-function compareWithKeptModes({ facts, past }: StoryContext): Partial<Story> | undefined {
-  const compared = compareModes(facts);
-  const last = past.done.at(-1);
-  if (compared === undefined || last?.command.kind !== "heal") return undefined;
-  // Just after the switch, the headline has to introduce the mode.
-  const isReplayed = last.event.at <= (facts.keptModes?.at ?? 0);
-  return isReplayed ? { note: `This run has had no leader from the start. ${compared.sentence}` } : compared;
+/** Compares a partition's result with the earlier modes. Just after the switch, the headline introduces the mode instead. */
+function compareWithEarlierModes(context: StoryContext): Partial<Story> | undefined {
+  const { facts, past } = context;
+  const change = facts.currentBranch?.modeSwitch;
+  if (change === undefined || facts.virtualNow < change.at) return undefined;
+  if ((past.done.at(-1)?.event.at ?? 0) > change.at) return compareModesAfterRepair(context);
+  return (
+    change.replayed && {
+      note: `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}`,
+    }
+  );
 }
 
 function narrateHealthy(context: StoryContext): Story {
@@ -332,7 +335,7 @@ function narrateHealthy(context: StoryContext): Story {
           ? "Each write is stored on only one disk."
           : `A write is acknowledged once ${share}.`,
     ...describeRecovery(context),
-    ...compareWithKeptModes(context),
+    ...compareWithEarlierModes(context),
     ...suggestExperiment(context),
   };
 }

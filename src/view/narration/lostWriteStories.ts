@@ -169,7 +169,8 @@ export function narrateLostWrites(
     const reached = findReachableReplicas(health, leader);
     const isBack = holders.some((holder) => isResponsive(holder) && reached.includes(holder));
     // A replica discards these writes as soon as it hears from the new leader.
-    if (isBack) return narratePermanentLoss(context, suggestRemedy);
+    // Once some of them are gone for good, the counters call them all lost.
+    if (isBack || classifyLosses(facts).pending === 0) return narratePermanentLoss(context, suggestRemedy);
     if (holders.length > 0) return narrateDoomedWrites(context, leader, holders);
   }
   return findRecentLoss(past) === undefined ? undefined : narratePermanentLoss(context, suggestRemedy);

@@ -18,9 +18,10 @@ function explainSlowDisk({ health }: StoryContext, replica: ReplicaSummary, lead
       ? "A write is acknowledged only once it is on a disk."
       : "The leader syncs while a write travels to the followers, which can hide the delay.";
   }
-  return canWriteWithout(health, leader, (one) => one === replica)
+  if (!canWriteWithout(health, leader, (one) => one === replica)) return "Writes must wait for this disk.";
+  return canWriteWithout(health, leader, (one) => one !== leader && one.conditions.extraDiskSync > 0)
     ? "Writes can be acknowledged without waiting for this disk."
-    : "Writes must wait for this disk.";
+    : "Writes must wait for one of the slow disks.";
 }
 
 export function narrateDiskFault(

@@ -1,20 +1,20 @@
 /** Says what happened to the writes of each replication mode. */
 
 import { plural } from "../../base/formatText.ts";
-import { formatClock } from "../../base/formatTime.ts";
+import type { ModeResult } from "../../model/protocol/modeCounts.ts";
+import { countFailures } from "../../model/protocol/requests.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
 import { formatCount, formatList } from "../store/format.ts";
-import { countComparedFailures, type ModeFacts, rankOtherModes, selectComparedModes } from "../store/modeResults.ts";
-import type { ModeResult } from "../store/runState.ts";
+import { type ModeFacts, rankOtherModes, selectComparedModes } from "../store/modeResults.ts";
 import { describeFailures } from "./counterText.ts";
 import type { StoryContext } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
 
 /** For example "Quorum mode lost nothing, but 12 writes failed." */
-function summarizeMode(result: ModeResult): string {
+export function summarizeMode(result: ModeResult): string {
   const { mode, lost, atRisk } = result;
   const name = `${MODE_TITLES[mode]} mode`;
-  const failed = countComparedFailures(result);
+  const failed = countFailures(result.failures);
   if (lost === 0 && atRisk > 0) return `${name} has ${plural(atRisk, "write")} at risk.`;
   if (lost === 0) return `${name} lost nothing${failed === 0 ? "" : `, but ${plural(failed, "write")} failed`}.`;
   return `${name} lost ${plural(lost, "write")}${failed === 0 ? "" : `, and ${formatCount(failed)} more failed`}.`;
@@ -51,16 +51,20 @@ export function attributeLosses({ modes = [] }: ModeFacts, fate: "lost" | "atRis
   return `${subject} acknowledged in ${formatList(lossy.map(({ mode }) => mode))} mode.`;
 }
 
+/** For example "asynchronous mode", if all lost writes belong to modes other than the current one. */
+export function nameEarlierLossModes({ modes = [] }: ModeFacts): string | undefined {
+  const lossy = modes.filter(({ lost, atRisk }) => lost + atRisk > 0);
+  if (lossy.length === 0 || lossy.at(-1) === modes.at(-1)) return undefined;
+  return lossy.length === 1 ? `${lossy[0]?.mode} mode` : "an earlier mode";
+}
+
 /** Every figure of a mode, for its tooltip and the list of guarantees. */
-export function describeModeResult({ mode, acknowledged, lost, atRisk, failures, branch, replay }: ModeResult): string {
-  const where = branch === undefined ? "" : ` in the branch “${branch}”`;
+export function describeModeResult({ mode, acknowledged, lost, atRisk, failures, includesReplay }: ModeResult): string {
   return [
-    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}${where}, and lost ${lost === 0 ? "none" : formatCount(lost)} of them.`,
+    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}, and lost ${lost === 0 ? "none" : formatCount(lost)} of them.`,
     atRisk > 0 ? `${plural(atRisk, "is", "are")} at risk.` : [],
     describeFailures(failures) ?? "No write failed.",
-    replay?.failed
-      ? `The counter leaves out the ${formatCount(replay.failed)} that failed before ${formatClock(replay.until)}, when the earlier faults were replayed.`
-      : [],
+    includesReplay ? "These figures include the replay of the faults from before the switch." : [],
   ]
     .flat()
     .join(" ");

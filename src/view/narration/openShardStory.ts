@@ -8,7 +8,7 @@ import { machineName, shardName } from "../../model/protocol/shards.ts";
 import { shownName } from "../names/shownNames.ts";
 import { explainLostMajority } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
-import { classifyLosses, countLostWrites } from "../store/lostWrites.ts";
+import { classifyLosses } from "../store/lostWrites.ts";
 import { summarizeController } from "../store/shardedController.ts";
 import type { ClusterHealth } from "./clusterHealth.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
@@ -63,8 +63,8 @@ function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
     : own.leader === undefined
       ? `${name} has no leader.`
       : `${name}: ${shownName(own.leader)} is the leader.`;
-  const { total } = countLostWrites(own);
-  const verb = classifyLosses(own).pending > 0 ? "will lose" : "lost";
+  const { lost, pending } = classifyLosses(own);
+  const [verb, total] = pending > 0 ? ["will lose", pending] : ["lost", lost];
   return total > 0
     ? {
         sentence: `${name} ${verb} ${plural(total, "acknowledged write")}.`,

@@ -1,4 +1,5 @@
 /** Stories about a client request that was rejected or returned a wrong answer. */
+
 import { nameOf } from "../../base/ids.ts";
 import { after } from "../../base/units.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
@@ -6,6 +7,7 @@ import type { MissedWrite } from "../../model/protocol/frame.ts";
 import type { UserSearchHit } from "../../model/protocol/receipt.ts";
 import { getElectionCandidate } from "../store/electionEvents.ts";
 import { getEventImportance } from "./eventText.ts";
+import { nameEarlierLossModes } from "./modeResultText.ts";
 import { createCommandButton, createLeaderlessButton, suggestExplainingLoss } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { formatClientsByReplica, quoteProductName } from "./storyPhrases.ts";
@@ -61,9 +63,10 @@ export function narrateLossInSearch({ facts, past }: StoryContext, why?: string)
   if (lost === undefined || (last !== undefined && last.event.at > answeredAt)) return undefined;
   const loss = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lost.id);
   const [sentence, saved] = describeLost(lost);
+  const mode = nameEarlierLossModes(facts);
   return {
     sentence,
-    reason: `${saved} was acknowledged and then lost.${why === undefined ? "" : ` ${why}`}`,
+    reason: `${saved} was acknowledged${mode === undefined ? "" : ` in ${mode}`} and then lost.${why === undefined ? "" : ` ${why}`}`,
     ...(loss === undefined ? { note: "It cannot be recovered." } : suggestExplainingLoss(loss)),
   };
 }
@@ -74,6 +77,9 @@ export function narrateMissedOwnWrite({ facts, config, past, run }: StoryContext
   if (client?.missed === undefined) return undefined;
   const { deleted, id } = client.missed;
   const loss = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === id);
+  const isLost = loss !== undefined || !client.missed.behind;
+  // Clients keep noticing what an earlier mode lost, which would look like a loss in the current mode.
+  if (isLost && nameEarlierLossModes(facts) !== undefined) return undefined;
   const shop = formatClientsByReplica([client], facts.clients);
   // Only the client's next answer ends this story, and an idle client gets none.
   const isIdle = run.workload.readsPerSecond + run.workload.searchesPerSecond === 0;

@@ -31,7 +31,7 @@ import { findCatchUpSources, findWritableReplicas, type When } from "./writeAvai
 
 /** The view state that stories about a sharded cluster depend on. */
 export type ShardedStoryState = Pick<ViewState, "sharded" | "config" | "clients" | "lanes" | "playing" | "virtualNow"> &
-  Partial<Pick<ViewState, "supposed" | "playbackRate" | "gameDay" | "modes">>;
+  Partial<Pick<ViewState, "supposed" | "playbackRate" | "gameDay" | "modes" | "currentBranch">>;
 
 export type ClientSummaries = ShardedStoryState["clients"];
 

@@ -8,7 +8,7 @@ import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList } from "../store/format.ts";
-import { countLostWrites } from "../store/lostWrites.ts";
+import { classifyLosses } from "../store/lostWrites.ts";
 import { listShardCountdowns } from "../store/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
@@ -221,19 +221,25 @@ function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question"
 
 /** The story after acknowledged writes were lost. */
 function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
-  const lost = context.sharded.shards.map((shard) => countLostWrites(shard).total);
+  const losses = context.sharded.shards.map(classifyLosses);
+  const isPending = losses.some(({ pending }) => pending > 0);
+  const lost = losses.map((one) => (isPending ? one.pending : one.lost));
   const total = lost.reduce((sum, one) => sum + one, 0);
   const lossy = lost.flatMap((one, shard) => (one > 0 ? [shard] : []));
   const [first] = lossy;
   if (first === undefined) return undefined;
   const many = plural(total, "acknowledged write");
   const where = lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
-  const others = lost.length - lossy.length;
-  const verb = context.sharded.shards.some(({ pendingLosses }) => pendingLosses > 0) ? "will lose" : "lost";
+  const others = losses.filter((one) => one.lost + one.pending === 0).length;
+  const verb = isPending ? "will lose" : "lost";
   return {
     sentence: `${where} ${verb} ${many}.`,
     reason: withLateLosses(
-      others === 0 ? `Every shard ${verb} writes.` : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
+      others === 0
+        ? lossy.length === lost.length
+          ? `Every shard ${verb} writes.`
+          : "Every other shard has lost writes already."
+        : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
       context.sharded.requests,
       total,
     ),

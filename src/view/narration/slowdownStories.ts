@@ -73,6 +73,8 @@ const MAX_NAMED_REPLICAS = 3;
 
 /** Below this estimated load, a slow replica has time to spare. */
 const COMFORTABLE_LOAD = 0.7;
+/** A replica that keeps up can still have this many messages waiting after a burst. */
+const MAX_ROUTINE_INBOX = 8;
 
 function nameSubject(replicas: readonly ReplicaSummary[]): string {
   const { length } = replicas;
@@ -132,7 +134,11 @@ function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummar
   const shops = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
   const keepsUp =
     describeStalledClients(facts) === undefined &&
-    slow.every(({ conditions }) => estimateSlowLoad(run, conditions.slowFactor) < COMFORTABLE_LOAD);
+    // The estimate leaves out the clients' searches.
+    slow.every(
+      ({ conditions, inboxDepth }) =>
+        inboxDepth <= MAX_ROUTINE_INBOX && estimateSlowLoad(run, conditions.slowFactor) < COMFORTABLE_LOAD,
+    );
   return {
     sentence: keepsUp ? `${who}, but fast enough to keep up.` : `${who}. ${describeWritesWithout(context, slow)}`,
     reason:

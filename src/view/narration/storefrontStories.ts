@@ -21,6 +21,7 @@ import {
 } from "./clusterHealth.ts";
 import { findWriteMissedBy } from "./leaderFaultStories.ts";
 import { assessClientAvailability } from "./leaderlessAvailability.ts";
+import { nameEarlierLossModes } from "./modeResultText.ts";
 import { offerNormalSpeed } from "./slowdownStories.ts";
 import {
   createAskReplicaButton,
@@ -186,8 +187,10 @@ function narrateWrongAnswer(
     };
   }
   if (marks.has("lost")) {
+    const mode = nameEarlierLossModes(context.facts);
+    const write = mode === undefined ? "An acknowledged write" : `A write from ${mode}`;
     return {
-      sentence: `An acknowledged write ${classifyLosses(context.facts).pending > 0 ? "will be rolled back" : "was lost"}.`,
+      sentence: `${write} ${classifyLosses(context.facts).pending > 0 ? "will be rolled back" : "was lost"}.`,
       reason: watching.isInstead
         ? describeChosenResults(context, server, "wrong")
         : "The customer will keep seeing wrong results.",

@@ -128,4 +128,4 @@ export type StoryState = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "sharded" | "group" | "controller" | "modes" | "keptModes">>;
+  Partial<Pick<ViewState, "sharded" | "group" | "controller" | "modes" | "currentBranch">>;

@@ -1,52 +1,82 @@
 /** Lost and failed writes by replication mode. */
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import { addFailures, countFailures, NO_FAILURES } from "../../model/protocol/requests.ts";
+import type { ModeResult } from "../../model/protocol/modeCounts.ts";
+import { addFailures, countFailures } from "../../model/protocol/requests.ts";
 import { classifyLosses } from "./lostWrites.ts";
-import type { ModeResult } from "./runState.ts";
 import type { ViewState } from "./viewStore.ts";
+
+/** Adds up the results of each mode. The modes are in the order of their last result. */
+function sumByMode(results: readonly ModeResult[]): readonly ModeResult[] {
+  const sums = new Map<ReplicationMode, ModeResult>();
+  for (const one of results) {
+    const sum = sums.get(one.mode);
+    sums.delete(one.mode);
+    sums.set(
+      one.mode,
+      sum === undefined
+        ? one
+        : {
+            ...sum,
+            acknowledged: sum.acknowledged + one.acknowledged,
+            failures: addFailures(sum.failures, one.failures),
+            lost: sum.lost + one.lost,
+            atRisk: sum.atRisk + one.atRisk,
+          },
+    );
+  }
+  return [...sums.values()];
+}
 
 /** Adds up the counts of several shards, or reads those of one cluster. */
 export function sumModeCounts(parts: readonly Pick<Frame, "modes">[]): readonly ModeResult[] {
-  const results = new Map<ReplicationMode, ModeResult>();
-  for (const counts of parts.flatMap(({ modes }) => modes)) {
-    const { mode } = counts;
-    const sum = results.get(mode) ?? { acknowledged: 0, failures: NO_FAILURES, lost: 0, atRisk: 0 };
-    const { lost, pending } = classifyLosses(counts);
-    results.set(mode, {
-      mode,
-      acknowledged: sum.acknowledged + counts.acknowledged,
-      failures: addFailures(sum.failures, counts.failures),
-      lost: sum.lost + lost,
-      atRisk: sum.atRisk + pending + counts.stranded,
+  const results = parts
+    .flatMap(({ modes }) => modes)
+    .map((counts) => {
+      const { mode, acknowledged, failures, stranded } = counts;
+      const { lost, pending } = classifyLosses(counts);
+      return { mode, acknowledged, failures, lost, atRisk: pending + stranded };
     });
-  }
-  return [...results.values()];
+  return sumByMode(results);
 }
 
-function hasHarmedWrites({ lost, atRisk, failures }: ModeResult): boolean {
+export function hasHarmedWrites({ lost, atRisk, failures }: ModeResult): boolean {
   return lost + atRisk + countFailures(failures) > 0;
 }
 
-export type ModeFacts = Partial<Pick<ViewState, "modes" | "keptModes" | "feed" | "travelled">>;
-
-/** The failed writes by which the modes are compared. */
-export function countComparedFailures({ failures, replay }: ModeResult): number {
-  return Math.max(0, countFailures(failures) - (replay?.failed ?? 0));
+function subtractReplay(result: ModeResult, replayed: ModeResult): ModeResult {
+  const [now, then] = [result.failures, replayed.failures];
+  // A write whose outcome was unknown at the end of the replay may have been acknowledged since.
+  const unknown = now.unknown - then.unknown;
+  const failures = {
+    failed: Math.max(0, now.failed - then.failed),
+    unknown: Math.max(0, unknown),
+    succeededLate: Math.max(0, now.succeededLate - then.succeededLate + Math.min(0, unknown)),
+    skipped: Math.max(0, now.skipped - then.skipped),
+  };
+  return { ...result, acknowledged: Math.max(0, result.acknowledged - replayed.acknowledged), failures };
 }
 
+export type ModeFacts = Partial<Pick<ViewState, "modes" | "currentBranch" | "virtualNow" | "shard">>;
+
 /**
- * A replay meets the faults of all earlier modes, which would make its mode look worse than it is. Once the user has
- * gone on, the count therefore starts where the replay ended, unless that would hide a loss.
+ * The results of the run's modes, and of those before a switch that replayed the run. A replay meets the faults of all
+ * earlier modes, which would make its mode look worse than it is. It is therefore left out, unless that would hide a loss.
  */
-function separateReplay(result: ModeResult, { keptModes, feed, travelled }: ModeFacts): ModeResult {
-  const replayed = keptModes?.replayed.find(({ mode }) => mode === result.mode);
-  if (keptModes === undefined || replayed === undefined || replayed.lost + replayed.atRisk > 0) return result;
-  const last = feed?.findLast(
-    ({ fact, sequence }) => fact.kind === "commandDone" && sequence <= (travelled?.fact ?? 0),
-  );
-  if (last === undefined || last.at < keptModes.at) return result;
-  return { ...result, replay: { until: keptModes.at, failed: countFailures(replayed.failures) } };
+export function listModeResults({ modes = [], currentBranch, virtualNow, shard }: ModeFacts): readonly ModeResult[] {
+  // The earlier results are those of the whole cluster.
+  if (currentBranch?.modeSwitch === undefined || shard !== undefined) return modes;
+  const { at, earlier, replayed } = currentBranch.modeSwitch;
+  if (replayed !== undefined && replayed.lost + replayed.atRisk === 0 && (virtualNow ?? at) >= at)
+    return sumByMode([
+      ...earlier,
+      ...modes.map((one) => (one.mode === replayed.mode ? subtractReplay(one, replayed) : one)),
+    ]);
+  const repeated = (replayed ?? modes[0])?.mode;
+  return sumByMode([
+    ...earlier.filter(({ mode }) => mode !== repeated),
+    ...modes.map((one): ModeResult => (one.mode === repeated ? { ...one, includesReplay: true } : one)),
+  ]);
 }
 
 /**
@@ -54,14 +84,9 @@ function separateReplay(result: ModeResult, { keptModes, feed, travelled }: Mode
  * because the run's totals are then those of the current mode.
  */
 export function selectComparedModes(facts: ModeFacts): readonly ModeResult[] {
-  const { modes = [], keptModes } = facts;
-  const current = modes.at(-1);
-  // Just after a branch is opened, the kept results are still its own.
-  const kept = keptModes?.modes.filter(({ mode }) => modes.every((one) => one.mode !== mode)) ?? [];
-  const others = [...kept, ...modes.slice(0, -1)].filter((one) => one.acknowledged > 0 || hasHarmedWrites(one));
-  return current !== undefined && others.some(hasHarmedWrites)
-    ? [...others, current].map((one) => (one.branch === undefined ? separateReplay(one, facts) : one))
-    : [];
+  const results = listModeResults(facts);
+  if (rankOtherModes(results).length === 0) return [];
+  return results.filter((one) => one === results.at(-1) || one.acknowledged > 0 || hasHarmedWrites(one));
 }
 
 /** The compared modes other than the current one that harmed a write, starting with the most losses. */

@@ -33,7 +33,7 @@ import type {
 } from "../../model/protocol/frame.ts";
 import type { Version } from "../../model/protocol/item.ts";
 import type { Members, Membership } from "../../model/protocol/membership.ts";
-import type { ModeCounts } from "../../model/protocol/modeCounts.ts";
+import type { ModeResult } from "../../model/protocol/modeCounts.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import type { MachineId, ShardNames } from "../../model/protocol/shards.ts";
@@ -172,25 +172,6 @@ export interface PeakMetrics {
   readonly failedWrites: number;
   /** Longest lag of a replica, in microseconds. */
   readonly lag: number;
-}
-
-/** What happened to the writes of one replication mode. */
-export interface ModeResult extends Pick<ModeCounts, "mode" | "acknowledged" | "failures"> {
-  readonly lost: number;
-  readonly atRisk: number;
-  /** The name of the branch that the result comes from, unless that is the open one. */
-  readonly branch?: string;
-  /** The part of `failures` from the replay that a switch made, which the comparison of the modes leaves out. */
-  readonly replay?: { readonly until: Micros; readonly failed: number };
-}
-
-/** The results of the branch that a switch to or from leaderless mode has left behind. */
-export interface KeptModes {
-  /** The time at which that branch ends. */
-  readonly at: Micros;
-  readonly modes: readonly ModeResult[];
-  /** The open run's results at that time. Empty if the open run had not reached it. */
-  readonly replayed: readonly ModeResult[];
 }
 
 export interface RunState {

@@ -16,7 +16,6 @@ import type { Lecture } from "./lectureState.ts";
 import type { LessonDraft } from "./lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
 import { type OpenViews, withViews } from "./openViews.ts";
-import type { KeptModes } from "./runState.ts";
 import type { MainViewName } from "./views.ts";
 import type { WhatIfState } from "./whatIfState.ts";
 
@@ -315,7 +314,6 @@ export interface UiState extends OpenViews {
   readonly currentBranch: BranchName;
   /** The highest id that a branch has had. */
   readonly branchesMade: number;
-  readonly keptModes: KeptModes | undefined;
   readonly undoRuns: readonly SavedRun[];
   readonly redoRuns: readonly SavedRun[];
 }
@@ -386,7 +384,6 @@ export const INITIAL_UI_STATE: UiState = {
   branches: [],
   currentBranch: FIRST_BRANCH,
   branchesMade: FIRST_BRANCH.id,
-  keptModes: undefined,
   undoRuns: [],
   redoRuns: [],
 };

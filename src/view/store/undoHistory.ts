@@ -5,7 +5,7 @@
 import { formatClock } from "../../base/formatTime.ts";
 import type { Micros } from "../../base/units.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../model/protocol/session.ts";
-import { type Branch, FIRST_BRANCH } from "./branch.ts";
+import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
 import type { SavedRun, UiState } from "./uiState.ts";
 
 const MAX_UNDO_STEPS = 50;
@@ -55,10 +55,17 @@ function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "
     seen.add(branch.id);
     const isOpen = branch.id === state.currentBranch.id;
     if (isOpen) branchesMade += 1;
-    const name = isOpen ? { id: branchesMade, name: `${branch.name}, undone at ${formatClock(at)}` } : branch;
+    const name = isOpen
+      ? { ...branch, id: branchesMade, name: `${branch.name}, undone at ${formatClock(at)}` }
+      : branch;
     branches = withBranch(branches, { ...name, inputs, at });
   }
   return { branches, branchesMade, redoRuns: [] };
+}
+
+/** A new branch keeps the results of the earlier modes, but the replay's result only if it shares the whole replay. */
+function inheritModeSwitch({ modeSwitch }: BranchName, { at, tellsAnew }: UndoableChange): BranchName["modeSwitch"] {
+  return modeSwitch && (tellsAnew || at < modeSwitch.at) ? { ...modeSwitch, replayed: undefined } : modeSwitch;
 }
 
 /** Adds an undo step for a change, and saves any replaced future as a branch. */
@@ -75,7 +82,7 @@ export function recordChange(state: BranchState, given: UndoableChange): Partial
     undoRuns,
     branches: withBranch(kept.branches, old),
     branchesMade,
-    currentBranch: { id: branchesMade, name: given.name },
+    currentBranch: { id: branchesMade, name: given.name, modeSwitch: inheritModeSwitch(currentBranch, given) },
   };
 }
 
@@ -110,7 +117,7 @@ function activateBranch(
   saved: SavedRun,
 ): Pick<UiState, "branches" | "currentBranch"> {
   const next = saved.branch ?? currentBranch;
-  const current = { id: next.id, name: next.name };
+  const current = { id: next.id, name: next.name, modeSwitch: next.modeSwitch };
   if (saved.siblings !== undefined) return { branches: saved.siblings, currentBranch: current };
   if (current.id === currentBranch.id) return { branches, currentBranch };
   const others = branches.filter(({ id }) => id !== current.id);

@@ -187,7 +187,7 @@ function createActions(set: SetState): ViewActions {
     renameBranch: (id, name) =>
       set(({ branches, currentBranch }) => ({
         branches: branches.map((branch) => (branch.id === id ? { ...branch, name } : branch)),
-        currentBranch: currentBranch.id === id ? { id, name } : currentBranch,
+        currentBranch: currentBranch.id === id ? { ...currentBranch, name } : currentBranch,
       })),
     dropBranch: (id) => set(({ branches }) => ({ branches: branches.filter((branch) => branch.id !== id) })),
     adoptBranches: (branches, currentBranch) =>

@@ -93,7 +93,7 @@ describe("the headline", () => {
     expect(headline).toBe(
       `r${currentLeader(page.store.getState().replicas)?.replicaId} is now the leader. Writes continue.`,
     );
-    expect(currentStory(page).reason).toMatch(/^r6 is isolated and cannot acknowledge writes\./);
+    expect(currentStory(page).reason).toMatch(/^r6 lacks a majority and cannot acknowledge writes\./);
     await searchForNewest(page);
     expect(currentStory(page).sentence).toBe(headline);
     await setReplicationMode(page, "leaderless");

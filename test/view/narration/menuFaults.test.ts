@@ -63,6 +63,18 @@ describe.each(MODES)("in %s mode", (mode) => {
   });
 });
 
+it("says that writes wait once too few healthy disks are left for a quorum", () => {
+  const page = new MenuRun(buildMenuConfig({ mode: "quorum" }));
+  const waits = { sentence: "Writes must wait for one of the slow disks." };
+  const results = [r3, r4, replicaId(5)].map((id) => {
+    page.run.command({ kind: "disk", replicaId: id, syncTime: millis(20), lies: false });
+    const story = page.storyAfter(seconds(1));
+    const isTrue = page.findFalseClaims(FAULT_CLAIMS, { ...story, ...waits }).length === 0;
+    return { isSaid: story.reason?.includes(waits.sentence), isTrue };
+  });
+  expect(results).toEqual([false, false, true].map((holds) => ({ isSaid: holds, isTrue: holds })));
+});
+
 it("the stories about mild faults and backlogs are true in random runs", () => {
   const scenarios = MODES.flatMap((mode): readonly SeededNarrationScenario[] => {
     const common = {

@@ -455,7 +455,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       ],
     }),
     [
-      "r1 is isolated and cannot acknowledge writes.",
+      "r1 lacks a majority and cannot acknowledge writes.",
       "The partition is one-way: followers hear r1, but their replies are dropped.",
       "What happens when the partition heals?",
       "[Heal the network]",
@@ -537,7 +537,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "two of five are on the side of the old leader",
     { ...partitionOfFive, playing: true },
     [
-      "r1 is isolated but still acknowledges writes.",
+      "r1 lacks a majority but still acknowledges writes.",
       "It doesn't know that r4 is now leader.",
       "What happens when the partition heals?",
       "[Heal the network]",

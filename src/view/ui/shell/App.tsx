@@ -3,7 +3,6 @@
 import { CSPProvider } from "@base-ui/react/csp-provider";
 import { useEffect, useLayoutEffect, useState } from "react";
 import { isDiagramName } from "../../../model/protocol/diagrams.ts";
-import { watchKeptModes } from "../../controllers/keptModes.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isPageView } from "../../store/views.ts";
@@ -280,7 +279,6 @@ function Page({ services }: { readonly services: AppServices }) {
     if (services.store.getState().showsAll) services.store.setState({ sheetOpen: !hasNoRoom });
   }, [services, hasNoRoom]);
   useEffect(() => listenForBackButton(services), [services]);
-  useEffect(() => watchKeptModes(services), [services]);
   usePaletteShortcut(services);
   useTheme();
   useFocusRecovery([picture, isShopOpen, isOfShards].join());

@@ -1,6 +1,6 @@
+import type { ModeResult } from "../../../../model/protocol/modeCounts.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { selectComparedModes } from "../../../store/modeResults.ts";
-import type { ModeResult } from "../../../store/runState.ts";
 import { useEqualView } from "./appContext.ts";
 
 /** The modes to show side by side. Empty while a lesson asks a question, whose answer they could give away. */

@@ -1,6 +1,6 @@
 /** The logic of the partition dialog: assignments to sides, and presets. */
 
-import { type Address, CONTROLLER, isReplica } from "../../../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import type { Region } from "../../../../model/protocol/config.ts";
 import type { ControllerFrame } from "../../../../model/protocol/controller.ts";
 import { listOwnMembers } from "../../../../model/protocol/controllerMembers.ts";
@@ -166,26 +166,22 @@ export function buildRegionPresets(
 }
 
 /**
- * Puts `size` voters on side A, starting with `leader`. The modes differ only if a client still writes to the leader,
- * so side A gets a client, and side B keeps one if there are two.
+ * Puts `size` voters on side A, starting with `leader`, and exactly one client. The modes differ only if a client still
+ * writes to the leader, and their results are comparable only if every leader gets the same number of clients.
  */
-function separateLeader(members: Participants, leader: Address | undefined, size: number): Sides {
+function separateLeader(members: Participants, leader: ReplicaId | undefined, size: number): Sides {
   const { clients } = members;
-  const voters = filterVoters(members.replicas);
-  const at = voters.findIndex(({ replicaId }) => replicaId === leader);
-  // Neighbours on the stage's ring, which one straight wall can separate from the rest.
-  const arcs = Array.from({ length: size }, (_, back) =>
-    voters.filter((_, slot) => (slot - at + back + voters.length) % voters.length < size),
-  );
-  const listLocal = (arc: readonly ReplicaSummary[]): readonly ClientSummary[] =>
-    clients.filter(({ home }) => arc.some(({ replicaId }) => replicaId === home));
-  const countLocal = (arc: readonly ReplicaSummary[]): number => listLocal(arc).length || clients.length;
-  const [arc = []] = arcs.sort((a, b) => countLocal(a) - countLocal(b));
-  const local = listLocal(arc);
-  const writers = local.length > 0 && local.length < clients.length ? local : clients.slice(0, 1);
-  const side: readonly Address[] = [
-    ...arc.map(({ replicaId }) => replicaId),
-    ...writers.map(({ clientId }) => clientId),
-  ];
-  return splitInTwo(members, (address) => side.includes(address));
+  const voters = filterVoters(members.replicas).map(({ replicaId }) => replicaId);
+  const at = leader === undefined ? 0 : voters.indexOf(leader);
+  const measureDistance = (id: ReplicaId): number => {
+    const steps = Math.abs(voters.indexOf(id) - at);
+    return Math.min(steps, voters.length - steps);
+  };
+  // Neighbours on the stage's ring are the easiest to separate with one wall.
+  const nearest = voters.toSorted((a, b) => measureDistance(a) - measureDistance(b));
+  const hosts = nearest.filter((id) => clients.some(({ home }) => home === id));
+  const others = nearest.filter((id) => !hosts.includes(id));
+  const side = [...new Set([...nearest.slice(0, 1), ...hosts.slice(0, 1), ...others, ...hosts])].slice(0, size);
+  const client = clients.find(({ home }) => side.includes(home)) ?? clients[0];
+  return splitInTwo(members, (address) => address === client?.clientId || side.some((id) => id === address));
 }

@@ -79,7 +79,13 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
     ...(selected === undefined ? {} : { selected }),
     ...(searchK === undefined ? {} : { neighbours: searchK }),
     branch: currentBranch.name === FIRST_BRANCH.name ? undefined : currentBranch.name,
-    branches: branches.map(({ name, inputs: kept, at: left }) => ({ name, inputs: kept, at: left })),
+    modeSwitch: currentBranch.modeSwitch,
+    branches: branches.map(({ name, inputs: kept, at: left, modeSwitch }) => ({
+      name,
+      inputs: kept,
+      at: left,
+      modeSwitch,
+    })),
   };
 }
 
@@ -184,8 +190,8 @@ async function restoreView(
 function restoreViewState({ store }: AppServices, content: RunContent): void {
   const { branchesMade, adoptBranches, leaveNotice } = store.getState();
   const id = branchesMade + 1;
-  const branches = content.branches.map(({ name, inputs, at }, place) => ({ id: id + 1 + place, name, inputs, at }));
-  adoptBranches(branches, { id, name: content.branch ?? FIRST_BRANCH.name });
+  const branches = content.branches.map((branch, place) => ({ id: id + 1 + place, ...branch }));
+  adoptBranches(branches, { id, name: content.branch ?? FIRST_BRANCH.name, modeSwitch: content.modeSwitch });
   leaveNotice();
   const panel = panels.find((known) => known === content.panel);
   store.setState({

@@ -3,6 +3,8 @@
 import { Check, Minus, TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
+import type { ModeResult } from "../../../../model/protocol/modeCounts.ts";
+import { countFailures } from "../../../../model/protocol/requests.ts";
 import { type RunSummary, summarizeRun } from "../../../narration/counterText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { countDrillFailures } from "../../../store/drillResult.ts";
@@ -10,8 +12,7 @@ import { countFailedRequests, NO_FAILED_REQUESTS } from "../../../store/failedRe
 import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { selectLossFigures } from "../../../store/lostWrites.ts";
-import { countComparedFailures, rankOtherModes } from "../../../store/modeResults.ts";
-import type { ModeResult } from "../../../store/runState.ts";
+import { rankOtherModes } from "../../../store/modeResults.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
 
@@ -31,7 +32,7 @@ const SHORT_MODE_TITLES: typeof MODE_TITLES = { ...MODE_TITLES, asynchronous: "A
 
 function ModeLine({ result }: { readonly result: ModeResult }): ReactNode {
   const { mode, lost, atRisk } = result;
-  const failed = countComparedFailures(result);
+  const failed = countFailures(result.failures);
   const [count, fate] =
     lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, "at risk"] : [failed, "failed"];
   return (
@@ -52,7 +53,7 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }): ReactNo
     <div role="status" aria-live="off" aria-label="Guarantees: results by mode">
       <button
         type="button"
-        className="bar-verdict bar-modes target box strong"
+        className="bar-verdict bar-results target box strong"
         onClick={() => openDialog({ kind: "verdicts" })}
       >
         <ModeLine result={other} /> <ModeLine result={current} />

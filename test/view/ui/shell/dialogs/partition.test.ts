@@ -73,7 +73,7 @@ it.each([3, 4, 5, 7, 9])("“Halves” leaves any leader of %i replicas with a c
     const [small = [], large = []] = sidesToGroups(present(halves, "the preset").sides);
     expect(small).toContain(leader);
     expect(small.filter((address) => !isClient(address))).toHaveLength(Math.floor(total / 2));
-    expect([small.some(isClient), large.some(isClient)]).toEqual([true, true]);
+    expect([small, large].map((side) => side.filter(isClient).length)).toEqual([1, 2]);
   }
 });
 

@@ -48,12 +48,17 @@ describe("announced search results", () => {
   it("belong to the current query and state their time", () => {
     const store = createViewStore();
     store.setState({ question: question("warm jacket") });
+    const answer = () => store.setState((state) => ({ answeredQuestion: state.question }));
+    answer();
     const { rerender } = render(within(store, <ResultsAnnouncer comparison={compared(seconds(5))} />));
     const region = screen.getByRole("status");
     expect(region).toHaveTextContent("Results for “warm jacket” at 5.000 s: r1 correct.");
     act(() => store.setState({ question: question("sharp knife") }));
     expect(region).toBeEmptyDOMElement();
-    rerender(within(store, <ResultsAnnouncer comparison={compared(seconds(6))} />));
+    act(() => {
+      answer();
+      rerender(within(store, <ResultsAnnouncer comparison={compared(seconds(6))} />));
+    });
     expect(region).toHaveTextContent("Results for “sharp knife” at 6.000 s: r1 correct.");
     act(() => store.setState(({ travelled }) => ({ travelled: { ...travelled, branch: travelled.branch + 1 } })));
     expect(region).toBeEmptyDOMElement();

@@ -1,25 +1,24 @@
 import { Check, X } from "lucide-react";
 import type { ReactNode } from "react";
-import { hasLeader } from "../../../../../model/protocol/clusterTraits.ts";
+import type { ModeResult } from "../../../../../model/protocol/modeCounts.ts";
+import { countFailures } from "../../../../../model/protocol/requests.ts";
 import { describeModeResult } from "../../../../narration/modeResultText.ts";
 import { MODE_TITLES } from "../../../../store/clusterKind.ts";
 import { formatCount } from "../../../../store/format.ts";
-import { countComparedFailures } from "../../../../store/modeResults.ts";
-import type { ModeResult } from "../../../../store/runState.ts";
 import { Tooltip } from "../../../shared/controls/Tooltip.tsx";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** The lost and failed writes of one replication mode. A click opens the details of all modes. */
 export function ModeCounter({ result }: { readonly result: ModeResult }): ReactNode {
-  const { mode, lost, atRisk, replay } = result;
-  const failed = countComparedFailures(result);
+  const { mode, lost, atRisk, includesReplay } = result;
+  const failed = countFailures(result.failures);
   const openDialog = useView((state) => state.openDialog);
   return (
     <Tooltip text={describeModeResult(result)}>
       <button type="button" className="counters-mode round" onClick={() => openDialog({ kind: "verdicts" })}>
         <span className="strong">
           {MODE_TITLES[mode]}
-          {replay?.failed ? " (after replay)" : !hasLeader({ mode }) && replay === undefined ? " (whole run)" : ""}:
+          {includesReplay ? " (with replay)" : ""}:
         </span>{" "}
         <span className="counters-results bold">
           {lost === 0 && atRisk > 0 ? null : (

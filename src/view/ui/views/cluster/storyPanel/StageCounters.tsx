@@ -205,7 +205,7 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
     ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
   );
   const modes = useComparedModes();
-  // The narrow column beside the search results has no room for the modes.
+  // The narrow column beside the search results has room only for the current mode.
   const isBesideSearch = useView(isStorefrontOpen);
   const isSplit = modes.length > 0;
   const cell = useRef<HTMLElement>(null);
@@ -221,7 +221,7 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
           <dd className="counters-value row bold unbroken flagged">1</dd>
         </dl>
       ) : null}
-      {(isBesideSearch ? [] : modes).map((result) => (
+      {(isBesideSearch ? modes.slice(-1) : modes).map((result) => (
         <ModeCounter key={result.mode} result={result} />
       ))}
       {/* Beside a wrong answer or a restore's counters, "nothing lost" would be understood as "everything is fine". */}

@@ -1,0 +1,30 @@
+/** The results from before a switch to or from leaderless mode, as a link or an autosave holds them. */
+import * as z from "zod/mini";
+import { micros } from "../../base/units.ts";
+import type { ModeSwitch } from "../../model/protocol/modeCounts.ts";
+import { flag, integerWithin, oneOf, strictRecord } from "../scenarios/validators.ts";
+
+const MODES = ["asynchronous", "quorum", "synchronous", "leaderless"] as const;
+const count = integerWithin(0, Number.MAX_SAFE_INTEGER);
+
+const result = strictRecord({
+  mode: oneOf(MODES),
+  acknowledged: count,
+  failures: strictRecord({ failed: count, unknown: count, succeededLate: count, skipped: count }),
+  lost: count,
+  atRisk: count,
+  includesReplay: z.optional(flag),
+});
+
+export const modeSwitchSchema = strictRecord({
+  /** In microseconds. */
+  at: count,
+  earlier: z.readonly(z.array(result).check(z.maxLength(MODES.length))),
+  replayed: z.optional(result),
+});
+
+export function decodeModeSwitch(saved: z.infer<typeof modeSwitchSchema> | undefined): {
+  readonly modeSwitch?: ModeSwitch;
+} {
+  return saved === undefined ? {} : { modeSwitch: { ...saved, at: micros(saved.at) } };
+}

@@ -1,0 +1,95 @@
+// The results by mode across the replays, branches and links that a switch to leaderless mode brings with it.
+import { expect, it, vi } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { seconds } from "../../../src/base/units.ts";
+import { linkFragment, readLink } from "../../../src/data/link/link.ts";
+import type { ReplicationMode } from "../../../src/model/protocol/config.ts";
+import { countFailures } from "../../../src/model/protocol/requests.ts";
+import { dispatchCommand } from "../../../src/view/controllers/dispatchCommand.ts";
+import { setReplicationMode } from "../../../src/view/controllers/replicationMode.ts";
+import { redoRun, switchBranch, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
+import { selectStory } from "../../../src/view/narration/selectStory.ts";
+import { selectComparedModes } from "../../../src/view/store/modeResults.ts";
+import { buildPartitionPresets, sidesToGroups } from "../../../src/view/ui/shell/dialogs/partitionSides.ts";
+import { captureOpenRun, openRunContent } from "../../../src/view/ui/shell/share/runContent.ts";
+import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
+
+const readResults = ({ store }: HeadlessPage) =>
+  selectComparedModes(store.getState()).map(
+    (one) =>
+      `${one.mode}${one.includesReplay ? " with replay" : ""}: ${one.lost} lost, ${countFailures(one.failures)} failed`,
+  );
+const expectResults = (page: HeadlessPage, ...results: unknown[]) =>
+  vi.waitFor(() => expect(readResults(page)).toEqual(results));
+
+async function seek({ session, store }: HeadlessPage, at: number) {
+  await session.pause();
+  await session.seek(seconds(at));
+  await vi.waitFor(() => expect(store.getState().virtualNow).toBe(seconds(at)));
+}
+
+async function partitionAndHeal(page: HeadlessPage, at: number) {
+  await seek(page, at);
+  const halves = buildPartitionPresets(page.store.getState()).find(({ name }) => name === "Halves");
+  await dispatchCommand(page, { kind: "partition", groups: sidesToGroups(present(halves, "the preset").sides) });
+  await seek(page, at + 6);
+  await dispatchCommand(page, { kind: "heal" });
+  await seek(page, at + 10);
+}
+
+async function tryModes(...modes: readonly ReplicationMode[]) {
+  const page = await createHeadlessPage();
+  await seek(page, 5);
+  for (const [round, mode] of modes.entries()) {
+    await setReplicationMode(page, mode);
+    await partitionAndHeal(page, 6 + 11 * round);
+  }
+  return page;
+}
+
+it("keeps the headline on the current mode while clients notice an earlier mode's losses", async () => {
+  const page = await tryModes("asynchronous", "quorum");
+  for (let at = 28; at < 60; at += 1) {
+    await seek(page, at);
+    expect(selectStory(page.store.getState()).sentence).toMatch(/^Quorum mode lost nothing/);
+  }
+});
+
+it("keeps every mode's result through undo, branches, a link and a switch back", async () => {
+  const page = await tryModes("asynchronous", "quorum");
+  const [asynchronous, quorum] = readResults(page);
+  expect(`${asynchronous}; ${quorum}`).toMatch(/^asynchronous: [1-9].*; quorum: 0 lost, [1-9]/);
+  await setReplicationMode(page, "leaderless");
+  await expectResults(page, asynchronous, quorum, "leaderless: 0 lost, 0 failed");
+  await undoRun(page);
+  await expectResults(page, asynchronous, quorum);
+  await redoRun(page);
+  await partitionAndHeal(page, 28);
+  const leaderless = readResults(page)[2];
+  expect(leaderless).toMatch(/^leaderless: 0 lost, [1-9]/);
+  await seek(page, 5);
+  await expectResults(page, asynchronous, quorum, "leaderless with replay: 0 lost, 0 failed");
+  await seek(page, 37.5);
+  await dispatchCommand(page, { kind: "heal" });
+  await expectResults(page, asynchronous, quorum, leaderless);
+  await setReplicationMode(page, "quorum");
+  await expectResults(page, asynchronous, leaderless, quorum);
+
+  const link = readLink(linkFragment(await captureOpenRun(page)));
+  if (!link.ok) throw new Error(link.problem);
+  const other = await createHeadlessPage();
+  await openRunContent(other, link.content, true);
+  await expectResults(other, asynchronous, leaderless, quorum);
+  await switchBranch(other, present(other.store.getState().branches.at(-1), "the leaderless branch"));
+  await expectResults(other, asynchronous, quorum, leaderless);
+});
+
+it("shows the losses of a replay", async () => {
+  const page = await tryModes("leaderless");
+  await setReplicationMode(page, "asynchronous");
+  await expectResults(
+    page,
+    expect.stringMatching(/^leaderless: 0 lost/),
+    expect.stringMatching(/^asynchronous with replay: [1-9]/),
+  );
+});
