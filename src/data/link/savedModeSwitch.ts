@@ -13,12 +13,14 @@ const result = strictRecord({
   failures: strictRecord({ failed: count, unknown: count, succeededLate: count, skipped: count }),
   lost: count,
   atRisk: count,
-  includesReplay: z.optional(flag),
+  replay: z.optional(oneOf(["included", "excluded"])),
+  isRecorded: z.optional(flag),
 });
 
 export const modeSwitchSchema = strictRecord({
   /** In microseconds. */
   at: count,
+  to: oneOf(MODES),
   earlier: z.readonly(z.array(result).check(z.maxLength(MODES.length))),
   replayed: z.optional(result),
 });

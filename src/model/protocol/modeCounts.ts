@@ -22,13 +22,16 @@ export interface ModeCounts {
 export interface ModeResult extends Pick<ModeCounts, "mode" | "acknowledged" | "failures"> {
   readonly lost: number;
   readonly atRisk: number;
-  /** True if the result includes the replay of the faults from before the switch to this mode. */
-  readonly includesReplay?: boolean | undefined;
+  /** Whether the result counts the replay of the faults from before the switch to this mode, if there was one. */
+  readonly replay?: "included" | "excluded" | undefined;
+  /** True if the result comes from an earlier branch, as it stood at a switch. */
+  readonly isRecorded?: boolean | undefined;
 }
 
 /** A switch to or from leaderless mode, which replays the run in a new branch. That run has none of the earlier results. */
 export interface ModeSwitch {
   readonly at: Micros;
+  readonly to: ReplicationMode;
   /** The results of all modes just before the switch. */
   readonly earlier: readonly ModeResult[];
   /** The new mode's result at the end of the replay. Absent in a branch that starts before that time. */

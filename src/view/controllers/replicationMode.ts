@@ -35,7 +35,7 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
       name: `${MODE_TITLES[mode]}, from the beginning`,
       tellsAnew: true,
       says: (kept) => describeModeConversion(mode, kept, inputs),
-      afterwards: async () => recordModeSwitch(services, mode, { at: now, earlier }),
+      afterwards: async () => recordModeSwitch(services, { at: now, to: mode, earlier }),
     };
   });
 }
@@ -45,17 +45,18 @@ function readModeResults(frame: Frame | undefined): readonly ModeResult[] {
 }
 
 /** Gives the new branch the earlier results and, with its first frame, the result of the replay. */
-function recordModeSwitch({ store, frames }: AppServices, mode: ReplicationMode, change: ModeSwitch): void {
+function recordModeSwitch({ store, frames }: AppServices, change: ModeSwitch): void {
   const { currentBranch } = store.getState();
   if (!change.earlier.some(hasHarmedWrites)) return;
+  store.setState({ currentBranch: { ...currentBranch, modeSwitch: change } });
   let isDone = false;
   const unsubscribe = frames.subscribe((frame) => {
     const isOpen = store.getState().currentBranch.id === currentBranch.id;
-    if (isDone || (isOpen && frame.config.cluster.mode !== mode)) return;
+    if (isDone || (isOpen && frame.config.cluster.mode !== change.to)) return;
     isDone = true;
     // The first call comes before `subscribe` has returned.
     queueMicrotask(() => unsubscribe());
     const modeSwitch = { ...change, replayed: readModeResults(frame).at(-1) };
-    if (isOpen) store.setState({ currentBranch: { ...currentBranch, modeSwitch } });
+    if (isOpen && frame.virtualNow >= change.at) store.setState({ currentBranch: { ...currentBranch, modeSwitch } });
   });
 }

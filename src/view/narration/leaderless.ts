@@ -13,6 +13,7 @@ import type { ReplicaSummary } from "../store/runState.ts";
 import { narrateAllDown } from "./allDownStory.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {
+  CONFLICT_DEMO_PRODUCT,
   findSkippedModeChange,
   narrateConflictDemo,
   narrateTourEnd,
@@ -26,7 +27,7 @@ import { narrateLastFault } from "./lastFaultStory.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { assessClientAvailability, type ClientAvailability } from "./leaderlessAvailability.ts";
 import { offerShowLoss } from "./lostWriteStories.ts";
-import { compareModesAfterRepair, summarizeMode } from "./modeResultText.ts";
+import { compareModesAfterRepair, describeReplay } from "./modeResultText.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite } from "./requestStories.ts";
 import { describeSeparation } from "./separationText.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
@@ -300,15 +301,8 @@ function describeRecovery(context: StoryContext): Pick<Story, "sentence" | "reas
 
 /** Compares a partition's result with the earlier modes. Just after the switch, the headline introduces the mode instead. */
 function compareWithEarlierModes(context: StoryContext): Partial<Story> | undefined {
-  const { facts, past } = context;
-  const change = facts.currentBranch?.modeSwitch;
-  if (change === undefined || facts.virtualNow < change.at) return undefined;
-  if ((past.done.at(-1)?.event.at ?? 0) > change.at) return compareModesAfterRepair(context);
-  return (
-    change.replayed && {
-      note: `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}`,
-    }
-  );
+  const note = describeReplay(context);
+  return note === undefined ? compareModesAfterRepair(context) : { note };
 }
 
 function narrateHealthy(context: StoryContext): Story {
@@ -349,7 +343,15 @@ function narrateConflict(context: StoryContext): Story | undefined {
   // clearer.
   if (suggestConflictDemo(context) !== undefined && conflict.since === findSkippedModeChange(context.past)?.at)
     return undefined;
-  const told = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
+  const note =
+    conflict.id === CONFLICT_DEMO_PRODUCT.id
+      ? undefined
+      : (describeReplay(context) ?? compareModesAfterRepair(context)?.sentence);
+  const told = {
+    sentence: formatConflictHeadline(conflict),
+    reason: explainConflict(conflict, config),
+    ...(note === undefined ? {} : { note }),
+  };
   return facts.seenConflict === conflict.at || isConflictRuleChosen(conflict, facts)
     ? (narrateTourEnd(context) ?? {
         ...told,

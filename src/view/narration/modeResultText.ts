@@ -11,11 +11,12 @@ import type { StoryContext } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
 
 /** For example "Quorum mode lost nothing, but 12 writes failed." */
-export function summarizeMode(result: ModeResult): string {
+function summarizeMode(result: ModeResult): string {
   const { mode, lost, atRisk } = result;
   const name = `${MODE_TITLES[mode]} mode`;
   const failed = countFailures(result.failures);
-  if (lost === 0 && atRisk > 0) return `${name} has ${plural(atRisk, "write")} at risk.`;
+  if (lost === 0 && atRisk > 0)
+    return `${name} ${result.isRecorded ? "had" : "has"} ${plural(atRisk, "write")} at risk.`;
   if (lost === 0) return `${name} lost nothing${failed === 0 ? "" : `, but ${plural(failed, "write")} failed`}.`;
   return `${name} lost ${plural(lost, "write")}${failed === 0 ? "" : `, and ${formatCount(failed)} more failed`}.`;
 }
@@ -35,11 +36,22 @@ export function compareModes(facts: ModeFacts): Pick<Story, "sentence" | "reason
   };
 }
 
+/** Reports the replay that a switch has made, until the user's next command. The counters may leave it out. */
+export function describeReplay({ facts, past }: StoryContext): string | undefined {
+  const change = facts.currentBranch?.modeSwitch;
+  if (change?.replayed === undefined || facts.virtualNow < change.at) return undefined;
+  if ((past.done.at(-1)?.event.at ?? 0) > change.at) return undefined;
+  return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}`;
+}
+
 /** Sums up the experiment that a heal has ended. A restart has its own story, unless an earlier mode lost writes. */
-export function compareModesAfterRepair({ facts, past }: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
+export function compareModesAfterRepair(context: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
+  const { facts, past } = context;
   const last = past.done.at(-1)?.command.kind;
   const hasEnded = last === "heal" || (last === "restart" && attributeLosses(facts, "lost") !== undefined);
-  return hasEnded ? compareModes(facts) : undefined;
+  if (!hasEnded) return undefined;
+  const reason = describeReplay(context);
+  return reason === undefined ? compareModes(facts) : { sentence: "The run was replayed in the new mode.", reason };
 }
 
 /** Names the modes that acknowledged the writes with this `fate`. Undefined if all belong to the current mode. */
@@ -59,12 +71,21 @@ export function nameEarlierLossModes({ modes = [] }: ModeFacts): string | undefi
 }
 
 /** Every figure of a mode, for its tooltip and the list of guarantees. */
-export function describeModeResult({ mode, acknowledged, lost, atRisk, failures, includesReplay }: ModeResult): string {
+export function describeModeResult({
+  mode,
+  acknowledged,
+  lost,
+  atRisk,
+  failures,
+  replay,
+  isRecorded,
+}: ModeResult): string {
   return [
     `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}, and lost ${lost === 0 ? "none" : formatCount(lost)} of them.`,
-    atRisk > 0 ? `${plural(atRisk, "is", "are")} at risk.` : [],
+    atRisk > 0 ? `${isRecorded ? plural(atRisk, "was", "were") : plural(atRisk, "is", "are")} at risk.` : [],
     describeFailures(failures) ?? "No write failed.",
-    includesReplay ? "These figures include the replay of the faults from before the switch." : [],
+    replay === undefined ? [] : `The replay of the faults from before the switch to this mode is ${replay}.`,
+    isRecorded ? "These figures were recorded when an earlier branch ended." : [],
   ]
     .flat()
     .join(" ");

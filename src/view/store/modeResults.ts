@@ -2,42 +2,26 @@
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import type { ModeResult } from "../../model/protocol/modeCounts.ts";
-import { addFailures, countFailures } from "../../model/protocol/requests.ts";
+import { addFailures, countFailures, NO_FAILURES } from "../../model/protocol/requests.ts";
 import { classifyLosses } from "./lostWrites.ts";
 import type { ViewState } from "./viewStore.ts";
 
-/** Adds up the results of each mode. The modes are in the order of their last result. */
-function sumByMode(results: readonly ModeResult[]): readonly ModeResult[] {
-  const sums = new Map<ReplicationMode, ModeResult>();
-  for (const one of results) {
-    const sum = sums.get(one.mode);
-    sums.delete(one.mode);
-    sums.set(
-      one.mode,
-      sum === undefined
-        ? one
-        : {
-            ...sum,
-            acknowledged: sum.acknowledged + one.acknowledged,
-            failures: addFailures(sum.failures, one.failures),
-            lost: sum.lost + one.lost,
-            atRisk: sum.atRisk + one.atRisk,
-          },
-    );
-  }
-  return [...sums.values()];
-}
-
 /** Adds up the counts of several shards, or reads those of one cluster. */
 export function sumModeCounts(parts: readonly Pick<Frame, "modes">[]): readonly ModeResult[] {
-  const results = parts
-    .flatMap(({ modes }) => modes)
-    .map((counts) => {
-      const { mode, acknowledged, failures, stranded } = counts;
-      const { lost, pending } = classifyLosses(counts);
-      return { mode, acknowledged, failures, lost, atRisk: pending + stranded };
+  const results = new Map<ReplicationMode, ModeResult>();
+  for (const counts of parts.flatMap(({ modes }) => modes)) {
+    const { mode } = counts;
+    const sum = results.get(mode) ?? { acknowledged: 0, failures: NO_FAILURES, lost: 0, atRisk: 0 };
+    const { lost, pending } = classifyLosses(counts);
+    results.set(mode, {
+      mode,
+      acknowledged: sum.acknowledged + counts.acknowledged,
+      failures: addFailures(sum.failures, counts.failures),
+      lost: sum.lost + lost,
+      atRisk: sum.atRisk + pending + counts.stranded,
     });
-  return sumByMode(results);
+  }
+  return [...results.values()];
 }
 
 export function hasHarmedWrites({ lost, atRisk, failures }: ModeResult): boolean {
@@ -54,29 +38,38 @@ function subtractReplay(result: ModeResult, replayed: ModeResult): ModeResult {
     succeededLate: Math.max(0, now.succeededLate - then.succeededLate + Math.min(0, unknown)),
     skipped: Math.max(0, now.skipped - then.skipped),
   };
-  return { ...result, acknowledged: Math.max(0, result.acknowledged - replayed.acknowledged), failures };
+  return {
+    ...result,
+    acknowledged: Math.max(0, result.acknowledged - replayed.acknowledged),
+    failures,
+    replay: "excluded",
+  };
 }
 
 export type ModeFacts = Partial<Pick<ViewState, "modes" | "currentBranch" | "virtualNow" | "shard">>;
 
 /**
  * The results of the run's modes, and of those before a switch that replayed the run. A replay meets the faults of all
- * earlier modes, which would make its mode look worse than it is. It is therefore left out, unless that would hide a loss.
+ * earlier modes, which would make its mode look worse than it is. It is therefore left out, unless that would hide a
+ * loss or the mode's own earlier faults. No result mixes two branches: the open run's figures replace recorded ones.
  */
 export function listModeResults({ modes = [], currentBranch, virtualNow, shard }: ModeFacts): readonly ModeResult[] {
   // The earlier results are those of the whole cluster.
   if (currentBranch?.modeSwitch === undefined || shard !== undefined) return modes;
-  const { at, earlier, replayed } = currentBranch.modeSwitch;
-  if (replayed !== undefined && replayed.lost + replayed.atRisk === 0 && (virtualNow ?? at) >= at)
-    return sumByMode([
-      ...earlier,
-      ...modes.map((one) => (one.mode === replayed.mode ? subtractReplay(one, replayed) : one)),
-    ]);
-  const repeated = (replayed ?? modes[0])?.mode;
-  return sumByMode([
-    ...earlier.filter(({ mode }) => mode !== repeated),
-    ...modes.map((one): ModeResult => (one.mode === repeated ? { ...one, includesReplay: true } : one)),
-  ]);
+  const { at, to, earlier, replayed } = currentBranch.modeSwitch;
+  const startsAtSwitch =
+    replayed !== undefined &&
+    replayed.lost + replayed.atRisk === 0 &&
+    (virtualNow ?? at) >= at &&
+    !earlier.some((one) => one.mode === to && hasHarmedWrites(one));
+  const recorded = earlier.filter(({ mode }) => modes.every((one) => one.mode !== mode));
+  return [
+    ...recorded.map((one) => ({ ...one, isRecorded: true })),
+    ...modes.map((one): ModeResult => {
+      if (one.mode !== to) return one;
+      return startsAtSwitch ? subtractReplay(one, replayed) : { ...one, replay: "included" };
+    }),
+  ];
 }
 
 /**

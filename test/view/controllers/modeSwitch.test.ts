@@ -8,6 +8,8 @@ import { countFailures } from "../../../src/model/protocol/requests.ts";
 import { dispatchCommand } from "../../../src/view/controllers/dispatchCommand.ts";
 import { setReplicationMode } from "../../../src/view/controllers/replicationMode.ts";
 import { redoRun, switchBranch, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
+import { toggleSharding } from "../../../src/view/controllers/shardSettings.ts";
+import { describeModeResult } from "../../../src/view/narration/modeResultText.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { selectComparedModes } from "../../../src/view/store/modeResults.ts";
 import { buildPartitionPresets, sidesToGroups } from "../../../src/view/ui/shell/dialogs/partitionSides.ts";
@@ -17,7 +19,7 @@ import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPag
 const readResults = ({ store }: HeadlessPage) =>
   selectComparedModes(store.getState()).map(
     (one) =>
-      `${one.mode}${one.includesReplay ? " with replay" : ""}: ${one.lost} lost, ${countFailures(one.failures)} failed`,
+      `${one.mode}${one.replay === "included" ? " with replay" : ""}: ${one.lost} lost, ${countFailures(one.failures)} failed`,
   );
 const expectResults = (page: HeadlessPage, ...results: unknown[]) =>
   vi.waitFor(() => expect(readResults(page)).toEqual(results));
@@ -73,13 +75,14 @@ it("keeps every mode's result through undo, branches, a link and a switch back",
   await dispatchCommand(page, { kind: "heal" });
   await expectResults(page, asynchronous, quorum, leaderless);
   await setReplicationMode(page, "quorum");
-  await expectResults(page, asynchronous, leaderless, quorum);
+  const replayed = expect.stringMatching(/^quorum with replay: 0 lost, [1-9]/);
+  await expectResults(page, asynchronous, leaderless, replayed);
 
   const link = readLink(linkFragment(await captureOpenRun(page)));
   if (!link.ok) throw new Error(link.problem);
   const other = await createHeadlessPage();
   await openRunContent(other, link.content, true);
-  await expectResults(other, asynchronous, leaderless, quorum);
+  await expectResults(other, asynchronous, leaderless, replayed);
   await switchBranch(other, present(other.store.getState().branches.at(-1), "the leaderless branch"));
   await expectResults(other, asynchronous, quorum, leaderless);
 });
@@ -92,4 +95,29 @@ it("shows the losses of a replay", async () => {
     expect.stringMatching(/^leaderless: 0 lost/),
     expect.stringMatching(/^asynchronous with replay: [1-9]/),
   );
+});
+
+it("reports the failures of a replay that the counter leaves out", async () => {
+  const page = await tryModes("leaderless");
+  await setReplicationMode(page, "quorum");
+  await expectResults(page, expect.stringMatching(/^leaderless/), "quorum: 0 lost, 0 failed");
+  expect(selectStory(page.store.getState()).reason).toMatch(/^In a replay .* but \d+ writes failed\.$/);
+  expect(selectComparedModes(page.store.getState()).map(describeModeResult)).toEqual([
+    expect.stringContaining("recorded when an earlier branch ended"),
+    expect.stringContaining("is excluded"),
+  ]);
+});
+
+it("never adds an earlier branch's losses to those of the open run", async () => {
+  const page = await tryModes("asynchronous", "quorum", "leaderless");
+  await seek(page, 5);
+  await setReplicationMode(page, "asynchronous");
+  await vi.waitFor(() => expect(readResults(page).at(-1)).toBe("asynchronous with replay: 0 lost, 0 failed"));
+});
+
+it("drops the recorded results when the cluster is sharded", async () => {
+  const page = await tryModes("asynchronous", "leaderless");
+  expect(readResults(page)).toContainEqual(expect.stringMatching(/^asynchronous: [1-9]/));
+  await toggleSharding(page);
+  await expectResults(page);
 });

@@ -173,15 +173,14 @@ function separateLeader(members: Participants, leader: ReplicaId | undefined, si
   const { clients } = members;
   const voters = filterVoters(members.replicas).map(({ replicaId }) => replicaId);
   const at = leader === undefined ? 0 : voters.indexOf(leader);
-  const measureDistance = (id: ReplicaId): number => {
-    const steps = Math.abs(voters.indexOf(id) - at);
-    return Math.min(steps, voters.length - steps);
-  };
-  // Neighbours on the stage's ring are the easiest to separate with one wall.
-  const nearest = voters.toSorted((a, b) => measureDistance(a) - measureDistance(b));
-  const hosts = nearest.filter((id) => clients.some(({ home }) => home === id));
-  const others = nearest.filter((id) => !hosts.includes(id));
-  const side = [...new Set([...nearest.slice(0, 1), ...hosts.slice(0, 1), ...others, ...hosts])].slice(0, size);
-  const client = clients.find(({ home }) => side.includes(home)) ?? clients[0];
+  // Neighbours on the stage's ring, which one wall can separate from the rest.
+  const arcs = Array.from({ length: size }, (_, back) =>
+    voters.filter((_, slot) => (slot - at + back + voters.length) % voters.length < size),
+  );
+  const listLocal = (arc: readonly ReplicaId[]): readonly ClientSummary[] =>
+    clients.filter(({ home }) => arc.includes(home));
+  const countMovedClients = (arc: readonly ReplicaId[]): number => Math.abs(listLocal(arc).length - 1);
+  const [side = []] = arcs.sort((a, b) => countMovedClients(a) - countMovedClients(b));
+  const client = clients.find(({ home }) => home === leader) ?? listLocal(side)[0] ?? clients[0];
   return splitInTwo(members, (address) => address === client?.clientId || side.some((id) => id === address));
 }

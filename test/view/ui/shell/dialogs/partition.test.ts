@@ -74,6 +74,8 @@ it.each([3, 4, 5, 7, 9])("“Halves” leaves any leader of %i replicas with a c
     expect(small).toContain(leader);
     expect(small.filter((address) => !isClient(address))).toHaveLength(Math.floor(total / 2));
     expect([small, large].map((side) => side.filter(isClient).length)).toEqual([1, 2]);
+    // One wall separates the sides only if the small side has no gap on the ring.
+    expect(small.filter((id) => !isClient(id) && !small.includes(replicaId((id % total) + 1)))).toHaveLength(1);
   }
 });
 

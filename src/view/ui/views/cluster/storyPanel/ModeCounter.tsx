@@ -10,7 +10,7 @@ import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** The lost and failed writes of one replication mode. A click opens the details of all modes. */
 export function ModeCounter({ result }: { readonly result: ModeResult }): ReactNode {
-  const { mode, lost, atRisk, includesReplay } = result;
+  const { mode, lost, atRisk, replay, isRecorded } = result;
   const failed = countFailures(result.failures);
   const openDialog = useView((state) => state.openDialog);
   return (
@@ -18,7 +18,7 @@ export function ModeCounter({ result }: { readonly result: ModeResult }): ReactN
       <button type="button" className="counters-mode round" onClick={() => openDialog({ kind: "verdicts" })}>
         <span className="strong">
           {MODE_TITLES[mode]}
-          {includesReplay ? " (with replay)" : ""}:
+          {replay === "included" ? " (with replay)" : isRecorded && atRisk > 0 ? " (at the switch)" : ""}:
         </span>{" "}
         <span className="counters-results bold">
           {lost === 0 && atRisk > 0 ? null : (
