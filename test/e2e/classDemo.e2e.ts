@@ -1,7 +1,16 @@
 // The demo that a lecturer improvises in free play, performed with the mouse. The run stays paused, and the test moves
-// the clock instead of waiting. It types only those times and the number of replicas.
+// the clock instead of waiting. It types only those times, the number of replicas and the presenter's keys.
 import type { Locator, Page } from "@playwright/test";
-import { chooseReplicaAction, clock, goTo, headline, openPaused, replica, replicas } from "./appDriver.ts";
+import {
+  chooseReplicaAction,
+  clock,
+  disableFullscreen,
+  goTo,
+  headline,
+  openPaused,
+  replica,
+  replicas,
+} from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -91,6 +100,7 @@ async function heal(page: Page): Promise<void> {
 }
 
 test("the class sees what a slow follower and a partition cost in each mode", async ({ page, otherUserPage }) => {
+  await disableFullscreen(page);
   await openPaused(page, "./");
   await openModes(page);
   await button(page, "Describe your cluster…").click();
@@ -139,6 +149,12 @@ test("the class sees what a slow follower and a partition cost in each mode", as
   const results = [asynchronous, quorum, `Leaderless: 0 lost, ${last} failed`];
   await expect(modeCounter(page, ".+:")).toHaveText(results);
   await expectAccessible(page, "the results of three modes");
+
+  await page.keyboard.press("f");
+  await expect(page.locator("[data-presenter]")).toBeAttached();
+  await expect(modeCounter(page, ".+:")).toHaveText(results);
+  for (const one of await modeCounter(page, ".+:").all()) await expect(one).toBeInViewport({ ratio: 0.99 });
+  await page.keyboard.press("Escape");
 
   await button(page, /^Share/).click();
   await otherUserPage.goto(await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue());
