@@ -13,7 +13,6 @@ import type { ReplicaSummary } from "../store/runState.ts";
 import { narrateAllDown } from "./allDownStory.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {
-  CONFLICT_DEMO_PRODUCT,
   findSkippedModeChange,
   narrateConflictDemo,
   narrateTourEnd,
@@ -343,15 +342,12 @@ function narrateConflict(context: StoryContext): Story | undefined {
   // clearer.
   if (suggestConflictDemo(context) !== undefined && conflict.since === findSkippedModeChange(context.past)?.at)
     return undefined;
-  const note =
-    conflict.id === CONFLICT_DEMO_PRODUCT.id
-      ? undefined
-      : (describeReplay(context) ?? compareModesAfterRepair(context)?.sentence);
-  const told = {
-    sentence: formatConflictHeadline(conflict),
-    reason: explainConflict(conflict, config),
-    ...(note === undefined ? {} : { note }),
-  };
+  // A long partition nearly always makes two automatic writes conflict, which must not hide the modes' results.
+  const hasUserWritten = context.past.events.some(
+    ({ at, fact }) => at >= conflict.since && fact.kind === "commandDone" && fact.command.kind === "write",
+  );
+  if (!hasUserWritten && compareWithEarlierModes(context) !== undefined) return undefined;
+  const told = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
   return facts.seenConflict === conflict.at || isConflictRuleChosen(conflict, facts)
     ? (narrateTourEnd(context) ?? {
         ...told,

@@ -41,7 +41,8 @@ export function describeReplay({ facts, past }: StoryContext): string | undefine
   const change = facts.currentBranch?.modeSwitch;
   if (change?.replayed === undefined || facts.virtualNow < change.at) return undefined;
   if ((past.done.at(-1)?.event.at ?? 0) > change.at) return undefined;
-  return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}`;
+  const counted = selectComparedModes(facts).at(-1)?.replay === "excluded" ? " Its counter starts afresh." : "";
+  return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}${counted}`;
 }
 
 /** Sums up the experiment that a heal has ended. A restart has its own story, unless an earlier mode lost writes. */
@@ -85,7 +86,7 @@ export function describeModeResult({
     atRisk > 0 ? `${isRecorded ? plural(atRisk, "was", "were") : plural(atRisk, "is", "are")} at risk.` : [],
     describeFailures(failures) ?? "No write failed.",
     replay === undefined ? [] : `The replay of the faults from before the switch to this mode is ${replay}.`,
-    isRecorded ? "These figures were recorded when an earlier branch ended." : [],
+    isRecorded ? "These figures were recorded before the run was replayed in another mode." : [],
   ]
     .flat()
     .join(" ");

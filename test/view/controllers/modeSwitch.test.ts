@@ -30,13 +30,13 @@ async function seek({ session, store }: HeadlessPage, at: number) {
   await vi.waitFor(() => expect(store.getState().virtualNow).toBe(seconds(at)));
 }
 
-async function partitionAndHeal(page: HeadlessPage, at: number) {
+async function partitionAndHeal(page: HeadlessPage, at: number, length = 6) {
   await seek(page, at);
   const halves = buildPartitionPresets(page.store.getState()).find(({ name }) => name === "Halves");
   await dispatchCommand(page, { kind: "partition", groups: sidesToGroups(present(halves, "the preset").sides) });
-  await seek(page, at + 6);
+  await seek(page, at + length);
   await dispatchCommand(page, { kind: "heal" });
-  await seek(page, at + 10);
+  await seek(page, at + length + 4);
 }
 
 async function tryModes(...modes: readonly ReplicationMode[]) {
@@ -101,9 +101,11 @@ it("reports the failures of a replay that the counter leaves out", async () => {
   const page = await tryModes("leaderless");
   await setReplicationMode(page, "quorum");
   await expectResults(page, expect.stringMatching(/^leaderless/), "quorum: 0 lost, 0 failed");
-  expect(selectStory(page.store.getState()).reason).toMatch(/^In a replay .* but \d+ writes failed\.$/);
+  expect(selectStory(page.store.getState()).reason).toMatch(
+    /^In a replay .* but \d+ writes failed\. Its counter starts afresh\.$/,
+  );
   expect(selectComparedModes(page.store.getState()).map(describeModeResult)).toEqual([
-    expect.stringContaining("recorded when an earlier branch ended"),
+    expect.stringContaining("recorded before the run was replayed"),
     expect.stringContaining("is excluded"),
   ]);
 });
@@ -120,4 +122,13 @@ it("drops the recorded results when the cluster is sharded", async () => {
   expect(readResults(page)).toContainEqual(expect.stringMatching(/^asynchronous: [1-9]/));
   await toggleSharding(page);
   await expectResults(page);
+});
+
+it("keeps the headline on the modes when two automatic writes conflict", async () => {
+  const page = await tryModes("asynchronous");
+  await setReplicationMode(page, "leaderless");
+  await vi.waitFor(() => expect(readResults(page).at(-1)).toBe("leaderless: 0 lost, 0 failed"));
+  await partitionAndHeal(page, 17, 25);
+  expect(page.store.getState().conflict?.since).toBe(seconds(17));
+  expect(selectStory(page.store.getState()).sentence).toMatch(/^Leaderless mode lost nothing, but/);
 });

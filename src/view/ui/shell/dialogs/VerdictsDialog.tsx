@@ -163,6 +163,9 @@ export function VerdictsDialog() {
     >
       <SegmentedControl label="What to show" value={view} choices={views} onChoose={setView} />
       {view === "now" ? modes.map((result) => <p key={result.mode}>{describeModeResult(result)}</p>) : null}
+      {view === "now" && modes.some(({ isRecorded }) => isRecorded) ? (
+        <p className="strong">Everything below describes only the replayed run, from its beginning.</p>
+      ) : null}
       {view === "now" ? <RequestOutcomes isByMode={modes.length > 0} /> : null}
       {view === "now" ? <VerdictList /> : <GuaranteeTable />}
     </DialogFrame>
