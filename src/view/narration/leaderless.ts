@@ -344,7 +344,7 @@ function narrateConflict(context: StoryContext): Story | undefined {
     return undefined;
   // A long partition nearly always makes two automatic writes conflict, which must not hide the modes' results.
   const hasUserWritten = context.past.events.some(
-    ({ at, fact }) => at >= conflict.since && fact.kind === "commandDone" && fact.command.kind === "write",
+    ({ at, fact }) => at >= (conflict.since ?? 0) && fact.kind === "commandDone" && fact.command.kind === "write",
   );
   if (!hasUserWritten && compareWithEarlierModes(context) !== undefined) return undefined;
   const told = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
