@@ -49,7 +49,7 @@ async function replayConverted(
       name: `${name}, from the beginning`,
       tellsAnew: true,
       says: (kept) => `${name}: ${story} The earlier run is kept as “${kept}”.`,
-      // The earlier modes' results are those of another cluster.
+      // The earlier modes' results describe another cluster.
       afterwards: async () =>
         services.store.setState(({ currentBranch }) => ({
           currentBranch: { ...currentBranch, modeSwitch: undefined },

@@ -6,7 +6,7 @@ import { addFailures, countFailures, NO_FAILURES } from "../../model/protocol/re
 import { classifyLosses } from "./lostWrites.ts";
 import type { ViewState } from "./viewStore.ts";
 
-/** Adds up the counts of several shards, or reads those of one cluster. */
+/** Adds up the counts of several shards, or reads one cluster's counts. */
 export function sumModeCounts(parts: readonly Pick<Frame, "modes">[]): readonly ModeResult[] {
   const results = new Map<ReplicationMode, ModeResult>();
   for (const counts of parts.flatMap(({ modes }) => modes)) {
@@ -54,7 +54,7 @@ export type ModeFacts = Partial<Pick<ViewState, "modes" | "currentBranch" | "vir
  * loss or the mode's own earlier faults. No result mixes two branches: the open run's figures replace recorded ones.
  */
 export function listModeResults({ modes = [], currentBranch, virtualNow, shard }: ModeFacts): readonly ModeResult[] {
-  // The earlier results are those of the whole cluster.
+  // The earlier results describe the whole cluster.
   if (currentBranch?.modeSwitch === undefined || shard !== undefined) return modes;
   const { at, to, earlier, replayed } = currentBranch.modeSwitch;
   const startsAtSwitch =
@@ -74,7 +74,7 @@ export function listModeResults({ modes = [], currentBranch, virtualNow, shard }
 
 /**
  * The modes to show side by side, with the current mode last. Empty while no other mode has lost or failed a write,
- * because the run's totals are then those of the current mode.
+ * because the run's totals then describe the current mode.
  */
 export function selectComparedModes(facts: ModeFacts): readonly ModeResult[] {
   const results = listModeResults(facts);

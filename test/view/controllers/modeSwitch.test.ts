@@ -110,7 +110,7 @@ it("reports the failures of a replay that the counter leaves out", async () => {
   ]);
 });
 
-it("never adds an earlier branch's losses to those of the open run", async () => {
+it("never adds an earlier branch's losses to the open run's losses", async () => {
   const page = await tryModes("asynchronous", "quorum", "leaderless");
   await seek(page, 5);
   await setReplicationMode(page, "asynchronous");

@@ -42,7 +42,7 @@ function ModeLine({ result }: { readonly result: ModeResult }): ReactNode {
   );
 }
 
-/** After a switch, shows the worst result of the current mode below that of the mode which lost the most writes. */
+/** After a switch, shows two results: the other mode that lost the most writes, and the current mode below it. */
 export function VerdictChip({ isShort }: { readonly isShort: boolean }): ReactNode {
   const modes = useComparedModes();
   const isViolated = useView(({ verdicts }) => verdicts.some(({ brokenPromise }) => brokenPromise));
