@@ -21,7 +21,7 @@ import "../../src/view/ui/shell/toolbar/ModePopup.tsx";
 import "../../src/view/ui/shell/toolbar/MenuPopup.tsx";
 import "../../src/view/ui/shell/toolbar/ViewMenu.tsx";
 import "../../src/view/ui/views/compare/CompareView.tsx";
-import "../../src/view/ui/views/cluster/customer/AnswerArrow.tsx";
+import "../../src/view/ui/views/cluster/stage/AnswerBadge.tsx";
 import "../../src/view/ui/views/cluster/customer/CustomerWindow.tsx";
 import "../../src/view/ui/views/cluster/customer/CustomerNarration.tsx";
 import "../../src/view/ui/shell/dialogs/Dialogs.tsx";

@@ -23,7 +23,7 @@ import {
   type StageShape,
 } from "./layoutCandidates.ts";
 import type { layoutRegionMaps } from "./regionMap.ts";
-import { placeInRow, placeOnRing } from "./ring.ts";
+import { placeOnRing, placePairInRow } from "./ring.ts";
 import type { ControllerBox, StageMembers } from "./stageInput.ts";
 import {
   CARD_LINE_HEIGHT,
@@ -130,17 +130,11 @@ function tryPlan(
   return undefined;
 }
 
-/** The stage minus its margin, a strip at the top, the client columns and the space for the response arrow. */
-function usableArea(
-  { width, height }: StageSize,
-  { scale, scope }: StageSizes,
-  seating: ClientArrangement,
-  top = 0,
-): Box {
+/** The stage minus its margin, a strip at the top and the client columns. */
+function usableArea({ width, height }: StageSize, { scale }: StageSizes, seating: ClientArrangement, top = 0): Box {
   const margin = Math.max(3, 10 * scale ** 2);
   const side = seating === "columns" ? CLIENT_COLUMN_WIDTH + margin : margin;
-  const arrow = scope === "window" ? Math.min(44, 0.14 * height) : 0;
-  return { x: side, y: top + margin, width: width - 2 * side, height: height - top - 2 * margin - arrow };
+  return { x: side, y: top + margin, width: width - 2 * side, height: height - top - 2 * margin };
 }
 
 /** Candidate bounding boxes for the replica centres, with the most generous margins first. */
@@ -189,7 +183,7 @@ function placeRingOrRow(
   const isRing = shape === "ring";
   const places = isRing
     ? (ringIn?.(inner) ?? placeOnRing(inner, ring.length, widest))
-    : placeInRow(inner, ring.length, 400 * sizes.scale);
+    : placePairInRow(inner, 400 * sizes.scale);
   if (!hasRoomForLinks(places, sizes, isRing)) return [];
   const stands = ring.map(
     (replicaId, slot): ReplicaPosition => ({ replicaId, ...present(places[slot], "a place on the ring") }),
@@ -205,10 +199,7 @@ function hasRoomForLinks(
 ): boolean {
   const shortest =
     2 * reach +
-    Math.max(
-      2 * air,
-      scale * (places.length <= (isRing ? SMALL_CLUSTER_SIZE : 2) ? MIN_LINK_LENGTH.few : MIN_LINK_LENGTH.many),
-    );
+    Math.max(2 * air, scale * (places.length <= SMALL_CLUSTER_SIZE ? MIN_LINK_LENGTH.few : MIN_LINK_LENGTH.many));
   // In a compact layout, the link between a replica's two neighbours may curve around it.
   const clear = isTerse && places.length > SMALL_CLUSTER_SIZE ? 0.7 * reach : reach + air;
   return places.every((place, slot) => {

@@ -5,7 +5,7 @@ import type { StageArrangement } from "./labelPlacement.ts";
 import type { StageMembers } from "./stageInput.ts";
 import { type DisplayVariant, STAGE_SCOPES } from "./stageSizes.ts";
 
-/** How replicas are arranged. In a row, only the links between neighbours are drawn. */
+/** How replicas are arranged. Only a pair of replicas can stand in a row. */
 export type StageShape = "map" | "ring" | "row";
 
 /** Where clients go: in reserved space beside the ring, in any free gap, in side columns, or nowhere. */
@@ -28,7 +28,6 @@ const PENALTY_FACTORS = {
   noMap: 0.35,
   columns: 0.3,
   noClients: 0.2,
-  noClientsOverWindow: 0.7,
 };
 
 /** Up to this many replicas, every link is long enough to follow a message and none runs under a full-text card. */
@@ -50,19 +49,13 @@ export function listLayoutCandidates(members: StageMembers): readonly LayoutCand
 }
 
 function arrangementsFor(members: StageMembers): readonly (readonly [StageShape, ClientArrangement, worth: number])[] {
-  const { ring, clients, regions = [], gaps = [], scope } = members;
-  const isOverWindow = scope === "window";
-  const inRow = isOverWindow
-    ? ([["row", "none", PENALTY_FACTORS.row * PENALTY_FACTORS.noClientsOverWindow]] as const)
-    : [];
-  const without = [
-    "ring",
-    "none",
-    isOverWindow ? PENALTY_FACTORS.noClientsOverWindow : PENALTY_FACTORS.noClients,
-  ] as const;
-  if (clients.length >= CLIENT_COLUMNS_THRESHOLD) return [["ring", "columns", 1], without, ...inRow];
+  const { ring, clients, regions = [], gaps = [] } = members;
+  if (clients.length >= CLIENT_COLUMNS_THRESHOLD)
+    return [
+      ["ring", "columns", 1],
+      ["ring", "none", PENALTY_FACTORS.noClients],
+    ];
   const isMapped = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === ring.length;
-  if (isOverWindow) return [["ring", "beside", 1], ["ring", "between", PENALTY_FACTORS.between], without, ...inRow];
   const share = isMapped ? PENALTY_FACTORS.noMap : 1;
   return [
     ...(isMapped ? ([["map", "between", 1]] as const) : []),

@@ -59,16 +59,12 @@ export function placeLinkLabel(path: LinkPath, taken: Obstacles, beside: readonl
   return undefined;
 }
 
-/** Places every link's label clear of `taken` and, if possible, clear of `avoided`. */
-export function withLabels(
-  links: readonly DrawnLink[],
-  { distant, taken }: DistanceLabels,
-  avoided: readonly Box[],
-): readonly LinkLayout[] {
+/** Places every link's label clear of `taken`. */
+export function withLabels(links: readonly DrawnLink[], { distant, taken }: DistanceLabels): readonly LinkLayout[] {
   /** Labels placed so far, by sender. A replica's links are often slow together, so their labels must not overlap. */
   const labels = new Map<Address, readonly Box[]>();
   return links.map((link) => {
-    const beside = labels.get(link.from) ?? avoided;
+    const beside = labels.get(link.from) ?? [];
     const box = placeLinkLabel(link.path, taken, beside);
     if (box !== undefined) labels.set(link.from, [...beside, box]);
     const labelAt = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);

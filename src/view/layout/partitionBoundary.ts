@@ -4,7 +4,6 @@
  */
 import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { CLIENT_COLUMNS_THRESHOLD } from "./clientColumns.ts";
-import { reserveCustomerSpace } from "./customerMarker.ts";
 import type { StageFit } from "./fitToViewport.ts";
 import type { Obstacles } from "./freeSpace.ts";
 import {
@@ -65,9 +64,7 @@ export function computePartitionBoundary(
   // With few clients in columns, try to keep each on its own side of the line.
   const isFew = fit.seating === "columns" && fit.shops.length < CLIENT_COLUMNS_THRESHOLD;
   const around = isFew ? bandOf({ ...fit, seating: "between" }) : undefined;
-  const reserved = fit.shape === "row" ? [] : reserveCustomerSpace(fit, taken);
-  const roomy = reserved.length > 0 ? bandOf({ ...fit, cards: [...fit.cards, ...reserved] }) : undefined;
-  const band = fit.shape === "row" ? undefined : (around ?? roomy ?? bandOf(fit));
+  const band = fit.shape === "row" ? undefined : (around ?? bandOf(fit));
   const marked = band === undefined ? cut : cut.filter(isClientLink);
   const marks = marked.flatMap((link) => markAcross(link, band?.width ?? width, taken));
   return { lines: [], width, ...band, marks };

@@ -1,4 +1,4 @@
-/** The centres of the replicas on an ellipse, clockwise with the first at the top, or in one row. */
+/** The centres of the replicas on an ellipse, clockwise with the first at the top, or of a pair in a row. */
 import { type Box, centreOf, type Point } from "./geometry.ts";
 
 /** The angle of a replica in radians, clockwise from the top. `slot` is its position among `count` replicas, from 0. */
@@ -27,12 +27,9 @@ export function placeOnRing(field: Box, count: number, widest: number): readonly
   }));
 }
 
-/** One row across `field`, as if the ring were cut open at the bottom: the first replica is in the middle. */
-export function placeInRow(field: Box, count: number, longestStep: number): readonly Point[] {
+/** Two replicas side by side in the middle of `field`, at most `maxDistance` apart. */
+export function placePairInRow(field: Box, maxDistance: number): readonly Point[] {
   const { x, y } = centreOf(field);
-  const step = Math.min(longestStep, field.width / Math.max(1, count - 1));
-  return Array.from({ length: count }, (_, slot) => ({
-    x: Math.round(x + step * (((slot + Math.floor((count - 1) / 2)) % count) - (count - 1) / 2)),
-    y: Math.round(y),
-  }));
+  const half = Math.min(maxDistance, field.width) / 2;
+  return [-half, half].map((offset) => ({ x: Math.round(x + offset), y: Math.round(y) }));
 }

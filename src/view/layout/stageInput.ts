@@ -121,20 +121,18 @@ function findFallback({ replicas, groups }: Frame, { clientId, home, readsAt }: 
   return isHealthy && partitionGroupIndex(groups, home) === partitionGroupIndex(groups, clientId) ? undefined : readsAt;
 }
 
-/** `frame` must exclude replicas that have left. `shop` is the client whose results window is open. */
-export function buildStageInput(frame: Frame, scope: StageScope = "all", shop?: ClientId): StageInput {
+/** `frame` must exclude replicas that have left. */
+export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageInput {
   const { cluster } = frame.config;
   const ring = frame.group === undefined ? replicaIds(frame.replicas.length) : votersOf(frame.group.members);
   const regions = cluster.regions
     .map((region) => ({ ...region, replicas: region.replicas.filter((id) => ring.includes(id)) }))
     .filter(({ replicas }) => replicas.length > 0);
-  // The client whose window is open is not drawn, because the window replaces it.
-  const clients = frame.clients.filter(({ clientId }) => clientId !== shop);
   return {
     ring,
     outside: listNonVoters(frame, ring),
     // A removed replica's client moves straight to the position it will have after that replica has left.
-    clients: clients.map((client) => ({
+    clients: frame.clients.map((client) => ({
       clientId: client.clientId,
       home: ring.find((id) => id >= client.home) ?? ring[0] ?? client.home,
       fallback: findFallback(frame, client),

@@ -13,7 +13,6 @@ import {
   clampBetween,
   distance,
   distanceToBox,
-  distanceToSegment,
   gapBetween,
   inflateBox,
   type Segment,
@@ -103,7 +102,7 @@ export interface LazyLayoutSteps {
 }
 
 /** How far a client's status icon sticks out from its corner. */
-const STATUS_ICON_OVERHANG = 10;
+export const STATUS_ICON_OVERHANG = 10;
 
 /** Adds links and labels to the figures in `placed`. Partition lines, regions, distances and badges need `late`. */
 export function computeStageLayout(
@@ -114,7 +113,6 @@ export function computeStageLayout(
 ): StageLayout {
   const { field, sizes, mapScale, stands, cards, shops, controller } = placed;
   const isCrowd = placed.seating === "columns";
-  const isOverWindow = sizes.scope === "window";
   const bare = linksOf(placed, cast, createPathLookup(size, placed, [], []));
   const standing: Obstacles = {
     size,
@@ -126,8 +124,7 @@ export function computeStageLayout(
   const wall = late?.wallBetween(cast.groups, placed, bare, standing);
   const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
   const signs = shops.map(({ pill }) => inflateBox(pill, STATUS_ICON_OVERHANG));
-  // Omit the tag while a results window is open, because that panel has its own heal button.
-  const tag = wall === undefined || isOverWindow ? undefined : late?.placeTag(wall.lines, withBoxes(standing, signs));
+  const tag = wall && late?.placeTag(wall.lines, withBoxes(standing, signs));
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = createPathLookup(size, placed, lines, cast.groups);
@@ -140,7 +137,7 @@ export function computeStageLayout(
   });
   const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled) ?? { distant: new Map(), taken: walled };
   const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
-  const regions = late?.placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken) ?? [];
+  const regions = late?.placeRegions(cast.regions ?? [], placed, distances.taken) ?? [];
   const named = withBoxes(
     distances.taken,
     regions.map(({ label }) => label),
@@ -150,9 +147,7 @@ export function computeStageLayout(
     named,
     replicas.map(({ plate }) => plate),
   );
-  // The response arrow may run down from any replica, so labels avoid those strips if they can.
-  const arrows = isOverWindow ? replicas.map(({ x, y }) => ({ x, y, width: 1, height: size.height })) : [];
-  const links = withLabels(drawn, { ...distances, taken }, arrows);
+  const links = withLabels(drawn, { ...distances, taken });
   const clients = clientsOf(placed, replicas);
   return {
     size,
@@ -173,18 +168,15 @@ export function computeStageLayout(
   };
 }
 
-/** In a row, only links between neighbours are drawn, because the others would run through replicas. */
 function linksOf(
-  { links, stands, shops, shape, sizes }: StageFit,
+  { links, shops }: StageFit,
   { ring, outside = [] }: StageInput,
   pathBetween: StageLayout["pathBetween"],
   findAsked?: (client: ClientPlacement) => ReplicaId | undefined,
 ): readonly DrawnLink[] {
-  const isDirect = (link: StageFit["links"][number]) =>
-    stands.every((stand) => stand === link.a || stand === link.b || distanceToSegment(stand, link) > sizes.reach);
   const members = [...ring, ...outside.flatMap(({ replicaId, isRemoved }) => (isRemoved ? [] : replicaId))];
   const ends = [
-    ...links.filter((link) => shape !== "row" || isDirect(link)).map(({ a, b }) => [a.replicaId, b.replicaId] as const),
+    ...links.map(({ a, b }) => [a.replicaId, b.replicaId] as const),
     // These have no path in a cluster without a controller.
     ...members.map((id) => [id, CONTROLLER] as const),
     ...shops.map((shop) => [shop.clientId, findAsked?.(shop) ?? shop.owner.replicaId] as const),

@@ -10,8 +10,8 @@ export interface StageSize {
   readonly height: number;
 }
 
-/** Level of detail: the detailed view, the simple view, or a smaller simple view next to a client's results window. */
-export type StageScope = "all" | "plain" | "window";
+/** Level of detail: the detailed view or the simple view. */
+export type StageScope = "all" | "plain";
 
 /** The content of a replica's card. `short`: name, log. `mini`: name, small log. `plain`: log, queue and lag. */
 export type CardDetail = "full" | "short" | "mini" | "plain";
@@ -74,7 +74,6 @@ export const STAGE_SCOPES: Readonly<
 > = {
   all: { forms: DETAILED_VARIANTS, largest: 1.3 },
   plain: { forms: PLAIN_VARIANTS, largest: 1.5 },
-  window: { forms: PLAIN_VARIANTS, largest: 1.15 },
 };
 
 export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof computeGlyphSizes>> {
@@ -141,7 +140,7 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
     cardGap: clampBetween(4, 9 * scale, 12),
     linkGap: air / 2 - 2,
     air,
-    pill: pillSize(scope, form, scale),
+    pill: pillSize(form, scale),
     messageScale: clampBetween(0.62, scale, 1.15),
   };
 }
@@ -184,15 +183,11 @@ function withIndexSpace({ width, height }: StageSize, { shows, isTerse }: Displa
 /** The width that a client's box needs for "client c1", in small and in normal type. */
 export const CLIENT_NAME_WIDTHS = { small: 64, normal: 76 };
 
-function pillSize(scope: StageScope, { detail }: DisplayVariant, scale: number): StageSize {
+function pillSize({ detail }: DisplayVariant, scale: number): StageSize {
   if (detail === "full") return { width: 64, height: 44 };
   if (detail !== "plain") return { width: 38, height: 28 };
   // On a crowded stage, a client is labelled with its id alone.
-  const width = clampBetween(
-    scope === "window" || scale >= WORDS.least ? CLIENT_NAME_WIDTHS.small : 48,
-    62 * scale,
-    100,
-  );
+  const width = clampBetween(scale >= WORDS.least ? CLIENT_NAME_WIDTHS.small : 48, 62 * scale, 100);
   return { width: Math.round(width), height: Math.round(clampBetween(26, 30 * scale, 46)) };
 }
 

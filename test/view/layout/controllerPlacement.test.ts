@@ -102,7 +102,6 @@ describe("a stage with a controller", () => {
       ["learners", { outside: [r4, r5].map((replicaId) => ({ replicaId, isSpent: false })), feeder: r1 }],
       ["reserved places", { reserved: { initial: 3, total: 5, announced: [r4] } }],
       ["a distant replica", { far: [{ replicaId: r3, distance: millis(80), step: 3 }] }],
-      ["a results window", { scope: "window" }],
       ["many clients", { clients: buildLayoutInput(3, 20).clients }],
     ])("has no overlaps with %s", (_, parts) => {
       const layout = computeFullLayout(size, { ...buildInput(size, 3), ...parts, groups: [[CONTROLLER]] });

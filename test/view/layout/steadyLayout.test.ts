@@ -48,7 +48,7 @@ function listPlaces(size: StageSize, input: StageInput): readonly unknown[] {
   return [replicas.map(({ card }) => card), { ...sizes, cellDigits: false }, controller];
 }
 
-const SCOPES: readonly StageScope[] = ["plain", "all", "window"];
+const SCOPES: readonly StageScope[] = ["plain", "all"];
 
 it.each(Object.entries(CLUSTERS))("keeps replicas and cards in place during faults, with %s", (_, buildParts) => {
   for (const [seed, scope] of SCOPES.entries()) {

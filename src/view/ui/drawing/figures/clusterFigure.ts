@@ -4,10 +4,10 @@
  * inputs change.
  */
 
-import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
+import { type Address, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
-import type { Point } from "../../../layout/geometry.ts";
-import { type LinkLayout, selectReadableRates } from "../../../layout/linkLabels.ts";
+import type { Box, Point } from "../../../layout/geometry.ts";
+import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/linkLabels.ts";
 import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/linkState.ts";
 import { isInFlight, locateMessage } from "../../../layout/messagePositions.ts";
 import type { ReplicaDrag } from "../../../layout/replicaDistances.ts";
@@ -56,8 +56,6 @@ export interface StageUiState {
   readonly readsLogs: boolean;
   /** Past events that the narration still mentions, such as a healed partition. */
   readonly trace?: StoryTrace | undefined;
-  /** The client whose results window is open. */
-  readonly watched?: ClientId | undefined;
   readonly reserved?: ReservedPlaces | undefined;
   readonly controllerAlias?: ControllerAlias | undefined;
   readonly pull?: ReplicaDrag | undefined;
@@ -105,6 +103,8 @@ export class ClusterFigure {
   #chosen: number | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
+  readonly #labelledLinks = new Set<string>();
+  #linkLabels: readonly Box[] = [];
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
 
   /**
@@ -145,6 +145,11 @@ export class ClusterFigure {
   /** The layout of the last frame that was drawn. */
   get layout(): StageLayout | undefined {
     return this.#layout;
+  }
+
+  /** Where links have shown a label in this layout. Rates come and go, so a badge keeps clear of past labels too. */
+  get linkLabels(): readonly Box[] {
+    return this.#linkLabels;
   }
 
   /** True while links show numbers instead of single messages. */
@@ -199,16 +204,12 @@ export class ClusterFigure {
     this.#flights.draw(frame, layout, { ...view, tooQuick, hues: stageHues(frame), chosen: this.#chosen });
   }
 
-  #layoutFor(
-    frame: Frame,
-    view: StageView,
-    { scope, watched, trace, readsLogs, pull, reserved }: StageUiState,
-  ): StageLayout {
+  #layoutFor(frame: Frame, view: StageView, { scope, trace, readsLogs, pull, reserved }: StageUiState): StageLayout {
     const faulty = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
     );
     const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
-    const shown = buildStageInput(frame, scope, watched);
+    const shown = buildStageInput(frame, scope);
     const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
     const controller = this.#controller?.buildInput(frame, view.size, reserved?.total ?? members.ring.length);
     const cast = {
@@ -224,6 +225,8 @@ export class ClusterFigure {
     this.#movement?.prepare(cast, isSameRun && !view.isStill);
     this.#layoutKey = key;
     this.#layout = layout;
+    this.#labelledLinks.clear();
+    this.#linkLabels = [];
     writeAttribute(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
     writeAttribute(this.#surface, "data-crowd", layout.isCrowd ? "" : undefined);
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
@@ -266,12 +269,17 @@ export class ClusterFigure {
     const isWhole = createSolidLinkTest(links);
     for (const link of links) {
       const { key, state, perSecond } = link;
+      const tellsRate = readable?.has(link) === true;
+      if (!this.#labelledLinks.has(key) && (tellsRate || linkLabel(state) !== "")) {
+        this.#labelledLinks.add(key);
+        this.#linkLabels = [...this.#linkLabels, labelBox(link.labelAt)];
+      }
       this.#links.of(key)?.draw({
         state,
         isWhole: isWhole(link),
         carries: tooQuick ? perSecond > 0 : busy.has(key),
         perSecond,
-        tellsRate: readable?.has(link) === true,
+        tellsRate,
         isSelected: key === selected,
         isFocusStop: key === focusStops.link,
         isThreatened: threatened.has(key),

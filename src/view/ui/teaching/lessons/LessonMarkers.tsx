@@ -2,7 +2,6 @@
 import { type Address, CONTROLLER } from "../../../../base/ids.ts";
 import { explainWrongGuess, explanationHolds } from "../../../../data/scenarios/lessonAnswers.ts";
 import { type Box, centreOf, inflateBox, type Point } from "../../../layout/geometry.ts";
-import { findSpaceBeside } from "../../../layout/replicaAnnotations.ts";
 import type { StageLayout } from "../../../layout/stageLayout.ts";
 import {
   getCurrentScene,
@@ -14,47 +13,13 @@ import {
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
+import { getAnswerPins, getNumberPins, placePins } from "./replicaPins.ts";
 import "./lesson.css";
-
-/** A label on a replica, after a question was answered. */
-interface Pin {
-  readonly replica: number;
-  readonly say: string;
-  readonly isRight: boolean;
-}
-
-/**
- * Labels the guessed and the correct replica. They appear only after the reveal, so the class cannot see the guess
- * early.
- */
-function getAnswerPins(progress: LessonProgress): readonly Pin[] {
-  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
-  if (progress.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
-  const guess = progress.guesses[progress.at];
-  const right = { replica: truth.value, say: guess === truth.value ? "✓ your guess" : "✓ leader", isRight: true };
-  if (typeof guess !== "number" || guess === truth.value) return [right];
-  return [right, { replica: guess, say: "your guess", isRight: false }];
-}
 
 const toScaledPx = (length: number) => `calc(${length}px * var(--grow))`;
 
 /** Converts a point on the stage to a CSS position. */
 const placeAt = ({ x, y }: Point) => ({ left: toScaledPx(x), top: toScaledPx(y) });
-
-/** The space reserved for a label, in stage units. */
-const PIN_SIZE = { width: 132, height: 30 };
-
-/** Positions labels beside their replicas, dropping any that do not fit. The answer list has the same information. */
-export function placePins<Placed extends Pick<Pin, "replica">>(layout: StageLayout, pins: readonly Placed[]) {
-  const others: Box[] = [];
-  return pins.flatMap((pin) => {
-    const place = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
-    const room = place && findSpaceBeside(layout, place, PIN_SIZE, others);
-    if (room === undefined) return [];
-    others.push(room);
-    return [{ ...pin, room }];
-  });
-}
 
 /**
  * Returns the replica or client to highlight: the scene's subject or, after the reveal, the evidence for the answer.
@@ -108,8 +73,7 @@ function ringAround(
 /** Shows each what-if value beside its replica. */
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
   const numbers = useView(({ dragging }) => dragging?.drag.numbers);
-  const pins = [...new Set(numbers?.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
-  return placePins(layout, pins).map(({ replica, room }) => (
+  return placePins(layout, getNumberPins(numbers)).map(({ replica, room }) => (
     <span key={replica} className="what-if-pin large" style={placeAt(centreOf(room))}>
       <MemberWhatIfValues member={replica} />
     </span>

@@ -34,9 +34,7 @@ const FigureMenu = lazyComponent("The menu", () => import("./StageMenu.tsx"), {
 
 const LessonPins = lazyComponent("The lesson overlay", () => import("../../../teaching/lessons/LessonMarkers.tsx"));
 
-const AnswerArrow = lazyComponent("The response arrow", () => import("../customer/AnswerArrow.tsx"), {
-  isQuiet: true,
-});
+const AnswerBadge = lazyComponent("The search badge", () => import("./AnswerBadge.tsx"), { isQuiet: true });
 const ConflictTag = lazyComponent("The conflict marker", () => import("./ConflictTag.tsx"));
 
 /** Whether clicking a client opens its results window. In a lesson or an embedded page, it opens a menu instead. */
@@ -98,7 +96,7 @@ export function Stage() {
     target?.element.setAttribute("aria-expanded", String(isOpen));
     return () => target?.element.setAttribute("aria-expanded", "false");
   }, [target, isOpen]);
-  const { refs, layout, tooQuick } = useStageFigure(open);
+  const { refs, layout, tooQuick, getLinkLabels } = useStageFigure(open);
   return (
     <>
       <section className="stage" aria-label="Stage" ref={refs.field}>
@@ -116,7 +114,7 @@ export function Stage() {
             <PartitionTag layout={layout} />
             {hasConflict && !isWatched && layout !== undefined ? <ConflictTag layout={layout} /> : null}
             {isCourse && layout !== undefined ? <LessonPins layout={layout} /> : null}
-            {isWatched && layout !== undefined ? <AnswerArrow layout={layout} /> : null}
+            {isWatched && layout !== undefined ? <AnswerBadge layout={layout} getLinkLabels={getLinkLabels} /> : null}
           </div>
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}

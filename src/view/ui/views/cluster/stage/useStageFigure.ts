@@ -7,7 +7,6 @@ import type { Preset } from "../../../../../data/databases/presets.ts";
 import { hasIndexOrRefresh } from "../../../../../model/protocol/effectiveConfig.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { isStorefrontOpen } from "../../../../controllers/storefront.ts";
 import { type StageLayout, undirectedLinkKey } from "../../../../layout/stageLayout.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
 import { selectWithheld } from "../../../../store/indexState.ts";
@@ -35,7 +34,7 @@ import { type StageElements, StagePainter } from "./stagePainter.ts";
 const MESSAGE_HIT_RADIUS_PX = { mouse: 16, touch: 22 };
 
 /** State that must trigger a redraw even while paused. */
-const OBSERVED_STATE_KEYS = ["hovered", "hoveredMessage", "selection", "showsAll", "watched", "course"] as const;
+const OBSERVED_STATE_KEYS = ["hovered", "hoveredMessage", "selection", "showsAll", "course"] as const;
 
 /** The code for zooming, which is not part of the page's first load. */
 const zooming = lazyModule(() => import("../gestures/stageZoom.ts"));
@@ -67,7 +66,8 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   }, [services, onOpen]);
   useEffect(() => mounted.current?.showPreset(preset));
   const tooQuick = useCallback(() => mounted.current?.figure.tooQuick ?? false, []);
-  return { refs: { field, plane, surface, canvas }, layout, tooQuick };
+  const getLinkLabels = useCallback(() => mounted.current?.figure.linkLabels, []);
+  return { refs: { field, plane, surface, canvas }, layout, tooQuick, getLinkLabels };
 }
 
 /** Controls the stage while it is on the page. */
@@ -205,10 +205,9 @@ class StageController {
   #interestIn(frame: Frame): StageUiState {
     const state = this.#services.store.getState();
     const { selection, hovered, hoveredMessage: message, showsAll } = state;
-    const watched = isStorefrontOpen(state) ? state.watched?.shop : undefined;
     this.#stops = resolveTabStops(frame, this.#stops);
     const progress = selectLessonProgress(state);
-    const story = watched === undefined ? selectStory(state) : undefined;
+    const story = selectStory(state);
     // While a question is open, nothing may hint at its answer.
     const isTold = progress === undefined || canAdvanceScene(progress);
     const preset = this.#preset;
@@ -218,13 +217,12 @@ class StageController {
       message,
       focusStops: this.#stops,
       threatened: this.#threatened,
-      watched,
       reserved: reserveLessonPlaces(state, frame),
       controllerAlias: preset?.controllerName
         ? { database: preset.shortTitle, name: preset.controllerName }
         : undefined,
       pull: this.#pullIn?.(frame),
-      scope: showsAll ? "all" : watched === undefined ? "plain" : "window",
+      scope: showsAll ? "all" : "plain",
       readsLogs: !showsAll && progress === undefined && story?.readsLogs === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       trace: isTold ? story?.trace : undefined,

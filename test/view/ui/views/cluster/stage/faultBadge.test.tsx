@@ -5,7 +5,7 @@ import { replicaIds } from "../../../../../../src/base/ids.ts";
 import { computeFullLayout } from "../../../../../../src/view/layout/fullLayout.ts";
 import { centreOf, distance, distanceToBox, overlapArea } from "../../../../../../src/view/layout/geometry.ts";
 import { createReplicaElement } from "../../../../../../src/view/ui/drawing/figures/replicaElement.ts";
-import { placePins } from "../../../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
+import { placePins } from "../../../../../../src/view/ui/teaching/lessons/replicaPins.ts";
 import { buildLayoutInput } from "../../../../../support/layoutChecks.ts";
 
 it.each([

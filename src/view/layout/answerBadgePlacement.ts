@@ -1,0 +1,28 @@
+/** Places the badge of the replica that would answer a search. The badge moves nothing. */
+import type { ReplicaId } from "../../base/ids.ts";
+import { listBadgeCandidates } from "./badgeCandidates.ts";
+import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
+import { type Box, inflateBox } from "./geometry.ts";
+import { replicaDisc } from "./labelPlacement.ts";
+import { STATUS_ICON_OVERHANG, type StageLayout } from "./stageLayout.ts";
+import type { StageSize } from "./stageSizes.ts";
+
+/** The badge's two words on one line or two. */
+const BADGE_SIZES: readonly StageSize[] = [
+  { width: 108, height: 24 },
+  { width: 64, height: 34 },
+];
+
+/** `labels` are the boxes of overlays that the layout does not know. Returns undefined if no space is free. */
+export function placeAnswerBadge(layout: StageLayout, server: ReplicaId, labels: readonly Box[]): Box | undefined {
+  const replica = layout.replicas.find(({ replicaId }) => replicaId === server);
+  if (replica === undefined) return undefined;
+  const clients = layout.clients.map(({ pill }) => inflateBox(pill, STATUS_ICON_OVERHANG));
+  const { countdowns = [], inSync } = layout;
+  const taken = withBoxes(layout.taken, [...labels, ...clients, ...countdowns, ...(inSync?.labels ?? [])]);
+  for (const size of BADGE_SIZES) {
+    const box = findBestFreeBox(listBadgeCandidates(replicaDisc(replica, layout.sizes), size, taken), taken);
+    if (box !== undefined) return box;
+  }
+  return undefined;
+}

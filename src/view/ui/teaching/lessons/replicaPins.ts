@@ -1,0 +1,48 @@
+/** The labels that a lesson pins beside replicas, and their places on the stage. */
+import type { Address } from "../../../../base/ids.ts";
+import type { Box } from "../../../layout/geometry.ts";
+import { findSpaceBeside } from "../../../layout/replicaAnnotations.ts";
+import type { StageLayout } from "../../../layout/stageLayout.ts";
+import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../store/lessonProgress.ts";
+
+/** A label on a replica, after a question was answered. */
+interface Pin {
+  readonly replica: number;
+  readonly say: string;
+  readonly isRight: boolean;
+}
+
+/**
+ * Labels the guessed and the correct replica. They appear only after the reveal, so the class cannot see the guess
+ * early.
+ */
+export function getAnswerPins(progress: LessonProgress): readonly Pin[] {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (progress.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
+  const guess = progress.guesses[progress.at];
+  const right = { replica: truth.value, say: guess === truth.value ? "✓ your guess" : "✓ leader", isRight: true };
+  if (typeof guess !== "number" || guess === truth.value) return [right];
+  return [right, { replica: guess, say: "your guess", isRight: false }];
+}
+
+/** One pin for each replica that has what-if values. */
+export function getNumberPins(
+  numbers: readonly { readonly look?: Address | undefined }[] = [],
+): readonly { readonly replica: Address }[] {
+  return [...new Set(numbers.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
+}
+
+/** The space reserved for a label, in stage units. */
+const PIN_SIZE = { width: 132, height: 30 };
+
+/** Positions labels beside their replicas, dropping any that do not fit. The answer list has the same information. */
+export function placePins<Placed extends Pick<Pin, "replica">>(layout: StageLayout, pins: readonly Placed[]) {
+  const others: Box[] = [];
+  return pins.flatMap((pin) => {
+    const place = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
+    const room = place && findSpaceBeside(layout, place, PIN_SIZE, others);
+    if (room === undefined) return [];
+    others.push(room);
+    return [{ ...pin, room }];
+  });
+}

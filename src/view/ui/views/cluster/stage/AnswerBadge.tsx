@@ -1,0 +1,38 @@
+/** Marks the replica from which a client would get the previewed search results. */
+import { type ReactElement, useMemo } from "react";
+import { placeAnswerBadge } from "../../../../layout/answerBadgePlacement.ts";
+import type { Box } from "../../../../layout/geometry.ts";
+import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { useCustomer } from "../../../shared/hooks/useCustomer.ts";
+import { getAnswerPins, getNumberPins, placePins } from "../../../teaching/lessons/replicaPins.ts";
+import { computeTagStyle } from "./tagStyle.ts";
+import "./answerBadge.css";
+
+interface AnswerBadgeProps {
+  readonly layout: StageLayout;
+  readonly getLinkLabels: () => readonly Box[] | undefined;
+}
+
+/** Hidden from screen readers, because the search panel names the same replica. */
+export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps): ReactElement | null {
+  const customer = useCustomer();
+  const progress = useView(selectLessonProgress);
+  const numbers = useView(({ dragging }) => dragging?.drag.numbers);
+  const linkLabels = useView(getLinkLabels);
+  const server = customer?.answer === undefined || customer.isInstead ? undefined : customer.server;
+  const box = useMemo(() => {
+    if (server === undefined) return undefined;
+    const pins = progress
+      ? [...placePins(layout, getAnswerPins(progress)), ...placePins(layout, getNumberPins(numbers))]
+      : [];
+    return placeAnswerBadge(layout, server, [...(linkLabels ?? []), ...pins.map(({ room }) => room)]);
+  }, [layout, server, progress, numbers, linkLabels]);
+  if (box === undefined) return null;
+  return (
+    <span className="answer-badge strong" style={computeTagStyle(box).style} aria-hidden="true">
+      would answer
+    </span>
+  );
+}

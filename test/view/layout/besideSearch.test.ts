@@ -1,0 +1,66 @@
+// Tests the stage at the sizes that it has while the search panel is open.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { replicaId } from "../../../src/base/ids.ts";
+import { placeAnswerBadge } from "../../../src/view/layout/answerBadgePlacement.ts";
+import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
+import { distanceToBox, encloses, overlapArea } from "../../../src/view/layout/geometry.ts";
+import { caseCount } from "../../support/cases.ts";
+import {
+  buildLayoutInput,
+  findLayoutOverlaps,
+  findWrongPartitionCrossings,
+  listRingPartitions,
+  withPartition,
+} from "../../support/layoutChecks.ts";
+
+const LAPTOP = { width: 950, height: 615 };
+const LESSON = { width: 505, height: 567 };
+const PHONE = { width: 390, height: 380 };
+/** 720 by 500 pixels, in which the smallest text has 24 pixels. */
+const PROJECTOR = { width: 390, height: 271 };
+const STAGES = [
+  LAPTOP,
+  { width: 950, height: 565 },
+  { width: 865, height: 567 },
+  { width: 865, height: 520 },
+  { width: 720, height: 500 },
+  LESSON,
+  PHONE,
+  { width: 390, height: 350 },
+  PROJECTOR,
+];
+
+describe.each(STAGES)("at $width x $height", (stage) => {
+  it.each([3, 5, 9])("one partition of %i replicas is one line", (count) => {
+    for (const side of listRingPartitions(count).filter((_, at) => at % caseCount(1, 2 * count) === 0)) {
+      const input = withPartition(buildLayoutInput(count, 3, "plain"), [side]);
+      const layout = computeFullLayout(stage, input);
+      expect([layout.wall?.lines.length, layout.wall?.marks.length], `${side} alone`).toEqual([1, 0]);
+      expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, input)]).toEqual([]);
+    }
+  });
+
+  it.each([3, 5, 9])("the answer badge covers nothing among %i replicas", (count) => {
+    const input = withPartition(buildLayoutInput(count, 3, "plain"), [[replicaId(1), replicaId(2)]]);
+    const layout = computeFullLayout(stage, { ...input, faulty: [replicaId(3)] });
+    const { replicas, clients, sizes, tag } = layout;
+    const boxes = [tag, ...replicas.flatMap(({ card, plate }) => [card, plate]), ...clients.map(({ pill }) => pill)];
+    for (const replica of replicas) {
+      const badge = placeAnswerBadge(layout, replica.replicaId, []);
+      if (stage.width > 800 && count <= 5) expect(badge, `r${replica.replicaId}`).toBeDefined();
+      if (badge === undefined) continue;
+      expect(encloses({ x: 0, y: 0, ...stage }, badge)).toBe(true);
+      expect(boxes.filter((box) => box && overlapArea(box, badge) > 0)).toEqual([]);
+      expect(distanceToBox(replica, badge)).toBeGreaterThan(sizes.reach);
+      expect(Math.min(...replicas.map((one) => distanceToBox(one, badge)))).toBe(distanceToBox(replica, badge));
+    }
+  });
+});
+
+it("the answer badge avoids other labels, and is omitted without space", () => {
+  const layout = computeFullLayout(LAPTOP, buildLayoutInput(3, 3, "plain"));
+  const first = present(placeAnswerBadge(layout, replicaId(3), []), "a badge");
+  expect(overlapArea(first, present(placeAnswerBadge(layout, replicaId(3), [first]), "a badge"))).toBe(0);
+  expect(placeAnswerBadge(layout, replicaId(3), [{ x: 0, y: 0, ...LAPTOP }])).toBeUndefined();
+});
