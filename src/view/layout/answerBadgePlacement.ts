@@ -17,12 +17,16 @@ const BADGE_SIZES: readonly StageSize[] = [
 export function placeAnswerBadge(layout: StageLayout, server: ReplicaId, labels: readonly Box[]): Box | undefined {
   const replica = layout.replicas.find(({ replicaId }) => replicaId === server);
   if (replica === undefined) return undefined;
-  const clients = layout.clients.map(({ pill }) => inflateBox(pill, STATUS_ICON_OVERHANG));
+  const statusIcons = layout.clients.map(({ pill }) => ({
+    ...inflateBox(pill, STATUS_ICON_OVERHANG),
+    height: 2 * STATUS_ICON_OVERHANG,
+  }));
   const { countdowns = [], inSync } = layout;
-  const taken = withBoxes(layout.taken, [...labels, ...clients, ...countdowns, ...(inSync?.labels ?? [])]);
-  for (const size of BADGE_SIZES) {
-    const box = findBestFreeBox(listBadgeCandidates(replicaDisc(replica, layout.sizes), size, taken), taken);
-    if (box !== undefined) return box;
-  }
-  return undefined;
+  const taken = withBoxes(layout.taken, [...labels, ...statusIcons, ...countdowns, ...(inSync?.labels ?? [])]);
+  const glyph = replicaDisc(replica, layout.sizes);
+  const candidates = BADGE_SIZES.map((size) => listBadgeCandidates(glyph, size, taken));
+  // The badge is opaque, so as a last resort it covers a part of a partition line.
+  return [taken, { ...taken, walls: [] }]
+    .flatMap((obstacles) => candidates.flatMap((boxes) => findBestFreeBox(boxes, obstacles) ?? []))
+    .at(0);
 }

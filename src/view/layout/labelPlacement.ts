@@ -209,7 +209,12 @@ export function placeCard(
     { ...arrangement, sizes },
     isTerse ? size.width : LOG_CELLS * cellWidth,
   );
-  const first = (isOnLinks: boolean) => spots.find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks));
+  // Where replicas stand above each other, a tall card below one would take the space of the next one's client.
+  const prefersBeside = sizes.backlogLines === 2 && !isTerse && arrangement.stands.length > 3;
+  const isOutwards = (spot: Box): boolean => Math.sign(spot.x - owner.x) === outwardDirection(owner, arrangement.field);
+  const beside = spots.filter((spot) => prefersBeside && spot.side === "beside" && isOutwards(spot));
+  const first = (isOnLinks: boolean) =>
+    [...beside, ...spots].find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks));
   const spot = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
   return spot && asCard(spot, owner, arrangement.field);
 }

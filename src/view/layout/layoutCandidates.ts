@@ -3,7 +3,7 @@
 import { CLIENT_COLUMNS_THRESHOLD } from "./clientColumns.ts";
 import type { StageArrangement } from "./labelPlacement.ts";
 import type { StageMembers } from "./stageInput.ts";
-import { type DisplayVariant, STAGE_SCOPES } from "./stageSizes.ts";
+import { type DisplayVariant, hasBacklogSpace, SMALL_TEXT_SIZE, STAGE_SCOPES } from "./stageSizes.ts";
 
 /** How replicas are arranged. Only a pair of replicas can stand in a row. */
 export type StageShape = "map" | "ring" | "row";
@@ -30,17 +30,20 @@ const PENALTY_FACTORS = {
   noClients: 0.2,
 };
 
-/** Up to this many replicas, every link is long enough to follow a message and none runs under a full-text card. */
+/** Up to this many replicas, every link is long enough to follow a message and none runs under a large card. */
 export const SMALL_CLUSTER_SIZE = 5;
 
 /** Returns the candidates, highest score first. */
 export function listLayoutCandidates(members: StageMembers): readonly LayoutCandidate[] {
-  const plans = STAGE_SCOPES[members.scope ?? "all"].forms.flatMap((form) =>
+  const isLarge = members.ring.length > SMALL_CLUSTER_SIZE;
+  // In a large cluster, taller cards would leave too little space for the replicas.
+  const forms = STAGE_SCOPES[members.scope ?? "all"].forms.filter((form) => !(isLarge && hasBacklogSpace(form)));
+  const plans = forms.flatMap((form) =>
     arrangementsFor(members).flatMap(([shape, seating, share]): readonly LayoutCandidate[] => {
       const plan: LayoutCandidate = { form, shape, seating, spacing: "airy", worth: form.worth * share };
       if (shape === "map") return [plan, { ...plan, spacing: "cramped", worth: plan.worth * PENALTY_FACTORS.cramped }];
       if (form.isTerse) return [{ ...plan, spacing: "tight" }];
-      return members.ring.length > SMALL_CLUSTER_SIZE
+      return isLarge || (form.detail === "plain" && form.textSize === SMALL_TEXT_SIZE)
         ? [plan, { ...plan, spacing: "tight", worth: plan.worth * PENALTY_FACTORS.tight }]
         : [plan];
     }),

@@ -1,8 +1,9 @@
 /** Places notes on lost writes and lesson markers in the free space near a replica. They move nothing. */
 import type { ReplicaId } from "../../base/ids.ts";
+import { listBadgeCandidates } from "./badgeCandidates.ts";
 import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
 import { type Box, centreOf, distance } from "./geometry.ts";
-import { type AnchoredBox, candidateBoxesAround, type ReplicaPosition } from "./labelPlacement.ts";
+import { candidateBoxesAround, type ReplicaPosition, replicaDisc } from "./labelPlacement.ts";
 import type { ReplicaLayout, StageLayout } from "./stageLayout.ts";
 import { CARD_LINE_HEIGHT, type StageSize } from "./stageSizes.ts";
 
@@ -17,21 +18,22 @@ export function findSpaceBeside(
   at: ReplicaPosition,
   size: StageSize,
   others: readonly Box[],
-): AnchoredBox | undefined {
+): Box | undefined {
   const taken = withBoxes({ ...layout.taken, walls: [] }, others);
   const spotsAt = (further: number) =>
     candidateBoxesAround(at, size, { ...layout, sizes: { ...layout.sizes, cardGap: further } }).toSorted(
       (a, b) => a.y - b.y,
     );
-  const isOwn = (spot: AnchoredBox) =>
+  const isOwn = (spot: Box) =>
     layout.replicas.every(
       (other) =>
         other.replicaId === at.replicaId ||
         OWNER_DISTANCE_RATIO * distance(at, centreOf(spot)) < distance(other, centreOf(spot)),
     );
-  return GLYPH_GAPS.map((further) => findBestFreeBox(spotsAt(further).filter(isOwn), taken)).find(
-    (spot) => spot !== undefined,
-  );
+  const around = listBadgeCandidates(replicaDisc(at, layout.sizes), size, taken);
+  return [...GLYPH_GAPS.map(spotsAt), around]
+    .map((spots) => findBestFreeBox(spots.filter(isOwn), taken))
+    .find((spot) => spot !== undefined);
 }
 
 /** The note on lost writes, on one line or two. */

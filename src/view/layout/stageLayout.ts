@@ -246,7 +246,7 @@ function replicasOf(
   late?: LazyLayoutSteps,
 ): readonly ReplicaLayout[] {
   const { stands, cards, shops, sizes } = placed;
-  let taken: Obstacles = { ...around, walls: [] };
+  let taken = around;
   return cards.map((card) => {
     const { owner } = card;
     const plate = faulty.includes(owner.replicaId) ? late?.placeFaultBadge(owner, placed, taken) : undefined;

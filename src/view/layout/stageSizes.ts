@@ -10,8 +10,13 @@ export interface StageSize {
   readonly height: number;
 }
 
-/** Level of detail: the detailed view or the simple view. */
-export type StageScope = "all" | "plain";
+/** Converts a size in CSS pixels to stage units of `growth` pixels each. */
+export function convertToStageUnits({ width, height }: StageSize, growth: number): StageSize {
+  return { width: width / growth, height: height / growth };
+}
+
+/** Level of detail: the detailed view, the simple view, or the simple view on a projector. */
+export type StageScope = "all" | "plain" | "presented";
 
 /** The content of a replica's card. `short`: name, log. `mini`: name, small log. `plain`: log, queue and lag. */
 export type CardDetail = "full" | "short" | "mini" | "plain";
@@ -27,6 +32,8 @@ export interface DisplayVariant {
   readonly hasNote: boolean;
   /** Lines that a plain card reserves for lag and queue. With too few, lag and queue take the title's line too. */
   readonly backlogLines: 0 | 1 | 2;
+  /** Font size of a plain card. */
+  readonly textSize: number;
   /** Whether a client's last request is always shown, rather than only on hover or focus. */
   readonly hasClientWords: boolean;
   /**
@@ -37,11 +44,14 @@ export interface DisplayVariant {
   readonly least: number;
 }
 
+export const SMALL_TEXT_SIZE = 13;
+
 const WORDS = {
   shows: "words",
   isTerse: false,
   hasNote: false,
   backlogLines: 0,
+  textSize: SMALL_TEXT_SIZE,
   hasClientWords: false,
   least: 0.5,
 } as const;
@@ -59,14 +69,26 @@ const DETAILED_VARIANTS: readonly DisplayVariant[] = [
 ];
 
 const PLAIN_VARIANTS: readonly DisplayVariant[] = [
-  { ...WORDS, detail: "plain", backlogLines: 1, worth: 1 },
-  { ...TERSE, detail: "plain", backlogLines: 2, worth: 0.82 },
-  { ...WORDS, detail: "plain", worth: 0.78 },
-  { ...TERSE, detail: "plain", backlogLines: 1, worth: 0.76 },
-  { ...TERSE, detail: "plain", worth: 0.56 },
-  { ...TERSE, detail: "plain", shows: "log", worth: 0.38 },
-  { ...TERSE, detail: "plain", shows: "nothing", least: 0.18, worth: 0.21 },
+  { ...WORDS, detail: "plain", backlogLines: 2, textSize: 17, least: 0.85, worth: 1.25 },
+  { ...WORDS, detail: "plain", backlogLines: 2, textSize: 15, least: 0.8, worth: 1.16 },
+  { ...WORDS, detail: "plain", backlogLines: 1, textSize: 15, worth: 1.06 },
+  { ...WORDS, detail: "plain", backlogLines: 1, least: 0.48, worth: 1 },
+  { ...WORDS, detail: "plain", textSize: 15, worth: 0.88 },
+  { ...WORDS, detail: "plain", worth: 0.82 },
+  { ...TERSE, detail: "plain", backlogLines: 2, worth: 0.76 },
+  { ...TERSE, detail: "plain", backlogLines: 1, worth: 0.66 },
+  { ...TERSE, detail: "plain", worth: 0.43 },
+  { ...TERSE, detail: "plain", shows: "log", worth: 0.32 },
+  { ...TERSE, detail: "plain", shows: "nothing", least: 0.18, worth: 0.18 },
 ];
+
+/** Whether a card has lines for lag and queue in addition to the line for the role. */
+export function hasBacklogSpace({ isTerse, backlogLines }: Pick<DisplayVariant, "isTerse" | "backlogLines">): boolean {
+  return backlogLines >= (isTerse ? 2 : 1);
+}
+
+/** A presentation enlarges the whole stage, so the smallest text is large enough. */
+const PRESENTED_VARIANTS = PLAIN_VARIANTS.filter((form) => form.textSize === SMALL_TEXT_SIZE && !hasBacklogSpace(form));
 
 /** Each scope's variants, and its maximum scale for a cluster of three replicas. */
 export const STAGE_SCOPES: Readonly<
@@ -74,6 +96,7 @@ export const STAGE_SCOPES: Readonly<
 > = {
   all: { forms: DETAILED_VARIANTS, largest: 1.3 },
   plain: { forms: PLAIN_VARIANTS, largest: 1.5 },
+  presented: { forms: PRESENTED_VARIANTS, largest: 1.5 },
 };
 
 export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof computeGlyphSizes>> {
@@ -99,6 +122,9 @@ export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof c
   readonly messageScale: number;
 }
 
+/** Least radius of a disc that shows its term. */
+export const MIN_TERM_RADIUS = 18;
+
 /** Number of cells of a log. */
 export const LOG_CELLS = 10;
 
@@ -121,9 +147,18 @@ const CELLS: Readonly<Record<CardDetail, readonly [usual: number, least: number,
   plain: [12, 4, 18, 1.05],
 };
 
+/** The width of a plain card that fits lag and queue on one line, in multiples of its font size. */
+const BACKLOG_WIDTH_EM = 11;
+/** A plain card's cells grow to this width, at a scale of 1, if the text leaves space for them. */
+const WIDE_CELL_WIDTH = 16;
+/** What a line of a plain card needs in addition to its font size, including the gap to the next line. */
+const LINE_SPACING = 8;
+
 export function stageSizes(scope: StageScope, form: DisplayVariant, scale: number, showsIndex = false): StageSizes {
   const [usual, least, most, tall] = CELLS[form.detail];
-  const cellWidth = Math.round(clampBetween(least, usual * scale, most));
+  const logSpace = form.detail === "plain" && !form.isTerse ? BACKLOG_WIDTH_EM * form.textSize - LOG_LABEL_WIDTH : 0;
+  const widened = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));
+  const cellWidth = Math.round(clampBetween(least, Math.max(usual * scale, widened), most));
   const cellHeight = Math.round(cellWidth * tall);
   const card = cardSize(form, cellWidth, cellHeight);
   const air = clampBetween(9, 15 * scale, 20);
@@ -147,7 +182,7 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
 
 /** The browser lays out the text within this size, and drops words that do not fit. */
 function cardSize(
-  { detail, shows, isTerse, hasNote, backlogLines }: DisplayVariant,
+  { detail, shows, isTerse, hasNote, backlogLines, textSize }: DisplayVariant,
   cellWidth: number,
   cellHeight: number,
 ): StageSize {
@@ -160,7 +195,11 @@ function cardSize(
       width: Math.max(log + (backlogLines === 1 ? 0 : LOG_LABEL_WIDTH), 78),
       height: cellHeight + 21 + 15 * backlogLines,
     };
-  if (detail === "plain") return { width: Math.max(log + 48, 140), height: cellHeight + 26 + 22 * backlogLines };
+  if (detail === "plain")
+    return {
+      width: Math.max(log + LOG_LABEL_WIDTH, BACKLOG_WIDTH_EM * textSize),
+      height: cellHeight + 4 + (1 + backlogLines) * (textSize + LINE_SPACING),
+    };
   if (detail === "short") return { width: Math.max(log + LOG_LABEL_WIDTH, 116), height: cellHeight + 36 };
   return {
     width: Math.max(log + LOG_LABEL_WIDTH, 190),

@@ -5,6 +5,8 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { placeAnswerBadge } from "../../../src/view/layout/answerBadgePlacement.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
 import { distanceToBox, encloses, overlapArea } from "../../../src/view/layout/geometry.ts";
+import { findProjectorGrowth } from "../../../src/view/layout/projectorGrowth.ts";
+import { convertToStageUnits, hasBacklogSpace } from "../../../src/view/layout/stageSizes.ts";
 import { caseCount } from "../../support/cases.ts";
 import {
   buildLayoutInput,
@@ -32,17 +34,25 @@ const STAGES = [
 ];
 
 describe.each(STAGES)("at $width x $height", (stage) => {
+  const scope = stage === PROJECTOR ? "presented" : "plain";
+
   it.each([3, 5, 9])("one partition of %i replicas is one line", (count) => {
     for (const side of listRingPartitions(count).filter((_, at) => at % caseCount(1, 2 * count) === 0)) {
-      const input = withPartition(buildLayoutInput(count, 3, "plain"), [side]);
+      const input = withPartition(buildLayoutInput(count, 3, scope), [side]);
       const layout = computeFullLayout(stage, input);
       expect([layout.wall?.lines.length, layout.wall?.marks.length], `${side} alone`).toEqual([1, 0]);
       expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, input)]).toEqual([]);
     }
   });
 
+  it.each([3, 5, 9])("the fault badges of %i replicas stay on the stage", (count) => {
+    const input = withPartition(buildLayoutInput(count, 3, scope), [[replicaId(1), replicaId(2)]]);
+    for (const { plate } of computeFullLayout(stage, { ...input, faulty: input.ring }).replicas)
+      expect(encloses({ x: 0, y: 0, ...stage }, present(plate, "a fault badge"))).toBe(true);
+  });
+
   it.each([3, 5, 9])("the answer badge covers nothing among %i replicas", (count) => {
-    const input = withPartition(buildLayoutInput(count, 3, "plain"), [[replicaId(1), replicaId(2)]]);
+    const input = withPartition(buildLayoutInput(count, 3, scope), [[replicaId(1), replicaId(2)]]);
     const layout = computeFullLayout(stage, { ...input, faulty: [replicaId(3)] });
     const { replicas, clients, sizes, tag } = layout;
     const boxes = [tag, ...replicas.flatMap(({ card, plate }) => [card, plate]), ...clients.map(({ pill }) => pill)];
@@ -63,4 +73,43 @@ it("the answer badge avoids other labels, and is omitted without space", () => {
   const first = present(placeAnswerBadge(layout, replicaId(3), []), "a badge");
   expect(overlapArea(first, present(placeAnswerBadge(layout, replicaId(3), [first]), "a badge"))).toBe(0);
   expect(placeAnswerBadge(layout, replicaId(3), [{ x: 0, y: 0, ...LAPTOP }])).toBeUndefined();
+});
+
+it.each([
+  [LESSON, "plain"],
+  [PHONE, "plain"],
+  [PROJECTOR, "presented"],
+] as const)("an isolated replica of three has its answer badge at %o", (stage, scope) => {
+  const layout = computeFullLayout(stage, withPartition(buildLayoutInput(3, 3, scope), [[replicaId(3)]]));
+  expect(placeAnswerBadge(layout, replicaId(3), [])).toBeDefined();
+});
+
+it("five replicas on a laptop are 120 px wide, with a line each for queue and lag", () => {
+  const { sizes } = computeFullLayout(LAPTOP, buildLayoutInput(5, 3, "plain"));
+  expect(2 * sizes.reach).toBeGreaterThanOrEqual(120);
+  expect(sizes).toMatchObject({ isTerse: false, backlogLines: 2, textSize: 17 });
+});
+
+it.each(STAGES.filter((stage) => stage !== PROJECTOR))(
+  "lag and queue fit at $width x $height, and replace the role only above five replicas",
+  (stage) => {
+    for (const count of [3, 5, 9]) {
+      const { sizes } = computeFullLayout(stage, buildLayoutInput(count, 3, "plain"));
+      expect(!sizes.isTerse || sizes.backlogLines > 0).toBe(true);
+      expect(hasBacklogSpace(sizes)).toBe(count <= 5);
+    }
+  },
+);
+
+it("a presentation has 24 px labels unless they would cost terms or queues", () => {
+  const findTextSize = (width: number, count: number, pageTextSize = 16): number => {
+    const input = buildLayoutInput(count, 3, "presented");
+    const computeLayout = (growth: number) =>
+      computeFullLayout(convertToStageUnits({ width, height: 500 }, growth), input);
+    return Math.round(13 * findProjectorGrowth(pageTextSize / 13, computeLayout));
+  };
+  expect([findTextSize(720, 3), findTextSize(1280, 5), findTextSize(720, 5), findTextSize(720, 9)]).toEqual([
+    24, 24, 18, 16,
+  ]);
+  expect(findTextSize(2560, 3, 32)).toBe(32);
 });

@@ -35,7 +35,9 @@ const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 it.each(COUNTS)("fits %i replicas, their cards and their clients on the stage without overlap", (count) => {
   const all = TEST_STAGE_SIZES.flatMap((stage) =>
-    [0, 3, 12].flatMap((clients) => (["plain", "all"] as const).map((scope) => ({ stage, clients, scope }))),
+    [0, 3, 12].flatMap((clients) =>
+      (["plain", "all", "presented"] as const).map((scope) => ({ stage, clients, scope })),
+    ),
   );
   // The quick run samples one case in 29, offset by the replica count.
   const every = caseCount(1, 29);
@@ -52,7 +54,9 @@ it.each(COUNTS)("fits %i replicas, their cards and their clients on the stage wi
 });
 
 it.each(COUNTS)("fits %i replicas without overlap when their cards have an index indicator", (count) => {
-  const all = TEST_STAGE_SIZES.flatMap((stage) => (["plain", "all"] as const).map((scope) => ({ stage, scope })));
+  const all = TEST_STAGE_SIZES.flatMap((stage) =>
+    (["plain", "all", "presented"] as const).map((scope) => ({ stage, scope })),
+  );
   const every = caseCount(1, 11);
   const faults = all
     .filter((_, at) => at % every === count % every)
@@ -77,7 +81,9 @@ describe("with replicas far away", () => {
   it.each(COUNTS.slice(1))("fits %i replicas without overlap, with and without a partition", (count) => {
     const all = TEST_STAGE_SIZES.flatMap((stage) =>
       [3, 12].flatMap((clients) =>
-        (["plain", "all"] as const).flatMap((scope) => [1, 2, 3].map((step) => ({ stage, clients, scope, step }))),
+        (["plain", "all", "presented"] as const).flatMap((scope) =>
+          [1, 2, 3].map((step) => ({ stage, clients, scope, step })),
+        ),
       ),
     );
     const every = caseCount(1, 149);

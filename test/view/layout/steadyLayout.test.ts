@@ -48,7 +48,7 @@ function listPlaces(size: StageSize, input: StageInput): readonly unknown[] {
   return [replicas.map(({ card }) => card), { ...sizes, cellDigits: false }, controller];
 }
 
-const SCOPES: readonly StageScope[] = ["plain", "all"];
+const SCOPES: readonly StageScope[] = ["plain", "all", "presented"];
 
 it.each(Object.entries(CLUSTERS))("keeps replicas and cards in place during faults, with %s", (_, buildParts) => {
   for (const [seed, scope] of SCOPES.entries()) {

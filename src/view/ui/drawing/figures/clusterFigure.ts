@@ -11,14 +11,20 @@ import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/
 import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/linkState.ts";
 import { isInFlight, locateMessage } from "../../../layout/messagePositions.ts";
 import type { ReplicaDrag } from "../../../layout/replicaDistances.ts";
-import { buildStageInput, layoutKey, type ReservedPlaces } from "../../../layout/stageInput.ts";
+import {
+  buildStageInput,
+  layoutKey,
+  membersKey,
+  type ReservedPlaces,
+  type StageInput,
+} from "../../../layout/stageInput.ts";
 import {
   type ClientLayout,
   computeStageLayout,
   type StageLayout,
   undirectedLinkKey,
 } from "../../../layout/stageLayout.ts";
-import type { StageScope, StageSize } from "../../../layout/stageSizes.ts";
+import { convertToStageUnits, type StageScope, type StageSize } from "../../../layout/stageSizes.ts";
 import { TrafficEstimator } from "../../../layout/trafficEstimator.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import type { StoryTrace } from "../../../narration/selectStory.ts";
@@ -101,6 +107,7 @@ export class ClusterFigure {
   readonly #movement: InstanceType<typeof LAZY_STAGE_FEATURES.RingMovement> | undefined;
   /** Id of the message that has a ring. */
   #chosen: number | undefined;
+  #projector: { readonly key: string; readonly growth: number } | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   readonly #labelledLinks = new Set<string>();
@@ -204,20 +211,42 @@ export class ClusterFigure {
     this.#flights.draw(frame, layout, { ...view, tooQuick, hues: stageHues(frame), chosen: this.#chosen });
   }
 
-  #layoutFor(frame: Frame, view: StageView, { scope, trace, readsLogs, pull, reserved }: StageUiState): StageLayout {
+  /** CSS pixels for each stage unit. Only a presented stage grows more than the rest of the page. */
+  findGrowth(whole: Frame, pixels: StageSize, pageGrowth: number, interest: StageUiState): number {
+    const lazy = this.#changing;
+    if (interest.scope !== "presented" || lazy === undefined) return pageGrowth;
+    // The units must not change under the pointer.
+    if (interest.pull !== undefined && this.#projector !== undefined) return this.#projector.growth;
+    const frame = withCurrentMembers(whole);
+    const key = `${pageGrowth} ${interest.reserved?.total} ${membersKey(pixels, this.#buildInput(frame, pixels, interest))}`;
+    if (this.#projector?.key !== key) {
+      const computeLayout = (growth: number): StageLayout => {
+        const size = convertToStageUnits(pixels, growth);
+        return lazy.wholeLayout(size, this.#buildInput(frame, size, interest));
+      };
+      this.#projector = { key, growth: lazy.findProjectorGrowth(pageGrowth, computeLayout) };
+    }
+    return this.#projector.growth;
+  }
+
+  #buildInput(frame: Frame, size: StageSize, { scope, trace, readsLogs, pull, reserved }: StageUiState): StageInput {
     const faulty = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
     );
     const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
     const shown = buildStageInput(frame, scope);
     const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
-    const controller = this.#controller?.buildInput(frame, view.size, reserved?.total ?? members.ring.length);
-    const cast = {
+    const controller = this.#controller?.buildInput(frame, size, reserved?.total ?? members.ring.length);
+    return {
       ...members,
       ...controller,
       ...told,
       feeder: members.outside?.length ? findLiveLeader(frame) : undefined,
     };
+  }
+
+  #layoutFor(frame: Frame, view: StageView, interest: StageUiState): StageLayout {
+    const cast = this.#buildInput(frame, view.size, interest);
     const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
     const layout = (this.#changing?.wholeLayout ?? computeStageLayout)(view.size, cast);

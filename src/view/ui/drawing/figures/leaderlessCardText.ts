@@ -25,7 +25,6 @@ export function simpleLeaderlessCardText(
       buildStaleSpan(stale),
       space,
     ),
-    cells: "",
     note: [],
     row: [],
   };
@@ -63,7 +62,6 @@ export function detailedLeaderlessCardText(
         : { text: isTerse && !isDown ? "" : stale > 0 ? story.state : words, look: "quiet small" },
       buildStaleSpan(stale),
     ],
-    cells: "",
     note: hasNote ? [...kept, { text: note, look: "faint" }] : [],
     row: copies === undefined ? [] : [replicationProgressSpan(copies, hue)],
   };

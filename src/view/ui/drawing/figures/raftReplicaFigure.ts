@@ -1,4 +1,5 @@
 /** Draws a replica of a leader-based cluster. Its glyph shows the role and term, and its card shows the log. */
+import { SMALL_CLUSTER_SIZE } from "../../../layout/layoutCandidates.ts";
 import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
 import type { StageSizes } from "../../../layout/stageSizes.ts";
 import { appendSvg, setVisible, writeAttributes } from "./domUpdates.ts";
@@ -10,24 +11,32 @@ import { createReplicaElement, type ReplicaUiState } from "./replicaElement.ts";
 import { createReplicaGlyph } from "./replicaGlyph.ts";
 import type { ReplicaViewModel } from "./replicaViewModel.ts";
 
+interface Placement {
+  readonly replica: ReplicaLayout;
+  readonly sizes: StageSizes;
+  readonly namesFollower: boolean;
+}
+
 export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   const body = createReplicaElement(parent, replicaId, createReplicaGlyph);
   const card = createReplicaCard(body.element, createLogFigure);
   const queueLine = appendSvg(card.drawing, "path");
   const lagDwell = new FlickerFilter();
   const queueDwell = new FlickerFilter();
-  let at: { readonly replica: ReplicaLayout; readonly sizes: StageSizes } | undefined;
+  let at: Placement | undefined;
 
-  const place = (replica: ReplicaLayout, sizes: StageSizes) => {
-    at = { replica, sizes };
+  const place = (replica: ReplicaLayout, sizes: StageSizes, all: readonly ReplicaLayout[]) => {
+    const namesFollower = all.filter(({ own }) => own === undefined).length <= SMALL_CLUSTER_SIZE;
+    at = { replica, sizes, namesFollower };
     body.place(replica, sizes);
     card.place(replica.card, sizes, replica.lossNote);
+    card.labelCells(replica === all[0] ? "log" : "");
   };
 
   const draw = (story: ReplicaViewModel, strip: LogFigureView, attention: ReplicaUiState) => {
     if (at === undefined) return;
-    const { sizes, replica } = at;
-    const { detail, isTerse, backlogLines, hasNote, cellWidth, cellHeight } = sizes;
+    const { sizes, replica, namesFollower } = at;
+    const { detail, isTerse, backlogLines, textSize, hasNote, cellWidth, cellHeight } = sizes;
     const { realNow, isUnhurried, glides, isOpen, gone } = attention;
     const isPlain = detail === "plain";
     // A learner's ring fills up as it catches up.
@@ -50,12 +59,18 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
       card.widen(cells * cellWidth);
       const [isFull, hasGoneLine] = [detail === "full", replica.lossNote !== undefined];
       const facts = { lag, queueDepth, isTerse };
-      if (isPlain)
-        card.say(
-          simpleCardText(story, { ...facts, backlogLines, missing: missing.length, gone, hasGoneLine }),
-          hasGoneLine,
-        );
-      else card.say(detailedCardText(story, { ...facts, isFull, hasNote }), isFull || (detail === "short" && isOpen));
+      const text = isPlain
+        ? simpleCardText(story, {
+            ...facts,
+            backlogLines,
+            textSize,
+            missing: missing.length,
+            gone,
+            hasGoneLine,
+            namesFollower,
+          })
+        : detailedCardText(story, { ...facts, isFull, hasNote });
+      card.say(text, isPlain ? hasGoneLine : isFull || (detail === "short" && isOpen));
     }
     body.draw(story, attention);
   };

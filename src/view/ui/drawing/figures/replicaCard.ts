@@ -1,7 +1,7 @@
 /** The card next to a replica: a title, a row of cells and, in the detailed view, two more lines of text. */
 import type { Box } from "../../../layout/geometry.ts";
 import type { CardPlacement } from "../../../layout/labelPlacement.ts";
-import { LOG_CELLS, LOG_LABEL_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
+import { hasBacklogSpace, LOG_CELLS, LOG_LABEL_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
 import {
   appendHtml,
   appendSvg,
@@ -19,8 +19,6 @@ export interface CardText {
   readonly title: readonly TextSpan[];
   /** Lag and queue in the simple view. These words are never dropped. */
   readonly backlog?: readonly TextSpan[];
-  /** The label shown after the row of cells. */
-  readonly cells: string;
   readonly note: readonly TextSpan[];
   readonly row: readonly TextSpan[];
 }
@@ -44,13 +42,15 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   const row = createTextLine(lower, "stage-row");
 
   const place = ({ owner, side, align, lower: opened, ...box }: CardPlacement, sizes: StageSizes, lossNote?: Box) => {
-    const { detail, shows, isTerse, cellWidth, cellHeight } = sizes;
+    const { detail, shows, isTerse, backlogLines, textSize, cellWidth, cellHeight } = sizes;
     // All places in a replica are measured from its centre.
     writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
     const apart = detail === "short" ? opened : lossNote;
     writeBox(lower, apart ? { x: apart.x - box.x, y: apart.y - box.y, width: apart.width } : {});
     writeAttributes(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
     writeAttribute(element, "data-terse", isTerse ? "" : undefined);
+    writeAttribute(element, "data-backlog", hasBacklogSpace(sizes) ? backlogLines : "in-title");
+    writeStyle(element, "--card-text", `${textSize}px`);
     writeStyle(element, "--log", `${LOG_CELLS * cellWidth}px`);
     writeStyle(drawing, "height", `${cellHeight}px`);
     cells.resize(sizes);
@@ -59,16 +59,20 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   /** Sets the width of the row of cells. */
   const widen = (width: number) => writeStyle(drawing, "width", `${width}px`);
 
+  /** Sets the label that follows the row of cells. */
+  const labelCells = (label: string): void => {
+    writeText(name, label);
+    writeStyle(log, "--log-label", `${label === "" ? 0 : LOG_LABEL_WIDTH}px`);
+  };
+
   const say = (words: CardText, isOpen: boolean) => {
     title.say(words.title);
     backlog.say(words.backlog ?? []);
     writeAttribute(element, "data-untitled", words.title.length === 0 ? "" : undefined);
-    writeText(name, words.cells);
-    writeStyle(log, "--log-label", `${words.cells === "" ? 0 : LOG_LABEL_WIDTH}px`);
     note.say(words.note);
     row.say(words.row);
     setVisible(lower, isOpen);
   };
 
-  return { element, drawing, cells, place, widen, say };
+  return { element, drawing, cells, place, widen, labelCells, say };
 }

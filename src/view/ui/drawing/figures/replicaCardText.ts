@@ -1,6 +1,7 @@
 /** Builds the text and icons on the card of a replica in a leader-based cluster. */
+import { hasBacklogSpace } from "../../../layout/stageSizes.ts";
 import { formatCount } from "../../../store/format.ts";
-import { arrangeBacklog, type CardSpace } from "./backlogText.ts";
+import { arrangeBacklog, type CardSpace, hasQueueLine } from "./backlogText.ts";
 import { buildQuorumIcons } from "./membershipIndicators.ts";
 import type { CardText } from "./replicaCard.ts";
 import type { ReplicaViewModel } from "./replicaViewModel.ts";
@@ -21,6 +22,8 @@ interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
   readonly gone: number;
   /** Whether the card has a separate line for lost writes. */
   readonly hasGoneLine: boolean;
+  /** False in a large cluster, where only the other roles are worth naming. */
+  readonly namesFollower: boolean;
 }
 
 /** The simple view shows only the replica's state and problems. */
@@ -29,7 +32,8 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
   const hasQueue = queueDepth > 0 && (story.late !== "" || (missing > 0 && !isTerse));
   const queue: TextSpan = {
     text: hasQueue ? `queue ${formatCount(queueDepth)}` : "",
-    look: story.late === "" ? "faint small" : "small",
+    look: story.late === "" ? "faint" : "",
+    signs: hasQueue && hasQueueLine(facts) ? buildQueueBlocks(queueDepth, story.owedByDead, facts.textSize) : undefined,
   };
   const isGoneTold = gone > 0 && !hasGoneLine;
   const loss = isGoneTold
@@ -38,8 +42,9 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
   // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority.
   const isLossFirst = (isGoneTold || (isTerse && !hasMajority(story))) && loss.text !== "";
   const state = stateOf(story);
-  // The title has space for about two facts, and a follower's problems matter more than its role.
-  const hidesState = isLossFirst || (state === "follower" && loss.text !== "");
+  // A small title has space for about two facts, and a follower's problems matter more than its role.
+  const hidesState =
+    isLossFirst || (state === "follower" && (!facts.namesFollower || (loss.text !== "" && !hasQueueLine(facts))));
   const title: readonly TextSpan[] = [
     ...(hidesState ? [] : withVoters(state, story, isTerse)),
     loss,
@@ -51,13 +56,23 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
     { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
   ];
   // That a replica is down matters more than how far it is behind.
-  const keepsTitle = story.shape === "dead" && facts.backlogLines < (isTerse ? 2 : 1);
+  const keepsTitle = story.shape === "dead" && !hasBacklogSpace(facts);
   return {
     ...arrangeBacklog(title, keepsTitle ? "" : story.late, queue, facts),
-    cells: "log",
     note: hasGoneLine ? [lostWritesSpan(story.name, gone, false)] : [],
     row: [],
   };
+}
+
+/** A longer queue fills the row. Each further digit of its length takes the place of a block. */
+const MAX_QUEUE_BLOCKS = 11;
+
+/** One block for each queued entry. The blocks are hollow when the leader that owes the entries is dead. */
+function buildQueueBlocks(depth: number, isOwed: boolean, textSize: number): InlineIcons {
+  const count = Math.min(depth, MAX_QUEUE_BLOCKS + 2 - formatCount(depth).length);
+  const [step, height] = [Math.round(textSize / 2), textSize - 3];
+  const blocks = repeatPath((x) => `M${x + 0.5} 0.5h${step - 3}v${height - 1}h${3 - step}z`, step, 0, count);
+  return signs("pips", step * count - 2, height, isOwed ? "" : blocks, isOwed ? blocks : "");
 }
 
 /** Width and height of the voter icons, next to a word or on their own. */
@@ -114,11 +129,9 @@ export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOpt
   const { lag, queueDepth, isFull, hasNote } = facts;
   const isNoted = hasNote || story.note.kind !== "plain";
   const { apart } = story;
-  if (apart !== undefined && facts.isTerse)
-    return { title: [{ text: apart.words, look: "small" }], cells: "log", note: [], row: [] };
+  if (apart !== undefined && facts.isTerse) return { title: [{ text: apart.words, look: "small" }], note: [], row: [] };
   return {
     title: buildDetailedTitle(story, facts),
-    cells: "log",
     note: isNoted ? [recordWord(story)] : [],
     row: hasNote || !isNoted ? rowOf(story, isFull ? lag : "", queueDepth) : [],
   };

@@ -1,11 +1,11 @@
 /** The HTML element shared by both kinds of replica figure. It holds the glyph, the card and a fault badge. */
 
-import { plural } from "../../../../base/formatText.ts";
 import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
 import type { StageSizes } from "../../../layout/stageSizes.ts";
-import { appendHtml, appendSvg, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
+import { appendHtml, appendSvg, writeAttribute, writeBox, writeStyle } from "./domUpdates.ts";
+import { createFaultBadge } from "./faultBadge.ts";
 import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
-import { FAULT_ICONS, type MachineFault } from "./machineFaults.ts";
+import type { MachineFault } from "./machineFaults.ts";
 import type { NonVoterStatus } from "./membershipIndicators.ts";
 
 /** Selection, focus and time, which influence how a replica is drawn. */
@@ -83,37 +83,4 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
   };
 
   return { element, glyph, place, wordsWait, draw, remove: () => element.remove() };
-}
-
-/** The badge widths needed to name one and two faults. Further faults are only counted. */
-const BADGE_TEXT_WIDTHS = [100, 300];
-
-function createFaultBadge(parent: Element) {
-  const room = appendHtml(parent, "div", "stage-fault-space", { "aria-hidden": "true" });
-  const element = appendHtml(room, "div", "stage-fault box strong", { hidden: "" });
-  const sign = appendSvg(appendSvg(element, "svg", "", { viewBox: "-9 -9 18 18" }), "path", "", { "stroke-width": 2 });
-  const label = appendHtml(element, "span", "");
-  let most = 0;
-
-  const place = ({ x, y, plate }: ReplicaLayout) => {
-    if (plate === undefined) return;
-    writeBox(room, { ...plate, x: plate.x - x, y: plate.y - y });
-    writeAttribute(room, "data-align", plate.align);
-    most = BADGE_TEXT_WIDTHS.filter((width) => plate.width >= width).length;
-    writeAttribute(room, "data-icon-only", most === 0 ? "" : undefined);
-  };
-
-  /** With `isOpen`, shows the text even if only the icon fits. */
-  const draw = (faults: readonly MachineFault[], isOpen: boolean) => {
-    const [first] = faults;
-    setVisible(element, first !== undefined);
-    if (first === undefined) return;
-    const named = faults.slice(0, Math.max(1, most)).map(({ words }) => words);
-    const more = faults.length - named.length;
-    writeAttribute(sign, "d", FAULT_ICONS[first.kind]);
-    writeText(label, (more > 0 ? [...named, plural(more, "more fault")] : named).join(", "));
-    setVisible(label, most > 0 || isOpen);
-  };
-
-  return { place, draw };
 }

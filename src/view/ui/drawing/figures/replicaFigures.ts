@@ -44,7 +44,7 @@ export class ReplicaFigures {
       this.#layout = layout;
       this.#hasPeers = hasPeers;
       const { replicas, sizes } = layout;
-      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, at.own ?? sizes));
+      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, at.own ?? sizes, replicas));
       this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, at.own ?? sizes));
     }
     const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, attentionOf) : attentionOf;

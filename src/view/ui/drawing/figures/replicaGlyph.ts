@@ -4,7 +4,7 @@
  * The outline changes with a CSS transition of 180 ms (none with reduced motion), everything else immediately.
  */
 import { clampBetween } from "../../../layout/geometry.ts";
-import type { computeGlyphSizes, StageSizes } from "../../../layout/stageSizes.ts";
+import { type computeGlyphSizes, MIN_TERM_RADIUS, type StageSizes } from "../../../layout/stageSizes.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import type { ReplicaViewModel } from "./replicaViewModel.ts";
 import { defaultTermHue } from "./termHues.ts";
@@ -118,17 +118,17 @@ export function createReplicaGlyph(parent: Element) {
 /** Smallest type size in CSS pixels that can be read on a projector. */
 const MIN_FONT_PX = 13;
 
-/** On a small disc, the name takes a larger share, up to this size. */
+/** On a small disc, the name and the term take a larger share, up to these sizes. */
 const SMALL_NAME_PX = 16;
+const SMALL_TERM_PX = 15;
 
-/** Minimum disc radii for the line under the name: a word and a number, "term" and one digit, or a number alone. */
+/** Minimum disc radii for the line under the name: a word and a number, or "term" and one digit. */
 const WORD_RADIUS = 33;
-const SHORT_WORD_RADIUS = 27;
-const NUMBER_RADIUS = 18;
+const SHORT_WORD_RADIUS = 25;
 
 /** Returns the font sizes and vertical offsets of a disc's two text lines, and how much fits on the second. */
 export function glyphTextMetrics(disc: number) {
-  const hasNumber = disc >= NUMBER_RADIUS;
+  const hasNumber = disc >= MIN_TERM_RADIUS;
   const hasShortWord = disc >= SHORT_WORD_RADIUS;
   const hasWord = disc >= WORD_RADIUS;
   const isTight = hasShortWord && !hasWord;
@@ -137,9 +137,9 @@ export function glyphTextMetrics(disc: number) {
     hasShortWord,
     hasWord,
     name: Math.round(Math.max(disc * 0.68, Math.min(disc * 1.4, clampBetween(MIN_FONT_PX, disc, SMALL_NAME_PX)))),
-    nameAt: hasNumber ? -disc * (hasWord ? 0.1 : 0.2) : 0,
-    term: Math.max(MIN_FONT_PX, Math.round(disc * 0.27)),
-    termAt: disc * (isTight ? 0.38 : 0.5),
+    nameAt: hasNumber ? -disc * (hasWord ? 0.14 : isTight ? 0.27 : 0.2) : 0,
+    term: Math.max(MIN_FONT_PX, Math.round(Math.max(disc * 0.27, Math.min(disc * 0.34, SMALL_TERM_PX)))),
+    termAt: disc * (isTight ? 0.32 : hasWord ? 0.46 : 0.5),
   };
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { computeFullLayout } from "../../../layout/fullLayout.ts";
+import { findProjectorGrowth } from "../../../layout/projectorGrowth.ts";
 import { withDistances } from "../../../layout/replicaDistances.ts";
 import { nonVotersKey, type StageInput } from "../../../layout/stageInput.ts";
 import { createControllerFigure } from "./controllerFigure.ts";
@@ -94,6 +95,7 @@ class RingTransition {
 export const LAZY_STAGE_FEATURES = {
   wholeLayout: computeFullLayout,
   withDistances,
+  findProjectorGrowth,
   RingMovement: RingTransition,
   createQuorumArcFigure,
   createControllerFigure,

@@ -10,7 +10,7 @@ import { aFrame, aReplica, aStrip, calmCounters, leading, r1, r2 } from "../../.
 
 function cardTexts(
   parts: Parameters<typeof aReplica>[1],
-  { isTerse = false, gone = 0, lostBefore = 0, missing = 0 } = {},
+  { isTerse = false, gone = 0, lostBefore = 0, missing = 0, textSize = 15, namesFollower = true } = {},
 ) {
   const frame = aFrame({
     replicas: [aReplica(r1, parts), aReplica(r2, { status: leading([r1]) })],
@@ -30,6 +30,8 @@ function cardTexts(
     queueDepth,
     missing,
     backlogLines: 1,
+    textSize,
+    namesFollower,
     gone,
     isTerse,
     hasGoneLine: gone > 0 && !isTerse,
@@ -67,6 +69,29 @@ it("shows lag and queue in every role, and instead of the role on a small card",
     expect(cardTexts(parts, { isTerse: true })).toEqual(backlog);
   }
   expect(cardTexts({ ...behind, doomedCount: 6 })).toEqual(["6 at risk", ...backlog]);
+});
+
+it("joins lag and queue in one label on a phone", () => {
+  expect(cardTexts({ lag: seconds(3), queueDepth: 11 }, { textSize: 13 })).toEqual(["follower", "lag 3.0 s, queue 11"]);
+});
+
+it("does not name the followers of a large cluster", () => {
+  expect(cardTexts({}, { namesFollower: false })).toEqual([]);
+  expect(cardTexts({ alive: false }, { namesFollower: false })).toEqual(["r1 is down"]);
+});
+
+it.each([
+  [3, 3],
+  [11, 11],
+  [480, 10],
+])("draws a queue of %i entries as %i blocks on a large card", (queueDepth, blocks) => {
+  const replica = aReplica(r1, { lag: seconds(3), queueDepth });
+  const frame = aFrame({ replicas: [replica, aReplica(r2, { status: leading([r1]) })] });
+  const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
+  const space = { isTerse: false, backlogLines: 2, textSize: 17, hasGoneLine: false, namesFollower: true } as const;
+  const { backlog = [] } = simpleCardText(story, { ...story, ...space, missing: 0, gone: 0 });
+  expect(backlog.map(({ text }) => text)).toEqual([`queue ${queueDepth}`, "lag 3.0 s"]);
+  expect(backlog[0]?.signs?.filled.match(/M/g)).toHaveLength(blocks);
 });
 
 it("keeps the role, lag and queue on the smallest detailed card", () => {

@@ -1,10 +1,11 @@
 /** Redraws the stage on every frame, and whenever its size or theme changes. */
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { StageLayout } from "../../../../layout/stageLayout.ts";
-import type { StageSize } from "../../../../layout/stageSizes.ts";
+import { convertToStageUnits, type StageSize } from "../../../../layout/stageSizes.ts";
 import type { FrameSource } from "../../../../store/frameSource.ts";
 import { CanvasSurface, MAX_PIXEL_RATIO } from "../../../drawing/figures/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../../../drawing/figures/clusterFigure.ts";
+import { writeStyle } from "../../../drawing/figures/domUpdates.ts";
 import type { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
 
 export interface StageElements {
@@ -36,6 +37,7 @@ export class StagePainter {
   readonly #unsubscribe: () => void;
   readonly #coarse = matchMedia("(pointer: coarse)");
   #zoom = 1;
+  #growth: number | undefined;
   #shownLayout: StageLayout | undefined;
   /** The current frame: the newest one, or one that was interpolated on the way to it. */
   #frame: Frame | undefined;
@@ -53,13 +55,12 @@ export class StagePainter {
 
   /** Size of the stage in its own units, which are larger than CSS pixels on large screens. */
   get size(): StageSize {
-    const { width, height } = this.#field.size;
-    return { width: width / this.growth, height: height / this.growth };
+    return convertToStageUnits(this.#field.size, this.growth);
   }
 
   /** CSS pixels for each unit of the stage. */
   get growth(): number {
-    return this.#field.palette.grow;
+    return this.#growth ?? this.#field.palette.grow;
   }
 
   /** Whether the primary pointer is a touchscreen. */
@@ -75,10 +76,15 @@ export class StagePainter {
 
   /** Between key frames, only the messages move. */
   draw(isKeyFrame = true): void {
-    const { interestIn, onLayout } = this.#options;
+    const { elements, interestIn, onLayout } = this.#options;
     const frame = this.#frame;
     if (frame === undefined) return;
     const { palette, resolution, isStill } = this.#field;
+    const interest = isKeyFrame ? interestIn(frame) : undefined;
+    if (interest !== undefined) {
+      this.#growth = this.figure.findGrowth(frame, this.#field.size, palette.grow, interest);
+      writeStyle(elements.plane, "--grow", String(this.#growth));
+    }
     const view = {
       size: this.size,
       palette,
@@ -87,7 +93,7 @@ export class StagePainter {
       isTouch: this.isTouch,
       realNow: performance.now(),
     };
-    if (isKeyFrame) this.figure.draw(frame, view, interestIn(frame));
+    if (interest !== undefined) this.figure.draw(frame, view, interest);
     else this.figure.moveMessages(frame, view);
     const { layout } = this.figure;
     if (layout !== undefined && layout !== this.#shownLayout) {

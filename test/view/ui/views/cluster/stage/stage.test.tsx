@@ -408,7 +408,7 @@ describe("a dragged replica", () => {
     for (const name of ["Increase latency: 93 ms", "Decrease latency: 33 ms"]) {
       act(() => figure(/^replica r2/).focus());
       await user.keyboard("{Enter}");
-      await chooseMenuItem(user, "Network", name);
+      await chooseMenuItem(user, "More", "Network", name);
       await waitFor(() => expect(screen.queryByRole("menu")).not.toBeInTheDocument());
     }
     expect(session.commands).toMatchObject([{ extra: millis(80) }, { extra: millis(20) }]);
@@ -543,7 +543,9 @@ describe("a presented stage", () => {
     act(() => services.store.setState({ presents: true, showsAll: false }));
     await emit();
     expect(figure(/^replica r1/).querySelectorAll('[data-state="appended"]')).toHaveLength(2);
-    expect(inside(figure(/^replica r5/), ".stage-log-name")).toHaveTextContent("log");
+    expect([...document.querySelectorAll(".stage-log-name")].flatMap(({ textContent }) => textContent || [])).toEqual([
+      "log",
+    ]);
     const entries = () => [...screen.getByRole("list", { name: "Legend" }).children].map((item) => item.textContent);
     expect(entries().slice(0, 3)).toEqual(["candidate", "committed", "uncommitted"]);
     expect(entries()).not.toContain("commit index");

@@ -1,0 +1,25 @@
+/** Chooses how much a presentation enlarges the stage. Larger text must not cost a fact that the class needs. */
+import type { StageLayout } from "./stageLayout.ts";
+import { MIN_TERM_RADIUS, SMALL_TEXT_SIZE } from "./stageSizes.ts";
+
+/** Sizes of the stage's smallest text in CSS pixels, best first. */
+const PROJECTOR_TEXT_SIZES_PX = [24, 21, 18];
+
+/** Whether the layout shows terms, lag, queues, and the same clients and region map as `usual`. */
+function isComplete({ sizes, clients, isCrowd, mapScale }: StageLayout, usual: StageLayout): boolean {
+  return (
+    sizes.disc >= MIN_TERM_RADIUS &&
+    !sizes.isTerse &&
+    clients.length >= usual.clients.length &&
+    isCrowd === usual.isCrowd &&
+    (mapScale === undefined) === (usual.mapScale === undefined)
+  );
+}
+
+/** Returns the CSS pixels for each stage unit, which are never fewer than `pageGrowth`. */
+export function findProjectorGrowth(pageGrowth: number, computeLayout: (growth: number) => StageLayout): number {
+  const larger = PROJECTOR_TEXT_SIZES_PX.map((size) => size / SMALL_TEXT_SIZE).filter((growth) => growth > pageGrowth);
+  if (larger.length === 0) return pageGrowth;
+  const usual = computeLayout(pageGrowth);
+  return larger.find((growth) => isComplete(computeLayout(growth), usual)) ?? pageGrowth;
+}

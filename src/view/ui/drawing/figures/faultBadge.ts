@@ -1,0 +1,73 @@
+/** The badge that names the faults of a replica's machine. It shows the longest wording that fits, and never clips it. */
+import { plural } from "../../../../base/formatText.ts";
+import { clampBetween } from "../../../layout/geometry.ts";
+import type { AnchoredBox } from "../../../layout/labelPlacement.ts";
+import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
+import { appendHtml, appendSvg, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
+import { FAULT_ICONS, type MachineFault } from "./machineFaults.ts";
+
+interface FaultBadge {
+  readonly place: (replica: ReplicaLayout) => void;
+  /** With `isOpen`, shows the shortest wording even if only the icon fits. */
+  readonly draw: (faults: readonly MachineFault[], isOpen: boolean) => void;
+}
+
+const EDGE_MARGIN = 2;
+
+/** The longest wording comes first. Faults that are not named are counted. */
+function listWordings(faults: readonly MachineFault[]): readonly string[] {
+  const words = faults.map((fault) => fault.words);
+  if (words.length < 2) return words;
+  const nameFirst = (count: number): string =>
+    [...words.slice(0, count), ...(words.length > count ? [plural(words.length - count, "more fault")] : [])].join(
+      ", ",
+    );
+  return [nameFirst(2), nameFirst(1), `${words[0]}, +${words.length - 1}`];
+}
+
+export function createFaultBadge(parent: Element): FaultBadge {
+  const space = appendHtml(parent, "div", "stage-fault-space", { "aria-hidden": "true" });
+  const element = appendHtml(space, "div", "stage-fault box strong", { hidden: "" });
+  const icon = appendSvg(appendSvg(element, "svg", "", { viewBox: "-9 -9 18 18" }), "path", "", { "stroke-width": 2 });
+  const label = appendHtml(element, "span", "");
+  let box: AnchoredBox | undefined;
+  let drawnKey = "";
+
+  const place = ({ x, y, plate }: ReplicaLayout): void => {
+    box = plate;
+    drawnKey = "";
+    if (plate === undefined) return;
+    writeBox(space, { ...plate, x: plate.x - x, y: plate.y - y });
+    writeAttribute(space, "data-align", plate.align);
+  };
+
+  const keepOnStage = (left: number): void => {
+    const limit = (parent.closest(".stage-nodes")?.clientWidth ?? 0) - element.offsetWidth - EDGE_MARGIN;
+    writeStyle(element, "--shift", `${clampBetween(EDGE_MARGIN, left, limit) - left}px`);
+  };
+
+  const draw = (faults: readonly MachineFault[], isOpen: boolean): void => {
+    const [first] = faults;
+    setVisible(element, first !== undefined);
+    if (first === undefined) writeAttribute(space, "data-expanded", undefined);
+    if (first === undefined || box === undefined) return;
+    const wordings = listWordings(faults);
+    // Measuring forces a layout, so it happens only after a change.
+    const key = `${wordings} ${isOpen} ${document.fonts?.status}`;
+    if (key === drawnKey) return;
+    drawnKey = key;
+    const { x, width } = box;
+    writeAttribute(icon, "d", FAULT_ICONS[first.kind]);
+    writeAttribute(space, "data-expanded", undefined);
+    setVisible(label, true);
+    for (const wording of wordings) {
+      writeText(label, wording);
+      if (element.offsetWidth <= width) return;
+    }
+    keepOnStage(x + element.offsetLeft);
+    setVisible(label, isOpen);
+    writeAttribute(space, "data-expanded", isOpen ? "" : undefined);
+  };
+
+  return { place, draw };
+}
