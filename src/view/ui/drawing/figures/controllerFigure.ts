@@ -9,7 +9,13 @@ import type { ControllerBox, StageInput } from "../../../layout/stageInput.ts";
 import type { StageLayout } from "../../../layout/stageLayout.ts";
 import type { StageSize } from "../../../layout/stageSizes.ts";
 import { createMemberBadges, createMemberRow } from "./controllerMembersFigure.ts";
-import { buildControllerLines, CONTROLLER_LINES, type ControllerAlias, describeController } from "./controllerText.ts";
+import {
+  buildControllerLines,
+  CONTROLLER_LINES,
+  type ControllerAlias,
+  describeController,
+  isColocated,
+} from "./controllerText.ts";
 import { createCountdownFigure } from "./countdownFigure.ts";
 import { appendHtml, writeAttributes, writeBox, writeText } from "./domUpdates.ts";
 import { FigureSet, MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
@@ -39,6 +45,7 @@ function createControllerBox(parent: Element) {
       "aria-label": describeController(controller, alias, isSharded),
       "data-status": conditionOf(controller),
       "data-hue": stageHues(frame)(controller.assignment.term),
+      "data-colocated": isColocated(controller) ? "" : undefined,
       "data-large": box.isLarge ? "" : undefined,
       "data-selected": isSelected ? "" : undefined,
     });

@@ -13,12 +13,15 @@ import {
   MEMBER_ROLE_LABELS,
   roleOfMember,
 } from "../../../store/controllerStatusText.ts";
+import { isColocated } from "./controllerText.ts";
 import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
 import { createMemberMark } from "./memberMark.ts";
 
 /** The width in pixels that a member needs in the row, if its name is to be shown. */
 const NAMED_MEMBER_WIDTH = 44;
+/** The width in pixels of the words before the members. */
+const CAPTION_WIDTH = 52;
 
 function createRowEntry(parent: Element) {
   const element = appendHtml(parent, "span", "");
@@ -42,6 +45,8 @@ export function createMemberRow(parent: Element) {
     if (placed !== `${addresses}`)
       entries.placeAll(addresses, ({ element }, address) => writeStyle(element, "order", `${address}`));
     placed = `${addresses}`;
+    const hasCaption = isColocated({ group }) && members.length * NAMED_MEMBER_WIDTH + CAPTION_WIDTH < width;
+    writeAttribute(parent, "data-caption", hasCaption ? "runs on" : undefined);
     for (const member of members) {
       const entry = entries.of(member.address);
       if (entry === undefined || group === undefined) continue;

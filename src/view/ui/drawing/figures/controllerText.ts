@@ -1,6 +1,6 @@
 /** The text of the controller's box and of its countdowns. */
 
-import type { ReplicaId } from "../../../../base/ids.ts";
+import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import { type Micros, micros, seconds, toMillis } from "../../../../base/units.ts";
 import type { ControllerFrame, Countdown } from "../../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
@@ -41,6 +41,11 @@ export function describeVacancy(
   return `no majority: ${countUnitedMembers(group)} of ${group.members.length}`;
 }
 
+/** True if every member of the controller runs on a data machine. */
+export function isColocated({ group }: Pick<ControllerFrame, "group">): boolean {
+  return group?.members.every(({ address }) => isReplica(address)) === true;
+}
+
 /** A line that does not apply or fit is empty. */
 export function buildControllerLines(
   controller: ControllerFrame,
@@ -61,9 +66,10 @@ export function buildControllerLines(
   const hasSpareRow = down.length === 0 || rows === CONTROLLER_LINES.length;
   const name = status === "up" ? "controller" : `controller ${status}`;
   const vacancy = describeVacancy(controller, now);
+  const place = isColocated(controller) ? "not a machine" : "";
   return {
     name: hasSpareRow ? name : (vacancy ?? name),
-    alias: hasSpareRow ? (vacancy ?? (alias ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : "")) : "",
+    alias: hasSpareRow ? (vacancy ?? (alias ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : place)) : "",
     leader: `leader ${shownName(assignment.leader)}, term ${assignment.term}`,
     inSync: `in sync: ${formatReplicaRanges(assignment.inSync)}`,
     down: down.length === 0 ? "" : `${isLarge ? "declared " : ""}down: ${formatReplicaRanges(down)}`,
