@@ -20,7 +20,7 @@ export async function traceSearch(
   return !run.isExact && isRunning(run, id) ? await run.look(id, "path", { queries: [query], k }) : undefined;
 }
 
-/** The position of the query whose answers differ most. */
+/** The position of the query whose answers differ most. A replica paired with itself is compared with exact search. */
 async function chooseQuery(
   run: AnyHostedRun,
   replicas: ReplicaPair,
@@ -28,7 +28,11 @@ async function chooseQuery(
   k: number,
 ): Promise<number> {
   if (queries.length < 2 || !replicas.every((id) => isRunning(run, id))) return 0;
-  const [one, other] = await Promise.all(replicas.map((id) => run.look(id, "examine", { queries, k }, run.isExact)));
+  const [first, second] = replicas;
+  const [one, other] = await Promise.all([
+    run.look(first, "examine", { queries, k }, run.isExact),
+    run.look(second, "examine", { queries, k }, run.isExact || first === second),
+  ]);
   const differences = queries.map((_, at) => countUnsharedItems(one?.answers[at] ?? [], other?.answers[at] ?? []));
   return differences.indexOf(Math.max(...differences));
 }

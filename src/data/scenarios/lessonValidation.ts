@@ -204,10 +204,13 @@ function historyItemProblem(path: JsonPath, { picture, item }: SceneFile): Probl
 function comparisonProblem(
   member: MemberProblem,
   path: JsonPath,
-  { picture, compare }: SceneFile,
+  { picture, compare, copiedIndex }: SceneFile,
   { shards, actions = [] }: Pick<ScenarioFile, "shards" | "actions">,
 ): Problem {
-  if (compare === undefined) return undefined;
+  if (compare === undefined)
+    return copiedIndex
+      ? problemAt(path, 'is missing. copiedIndex needs two replicas, such as ["r1", "r2"].')
+      : undefined;
   if (picture !== "map") return problemAt(path, 'applies only to the embedding map. Set picture to "map".');
   if (shards !== undefined) return problemAt(path, "is not available in a sharded cluster. Remove it.");
   if (!actions.some((action) => action.do === "search" && action.text !== undefined)) {

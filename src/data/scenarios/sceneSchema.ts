@@ -348,6 +348,7 @@ export const sceneCodec = objectCodec({
   picture: z.optional(oneOf(["map", "twoSearches", "messages", ...DIAGRAM_NAMES])),
   /** Two replicas whose searches the map shows side by side. */
   compare: optionalField(replicaPair),
+  copiedIndex: z.optional(z.boolean()),
   item: z.optional(nonEmptyString),
   dots: z.optional(z.boolean()),
   virtualNodes: z.optional(integerWithin(1, 64)),
@@ -355,7 +356,7 @@ export const sceneCodec = objectCodec({
   /** The number that this scene is about, shown in large digits. */
   figure: optionalField(
     objectCodec({
-      of: oneOf(["saved", "lost", "lag", "queue", "writeTime"]),
+      of: oneOf(["saved", "lost", "lag", "queue", "writeTime", "lease"]),
       replica: optionalField(replica),
       label: prose,
     }),

@@ -50,6 +50,9 @@ export interface IndexReport {
 /** The most links that a {@link SearchPath} lists. A picture with more would be a grey blot. */
 export const MAX_PATH_LINKS = 400;
 
+/** A {@link SearchPath} includes its graph only while the number of nodes times `m` is within this limit. */
+export const MAX_GRAPH_LINKS = 1_200;
+
 /** A node of an index: the id of its item, and the similarity between its vector and the query. */
 export interface PathNode {
   readonly id: string;
@@ -74,6 +77,8 @@ export interface SearchPath {
   readonly ef: number;
   /** Number of nodes in each layer, the lowest first. */
   readonly layers: readonly number[];
+  /** The ids at the ends of each link in the lowest layer. Undefined above {@link MAX_GRAPH_LINKS}. */
+  readonly graph?: readonly (readonly [string, string])[] | undefined;
   /** Steps in order, from the entry point in the highest layer. */
   readonly steps: readonly PathStep[];
   /** The number of nodes whose distance to the query was computed. */

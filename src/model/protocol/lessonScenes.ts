@@ -220,8 +220,8 @@ export type SceneQuestion = AnswerKind & {
 
 /** A number that the page shows in large print throughout a scene: a count since the run began, or a present value. */
 export interface SceneMetric {
-  readonly of: "saved" | "lost" | "lag" | "queue" | "writeTime";
-  /** The replica whose lag or queue is shown; undefined: the longest of all. */
+  readonly of: "saved" | "lost" | "lag" | "queue" | "writeTime" | "lease";
+  /** The replica whose lag, queue or lease is shown; undefined: the longest of all. */
   readonly replica?: ReplicaId | undefined;
   readonly label: string;
 }
@@ -263,6 +263,8 @@ export interface Scene {
   readonly picture?: "map" | "twoSearches" | "messages" | DiagramName | undefined;
   /** Two replicas whose searches the map shows side by side. */
   readonly compare?: readonly [ReplicaId, ReplicaId] | undefined;
+  /** Draws the second replica of `compare` as if it had a copy of the first one's index. The run keeps both indexes. */
+  readonly copiedIndex?: boolean | undefined;
   /** The id of the item that the map points at, or whose history is shown. */
   readonly item?: string | undefined;
   /** With false, a history shows only its bars, without the dots and the verdict. */

@@ -1,6 +1,12 @@
 /** Search with the approximate index of a replica. Answers have the order of an exact search: by score, then by id. */
 import type { SearchIndexConfig } from "../protocol/config.ts";
-import { type IndexSize, MAX_PATH_LINKS, type PathStep, type SearchPath } from "../protocol/indexReports.ts";
+import {
+  type IndexSize,
+  MAX_GRAPH_LINKS,
+  MAX_PATH_LINKS,
+  type PathStep,
+  type SearchPath,
+} from "../protocol/indexReports.ts";
 import type { Embedding, Item } from "../protocol/item.ts";
 import { searchBreadth } from "../protocol/searchTime.ts";
 import type { GraphAnswer, HnswGraph, Visit } from "./hnsw.ts";
@@ -51,6 +57,17 @@ function describeVisits(graph: HnswGraph, visits: readonly Visit[], isLiving: (i
   });
 }
 
+/** A link that leads both ways is listed once. */
+function listLowestLinks(graph: HnswGraph): SearchPath["graph"] {
+  if (graph.size * graph.shape.m > MAX_GRAPH_LINKS) return undefined;
+  const lists = Array.from({ length: graph.size }, (_, node) => graph.neighbours(node, 0));
+  return lists.flatMap((neighbours, from) =>
+    neighbours
+      .filter((to) => from < to || !lists[to]?.includes(from))
+      .map((to): [string, string] => [graph.insertion(from).item.id, graph.insertion(to).item.id]),
+  );
+}
+
 /** The path of a search for the `k` nearest items through the graph; undefined if the search is exact. */
 export function stepsOfSearch(
   indexed: IndexedItems,
@@ -66,7 +83,7 @@ export function stepsOfSearch(
   const { nodes, looked } = graph.search(query, ef, isLiving, visits);
   const steps = describeVisits(graph, visits, isLiving);
   const found = inOrder(graph, nodes, k).map(({ item }) => item.id);
-  return { ef, layers: graph.layerSizes(), steps, looked, found };
+  return { ef, layers: graph.layerSizes(), graph: listLowestLinks(graph), steps, looked, found };
 }
 
 /** The items of the best `k` nodes, by score, then by id. */

@@ -72,3 +72,12 @@ it("stops listing links at the limit, but still knows how each step was reached"
   expect(path.steps.flatMap(({ checked }) => checked)).toHaveLength(MAX_PATH_LINKS);
   expect(path.steps.slice(1).filter(({ from }) => from === undefined)).toEqual([]);
 });
+
+it("lists each link of the lowest layer once, unless the graph is too large to draw", () => {
+  const { path, linksOf } = searchOf({});
+  const links = present(path.graph, "the links");
+  const expected = new Set(links.flat().flatMap((id) => linksOf(id, 0).map((to) => [id, to].sort().join())));
+  expect(new Set(links.flat()).size).toBe(200);
+  expect(links.map((ends) => ends.toSorted().join()).sort()).toEqual([...expected].sort());
+  expect(searchOf({ m: 16 }).path.graph).toBeUndefined();
+});

@@ -1,15 +1,16 @@
 /** Shows a scene's key metric, large enough to read from the back of a lecture hall. */
 import { micros, toMillis, toSeconds } from "../../../../base/units.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { SceneMetric } from "../../../../model/protocol/lessonScenes.ts";
 import { formatCount } from "../../../store/format.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { countLostWrites } from "../../../store/lostWrites.ts";
 import { selectSketchLane } from "../../../store/sketchLane.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 /** Formats the metric's current value. Returns an empty string if there is none yet. */
-function formatMetricValue(state: ViewState, { of, replica }: SceneMetric): string {
+function formatMetricValue(state: ViewState, frame: Frame | undefined, { of, replica }: SceneMetric): string {
   const { counters, replicas, lanes } = state;
   const measured = replicas.filter(({ replicaId }) => replica === undefined || replicaId === replica);
   switch (of) {
@@ -21,6 +22,15 @@ function formatMetricValue(state: ViewState, { of, replica }: SceneMetric): stri
       return `${toSeconds(micros(Math.max(0, ...measured.map(({ lag }) => lag)))).toFixed(1)} s`;
     case "queue":
       return formatCount(Math.max(0, ...measured.map(({ queueDepth }) => queueDepth)));
+    case "lease": {
+      if (frame?.config.cluster.controller?.lease === undefined) return "";
+      // The controller's countdowns omit a lease that is still being renewed.
+      const left = frame.replicas
+        .flatMap(({ alive, status }) => (alive ? (status.timeouts ?? []) : []))
+        .filter(({ kind, replicaId }) => kind === "lease" && (replica === undefined || replicaId === replica))
+        .map(({ endsAt }) => endsAt - frame.virtualNow);
+      return `${toSeconds(micros(Math.max(0, ...left))).toFixed(1)} s`;
+    }
     case "writeTime": {
       const last = lanes.writes.findLast(({ outcome }) => outcome === "acknowledged");
       return last === undefined ? "" : `${Math.round(toMillis(last.latency))} ms`;
@@ -40,8 +50,9 @@ export function getVisibleMetric(state: ViewState): SceneMetric | undefined {
 }
 
 export function SceneMetricDisplay() {
+  const { frames } = useServices();
   const figure = useView(getVisibleMetric);
-  const words = useView((state) => (figure === undefined ? "" : formatMetricValue(state, figure)));
+  const words = useView((state) => (figure === undefined ? "" : formatMetricValue(state, frames.latest, figure)));
   if (figure === undefined || words === "") return null;
   return (
     <p className="lesson-figure large quiet">

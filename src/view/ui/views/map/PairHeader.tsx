@@ -20,7 +20,7 @@ import { askForPairedSearch, listExampleQueries } from "./usePairedSearch.ts";
 const WEAK_BELOW = { m: 8, ef: 10 } as const;
 
 function describeIndex({ m, ef }: SearchIndexConfig): string {
-  return `${m < WEAK_BELOW.m || ef < WEAK_BELOW.ef ? "Weakened" : "HNSW"} index: m ${m}, ef ${ef}`;
+  return `${m < WEAK_BELOW.m || ef < WEAK_BELOW.ef ? "Weakened" : "HNSW"} index: ${m} links, ${plural(ef, "candidate")}`;
 }
 
 /**

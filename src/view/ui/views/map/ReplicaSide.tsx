@@ -1,5 +1,6 @@
 /** One replica's half of the comparison: its name, its index, the picture of its search, and the result in words. */
 import type { ReactNode } from "react";
+import type { ReplicaId } from "../../../../base/ids.ts";
 import type { PathNode } from "../../../../model/protocol/indexReports.ts";
 import type { SearchRoute, Target } from "../../../layout/searchTarget.ts";
 import { shownName } from "../../../names/shownNames.ts";
@@ -11,7 +12,8 @@ import { listReplicaMembers } from "../parts/compactCluster/clusterMembers.ts";
 import { MemberGlyph } from "../parts/compactCluster/MemberGlyph.tsx";
 import { explainMissingPath, PathSteps, summarizePath } from "../parts/search/PathSteps.tsx";
 import { IndexIndicator } from "./IndexIndicator.tsx";
-import { formatSimilarity, TargetFigure } from "./TargetFigure.tsx";
+import { SearchCost } from "./SearchCost.tsx";
+import { formatSimilarity, type GraphLink, TargetFigure } from "./TargetFigure.tsx";
 import { describeItemMark } from "./TargetMarks.tsx";
 import type { Playback } from "./useHops.ts";
 
@@ -19,6 +21,9 @@ export interface Side {
   readonly search: ReplicaSearch;
   readonly route: SearchRoute | undefined;
   readonly points: readonly PathNode[];
+  readonly graph: readonly GraphLink[] | undefined;
+  /** The replica whose index this side shows instead of its own. */
+  readonly copiedFrom?: ReplicaId;
   /** The name of the item at the entry point. Empty if the map does not know the item. */
   readonly startName: string;
 }
@@ -105,6 +110,8 @@ export function ReplicaSide({
   search,
   route,
   points,
+  graph,
+  copiedFrom,
   startName,
   target,
   playback,
@@ -127,20 +134,26 @@ export function ReplicaSide({
       <div className="target-head">
         <div className="row">
           {member === undefined ? null : <MemberGlyph member={member} />}
-          {chooser ?? <span className="strong">{member?.role}</span>}
+          {chooser ?? (
+            <span className="strong">
+              {copiedFrom === undefined ? member?.role : `if it had ${shownName(copiedFrom)}’s graph`}
+            </span>
+          )}
         </div>
-        <IndexIndicator replicaId={replicaId} />
+        {copiedFrom === undefined ? <IndexIndicator replicaId={replicaId} /> : null}
       </div>
       <TargetFigure
         label={`${name}’s items around the query. The more similar an item is, the closer it is to the centre.`}
         target={target}
         points={points}
+        graph={graph}
         route={route}
         items={search.items}
         playback={playback}
         isDeadEnd={isStuck}
       />
       <div className="target-text">
+        {alive ? <SearchCost search={search} /> : null}
         {isOver || !alive ? (
           <Outcome search={search} route={route} target={target} isStuck={isStuck} hasTwoModels={hasTwoModels} />
         ) : null}

@@ -7,6 +7,7 @@ import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
 import { createTarget, findRoute, type Target } from "../../../layout/searchTarget.ts";
 import { shownName } from "../../../names/shownNames.ts";
+import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { countVisibleSearches, listScriptedSearches } from "../../../store/lessonSearches.ts";
 import { compareResults, judgeReplicaSearch } from "../../../store/searchPair.ts";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
@@ -33,15 +34,23 @@ interface Picture {
   readonly omitted: number;
 }
 
-function buildPicture(model: MapModel, shown: ShownSearch): Picture {
+/** If one replica was asked twice, its second side stands for `copyHolder` with a copy of that index. */
+function buildPicture(model: MapModel, shown: ShownSearch, copyHolder: ReplicaId): Picture {
   const items = scoreItems(model, shown.query);
   const drawn = samplePositions(items);
-  const sides = shown.pair.flatMap((id) => {
+  const sides = shown.pair.flatMap((id, place): Side | [] => {
     const search = judgeReplicaSearch(shown, id);
     const points = drawn.flatMap((position) => (isStoredOn(model, id, position) ? (items[position] ?? []) : []));
     const route = search?.path && findRoute(search.path);
     const startName = model.nameAt(model.positions.get(route?.stops[0]?.id ?? "") ?? -1);
-    return search === undefined ? [] : { search, points, route, startName };
+    if (search === undefined) return [];
+    const graph = (search.path?.graph ?? []).flatMap((ends) => {
+      const [from, to] = ends.map((end) => items[model.positions.get(end) ?? -1]);
+      return from && to ? { from, to } : [];
+    });
+    const side = { search, points, graph, route, startName };
+    const isCopy = place > 0 && id === shown.pair[0];
+    return isCopy ? { ...side, search: { ...search, replicaId: copyHolder }, copiedFrom: id } : side;
   });
   return {
     pair: shown.pair,
@@ -94,12 +103,17 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   const version = useStore(scene.store, (state) => state.version);
   const isRevealed = useView((state) => !isTold || countVisibleSearches(state) > 0);
   const hasSeveralQueries = useView((state) => new Set(listScriptedSearches(state).map(({ text }) => text)).size > 1);
-  const { answer: shown, problem } = usePairedSearch(pair);
+  const isCopied = useView((state) => {
+    const progress = selectLessonProgress(state);
+    return progress !== undefined && getCurrentScene(progress)?.copiedIndex === true;
+  });
+  const asked = useMemo((): ReplicaPair => (isCopied ? [pair[0], pair[0]] : pair), [isCopied, pair]);
+  const { answer: shown, problem } = usePairedSearch(asked);
   const isLoaded = stage.kind === "shown" && model.size > 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the model changes in place, and `version` tells when.
   const picture = useMemo(
-    () => (shown && isLoaded ? buildPicture(model, shown) : undefined),
-    [model, version, isLoaded, shown],
+    () => (shown && isLoaded ? buildPicture(model, shown, pair[1]) : undefined),
+    [model, version, isLoaded, shown, pair],
   );
   useReportViewReady(picture !== undefined || problem !== undefined);
   useEffect(() => {
@@ -153,6 +167,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
             <ReplicaSide
               key={position}
               {...side}
+              graph={isRevealed ? undefined : side.graph}
               target={picture.target}
               playback={playback}
               chooser={isTold ? undefined : <ReplicaChooser pair={picture.pair} id={side.search.replicaId} />}

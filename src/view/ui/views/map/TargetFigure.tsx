@@ -86,11 +86,18 @@ function Labels({ labels, taken, size: { width, height, em } }: LabelsProps): Re
   });
 }
 
+export interface GraphLink {
+  readonly from: PathNode;
+  readonly to: PathNode;
+}
+
 interface TargetFigureProps {
   readonly label: string;
   readonly target: Target;
   /** The items that the replica stores. */
   readonly points: readonly PathNode[];
+  /** The links of the whole index, which are drawn until a lesson reveals the search. */
+  readonly graph: readonly GraphLink[] | undefined;
   readonly route: SearchRoute | undefined;
   readonly items: readonly MarkedItem[];
   readonly playback: Playback;
@@ -101,6 +108,7 @@ export function TargetFigure({
   label,
   target,
   points,
+  graph,
   route,
   items,
   playback,
@@ -128,6 +136,7 @@ export function TargetFigure({
         .join(""),
     [points, locate],
   );
+  const web = useMemo(() => graph?.map(({ from, to }) => drawCurve([from, to].map(locate))).join(""), [graph, locate]);
 
   const { hops, hopMs } = playback;
   const isOver = hops === Number.POSITIVE_INFINITY;
@@ -165,6 +174,7 @@ export function TargetFigure({
         {target.rings.map(({ score, radius }) => (
           <circle key={score} className="target-ring" cx={centre.x} cy={centre.y} r={radius * scale} />
         ))}
+        {web ? <path className="target-graph" d={web} /> : null}
         <path
           className="target-link"
           opacity={links.length > FAINT_ABOVE_LINKS ? 0.35 : 0.8}

@@ -92,6 +92,7 @@ interface TargetLegendProps {
 export function TargetLegend({ searches, isRevealed, hasHops }: TargetLegendProps): ReactNode {
   const items = isRevealed ? searches.flatMap((search) => search.items) : [];
   const marks = group(items, getItemShape);
+  const hasGraph = searches.some(({ path }) => path?.graph !== undefined);
   const hasPath = searches.some(({ path }) => path !== undefined);
   return (
     <ul className="target-legend line wrap quiet" aria-label="Legend of the searches">
@@ -102,6 +103,7 @@ export function TargetLegend({ searches, isRevealed, hasHops }: TargetLegendProp
           <LegendEntry shape="stop">hop</LegendEntry>
         </>
       ) : null}
+      {hasGraph && !isRevealed ? <LegendEntry shape="link">link between similar vectors</LegendEntry> : null}
       {hasPath && isRevealed ? <LegendEntry shape="link">link checked</LegendEntry> : null}
       {[...marks].map(([shape, marked]) => (
         <LegendEntry key={shape} shape={shape}>
