@@ -6,6 +6,7 @@ import { LESSON_VALIDATION_SEEDS, validateLesson } from "../../src/cli/validateL
 import { datasetByName } from "../../src/data/dataset.ts";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
+import { hasRetiredGuess, RETIRED_QUESTIONS } from "../../src/data/lessons/retiredQuestions.ts";
 import { suggestedLectures } from "../../src/data/lessons/suggestedLectures.ts";
 import {
   explainWrongGuess,
@@ -73,6 +74,23 @@ it("cut-off-shop writes both new products and new prices, as its text says", () 
   const words = JSON.stringify(findLessonFile("cut-off-shop"));
   expect(words).toMatch(/prices fall, and new products arrive/);
   expect(words).not.toMatch(/has every product|copy of every product|new prices that/);
+});
+
+it.each(RETIRED_QUESTIONS)(
+  "no question inherits the guesses of $lesson, scene $scene",
+  ({ lesson, scene, choices }) => {
+    const { scenes } = compileLesson(lesson);
+    expect(scenes[scene]?.ask).toBeUndefined();
+    const offered = scenes.flatMap(({ ask }) => (ask?.kind === "choose" ? ask.choices.map(({ say }) => say) : []));
+    expect([hasRetiredGuess(lesson, choices), hasRetiredGuess(lesson, offered)]).toEqual([true, false]);
+  },
+);
+
+it("refuses a copied index without two replicas to compare", () => {
+  const scenes = [{ at: "1s", say: "A copy.", picture: "map", copiedIndex: true }];
+  expect(() => compileLesson("vectors-or-indexes", 1, (file) => ({ ...file, scenes }))).toThrow(
+    /copiedIndex needs two/,
+  );
 });
 
 /** These run only in the full suite. */

@@ -129,7 +129,6 @@ export async function showConflicts(page: Page): Promise<void> {
 
 export async function showTwoSearches(page: Page): Promise<void> {
   await page.goto("./?lesson=one-search-twice");
-  await page.getByRole("button", { name: /^Next/ }).click();
-  await page.getByRole("button", { name: "some" }).click();
+  await page.getByRole("button", { name: "1 to 9" }).click();
   await expect(page.getByText("r2 finds 0 of the 5 best matches")).toBeVisible();
 }

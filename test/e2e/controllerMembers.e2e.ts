@@ -40,3 +40,16 @@ test("the shard grid shows the election after the leading member's machine loses
   await seekAndWait(page, 19);
   await expect(page.getByRole("button", { name: /^m2.*leads the controller/ })).toBeVisible();
 });
+
+test("a lesson draws a controller on the data machines without a frame, and counts down the lease", async ({
+  page,
+}) => {
+  await page.goto("./?lesson=etcd-on-both");
+  await page.getByRole("button", { name: /^Next/ }).click();
+  const caption = page.getByRole("button", { name: /^controller, running/ });
+  await expect(caption).toContainText("not a machine");
+  await expect(caption).toHaveCSS("border-top-color", "rgba(0, 0, 0, 0)");
+  await expect(page.getByText(/^1\.[5-8] s left on r1’s lease/)).toBeVisible();
+  await page.getByRole("button", { name: "Just watch" }).click();
+  await expect(page.getByText(/^0\.\d s left on r1’s lease/)).toBeVisible();
+});

@@ -1,6 +1,7 @@
 /** Joins the syllabus with each entry's own text and the user's progress, and searches the result. */
 import { plural } from "../../../../base/formatText.ts";
 import { type CatalogEntry, type CatalogPart, catalogParts } from "../../../../data/lessons/catalog.ts";
+import { hasRetiredGuess } from "../../../../data/lessons/retiredQuestions.ts";
 import { summaryOfBuiltIn } from "../../../../data/scenarios/builtInSummaries.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import { loadCompletedLessons } from "../../../storage/completedLessons.ts";
@@ -33,11 +34,12 @@ function describeLesson(name: string): EntryDescription {
   if ("problem" in lesson) return { summary: lesson.problem };
   const { question, minutes } = lesson.chapter.facts;
   const guesses = loadCompletedLessons()[name];
+  const lead = hasRetiredGuess(name, guesses ?? []) ? "In an earlier version, you answered" : "You answered";
   return {
     summary: question,
     length: `${minutes} min`,
     isDone: guesses !== undefined,
-    result: guesses?.length ? `You answered: ${guesses.join("; ")}` : undefined,
+    result: guesses?.length ? `${lead}: ${guesses.join("; ")}` : undefined,
   };
 }
 

@@ -49,9 +49,9 @@ it.each([
 });
 
 /** Opens the catalog for a user who has finished one lesson and one puzzle. */
-async function openCatalog() {
+async function openCatalog(lesson = "one-write", guess = "two") {
   const app = await renderApp({ shows: "plain" });
-  saveCompletedLesson("one-write", ["two"]);
+  saveCompletedLesson(lesson, [guess]);
   saveSolvedPuzzle("one-cut", 1);
   await app.user.keyboard("l");
   const dialog = await screen.findByRole("dialog", { name: "Lessons" });
@@ -116,4 +116,9 @@ it("searches and starts an entry from the keyboard", async () => {
   expect(listTitles()).toEqual(["Lose ten acknowledged writes"]);
   await user.keyboard("{ArrowDown}{Enter}");
   await waitFor(() => expect(store.getState().lesson?.name).toBe("lose-ten"));
+});
+
+it("says when a saved guess answers a question that the lesson no longer asks", async () => {
+  const { catalog } = await openCatalog("index-rebuild", "after 0.1 s");
+  expect(catalog.getByText(/In an earlier version, you answered: after 0.1 s/)).toBeInTheDocument();
 });

@@ -137,3 +137,12 @@ it("saves a guess by today's order of choices, if the lesson came from a link wi
   const state = { ...page.store.getState(), lesson: side, course: createLessonProgress(lesson.chapter, []) };
   expect(attachLessonProgress(await captureOpenRun(page), state).within?.scene.guesses).toEqual([undefined, 1]);
 });
+
+it("resumes from the answer to a retired question without giving its guess to the new question", async () => {
+  const page = await createHeadlessPage();
+  onTestFinished(syncLessonWithRun(page));
+  const lesson = loadBuiltInLesson("index-rebuild");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  await playLesson(page, lesson, { at: 1, step: "answered", guesses: [undefined, 2] });
+  await waitForStep(page, { at: 1, step: "said", guesses: [undefined, 2, undefined, undefined] });
+});

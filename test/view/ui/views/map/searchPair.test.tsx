@@ -134,7 +134,7 @@ describe("in free play", () => {
     expect(first).toHaveTextContent("r1 finds 5 of the 5 best matches");
     expect(first).not.toHaveTextContent("dead end");
     expect(second).toHaveTextContent(/dead end.*r2 finds 0 of the 5 best matches.*No link leads closer/);
-    expect(screen.getByText("Weakened index: m 4, ef 5")).toBeVisible();
+    expect(screen.getByText("Weakened index: 4 links, 5 candidates")).toBeVisible();
   });
 
   it("finds a query on which a stale replica differs, without blaming an index", async () => {
@@ -219,10 +219,10 @@ describe("in free play", () => {
   });
 });
 
-/** Shows a lesson's first question, and returns a function that reveals the answer. */
-async function openQuestion(name: string) {
+/** Shows a lesson's first question from scene `from` on, and returns a function that reveals the answer. */
+async function openQuestion(name: string, from = 0) {
   const lesson = lessonNamed(name);
-  const at = lesson.chapter.scenes.findIndex(({ ask }) => ask !== undefined);
+  const at = lesson.chapter.scenes.findIndex(({ ask }, scene) => scene >= from && ask !== undefined);
   const { stopAt } = await lessonStops(lesson);
   const page = await createPage();
   const { runId } = page.store.getState();
@@ -239,13 +239,15 @@ async function openQuestion(name: string) {
   return { page, reveal: () => act(() => page.store.setState({ course: answered.course })) };
 }
 
-it("shows only the starts until a lesson's question is answered", async () => {
+it("shows only the graphs and starts until a lesson's question is answered", async () => {
   const { page, reveal } = await openQuestion("one-search-twice");
   const side = await findSide("r2");
   expect([...side.querySelectorAll("[data-item]")].map((mark) => mark.getAttribute("data-shape"))).toEqual(["start"]);
   expect(document.body).not.toHaveTextContent(/finds|missed|dead end|returned/);
   expect(page.store.getState().question.vector).toBeUndefined();
+  expect(side.querySelector(".target-graph")?.getAttribute("d")?.match(/M/g)?.length).toBeGreaterThan(240);
   reveal();
+  expect(side.querySelector(".target-graph")).toBeNull();
   expect(side).toHaveTextContent("r2 finds 0 of the 5 best matches");
   expect(page.store.getState().question.text).toBe("wireless music");
 });
@@ -257,6 +259,22 @@ it("highlights the replica that a lesson's answer names, but only after the reve
   expect(highlights()).toEqual([false, false]);
   reveal();
   expect(highlights()).toEqual([false, true]);
+});
+
+it("draws the same path and the same misses on a copy of an index", async () => {
+  const { reveal } = await openQuestion("vectors-or-indexes", 3);
+  const [first, second] = [await findSide("r1"), await findSide("r2")];
+  reveal();
+  expect(second).toHaveTextContent(/if it had r1’s graph.*r2 finds 3 of the 5/);
+  const shapes = ["start", "stop", "returned", "missed"];
+  expect(marksOf(second, ...shapes)).toEqual(marksOf(first, ...shapes));
+});
+
+it("draws what a search costs with an index and during a rebuild", async () => {
+  await openQuestion("index-rebuild");
+  const costs = [await findSide("r1"), await findSide("r2")].map((side) => side.querySelector(".target-cost"));
+  expect(costs.map((cost) => cost?.textContent)).toEqual(["1 ms per search", "200 ms per scan"]);
+  expect(costs.map((cost) => cost?.querySelector("span")?.style.width)).toEqual(["0.5%", "100%"]);
 });
 
 it("draws the most similar items of a large data set, and a sample of the others", () => {
