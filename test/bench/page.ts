@@ -5,7 +5,7 @@
 import type { Browser, Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, measureRepeatedly, quantile } from "./measure.ts";
-import { LEADER_SELECTOR, measureFrameIntervals, toFullUiUrl, withPage } from "./pageHelpers.ts";
+import { LEADER_SELECTOR, measureFrameIntervals, openAllSettings, toFullUiUrl, withPage } from "./pageHelpers.ts";
 import { buildAndServeApp } from "./servers.ts";
 
 const RUNS = 5;
@@ -38,8 +38,7 @@ const busy = [
 const SETTLE_MS = 400;
 
 async function setUpNine(page: Page): Promise<void> {
-  await page.getByRole("tab", { name: "Settings" }).click();
-  const settings = page.getByRole("tabpanel", { name: "Settings" });
+  const settings = await openAllSettings(page);
   await settings.getByRole("button", { name: "Describe your cluster…" }).click();
   await page.getByRole("textbox", { name: "Replicas" }).fill("9");
   await page.keyboard.press("Enter");

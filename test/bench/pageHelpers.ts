@@ -1,5 +1,5 @@
 /** Playwright helpers that give each measurement a fresh page. */
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 
 const VIEWPORT = { width: 1440, height: 900 };
 
@@ -12,6 +12,17 @@ export const SLOW_STEP_TIMEOUT_MS = 300_000;
 /** The address of the page with its side panel and all controls, which a first visit does not show. */
 export function toFullUiUrl(address: string): string {
   return `${address}?show=all`;
+}
+
+/** Opens the Settings panel and unfolds every section. Older builds have nothing to unfold. */
+export async function openAllSettings(page: Page): Promise<Locator> {
+  await page.getByRole("tab", { name: "Settings" }).click();
+  const settings = page.getByRole("tabpanel", { name: "Settings" });
+  const headings = settings.getByRole("heading", { level: 3 });
+  await headings.first().waitFor();
+  const folded = headings.getByRole("button", { expanded: false });
+  while ((await folded.count()) > 0) await folded.first().click();
+  return settings;
 }
 
 /** Does `work` on a fresh page. */

@@ -6,7 +6,7 @@
 import type { Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, quantile } from "./measure.ts";
-import { toFullUiUrl, withPage } from "./pageHelpers.ts";
+import { openAllSettings, toFullUiUrl, withPage } from "./pageHelpers.ts";
 import { buildAndServeApp } from "./servers.ts";
 
 /** Each round visits every view, so that background load affects them equally. */
@@ -21,8 +21,7 @@ const SETTLE_MS = 400;
 /** Simulates the ten minutes first, so that the checkpoints exist as they would after watching. */
 async function setUp(page: Page, address: string): Promise<void> {
   await page.goto(toFullUiUrl(address));
-  await page.getByRole("tab", { name: "Settings" }).click();
-  const settings = page.getByRole("tabpanel", { name: "Settings" });
+  const settings = await openAllSettings(page);
   await settings.getByRole("button", { name: "Describe your cluster…" }).click();
   await page.getByRole("textbox", { name: "Replicas" }).fill("5");
   await page.keyboard.press("Enter");

@@ -261,6 +261,16 @@ export async function openPanel(page: Page, name: "Search" | "Write" | "Events" 
   return page.getByRole("tabpanel", { name });
 }
 
+/** Opens the Settings panel, unfolds the sections with these titles, and returns the panel's content. */
+export async function openSettings(page: Page, ...titles: readonly string[]): Promise<Locator> {
+  const panel = await openPanel(page, "Settings");
+  for (const name of titles) {
+    const toggle = panel.getByRole("region", { name, exact: true }).getByRole("heading").getByRole("button");
+    if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+  }
+  return panel;
+}
+
 /** One of the counters over the stage. */
 export async function counter(page: Page, name: "acknowledged" | "lost" | "stale" | "empty"): Promise<number> {
   const counters = page.getByRole("region", { name: "Acknowledged and lost writes" });
@@ -323,7 +333,7 @@ export function healPartitionButton(page: Page): Locator {
 
 /** Changes a setting that requires a new run, and confirms the dialog. */
 export async function startOtherRun(page: Page, list: "Replicas" | "Dataset", choice: string): Promise<void> {
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Run");
   const dialog = page.getByRole("dialog");
   if (list === "Replicas") {
     await settings.getByRole("button", { name: "Describe your cluster…" }).click();

@@ -15,6 +15,7 @@ import {
   openApp,
   openPanel,
   openPaused,
+  openSettings,
   readCardValue,
   readSettledState,
   replica,
@@ -110,7 +111,7 @@ test("a NumPy file starts a run that undo restores after switching data sets", {
   await load(page, numpy);
   await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
   await searchLike(page, "17");
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Run");
   await settings.getByLabel("Dataset").selectOption("products");
   await page.getByRole("button", { name: "Start new run" }).click();
   await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeLessThan(245);

@@ -1,7 +1,7 @@
 // Invalid input shows an error next to its field and does not affect the run.
 
 import type { Locator, Page } from "@playwright/test";
-import { clock, openPanel } from "./appDriver.ts";
+import { clock, openPanel, openSettings } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -20,7 +20,7 @@ async function expectInvalid(field: Locator, text: string, message: RegExp): Pro
 test("settings reject a negative latency, an excessive loss rate and non-numeric text", { tag: "@long" }, async ({
   visit: page,
 }) => {
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Network latency", "Elections", "Workload");
   const network = settings.getByRole("region", { name: "Network latency" });
   const latency = network.getByRole("textbox", { name: "Latency" });
   await expectInvalid(latency, "-5", /too small/);
@@ -42,7 +42,7 @@ test("settings reject a negative latency, an excessive loss rate and non-numeric
 });
 
 test("settings reject a non-numeric seed", { tag: "@long" }, async ({ visit: page }) => {
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Run");
   const seed = settings.getByRole("textbox", { name: "Seed" });
   await seed.fill("seven");
   await settings.getByRole("button", { name: "Start", exact: true }).click();

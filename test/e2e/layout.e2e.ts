@@ -62,6 +62,10 @@ test("the stage and every panel pass the accessibility audit", async ({ still: p
     await openPanel(page, name);
     await expectAccessible(page, name);
   }
+  const folded = page.getByRole("heading", { level: 3 }).getByRole("button", { expanded: false });
+  do await folded.first().click();
+  while ((await folded.count()) > 0);
+  await expectAccessible(page, "Settings, unfolded");
 });
 
 test("menus and dialogs pass the accessibility audit", { tag: "@long" }, async ({ still: page }) => {

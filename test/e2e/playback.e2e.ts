@@ -7,8 +7,8 @@ import {
   healPartitionButton,
   leader,
   openApp,
-  openPanel,
   openPaused,
+  openSettings,
   partitionNetwork,
   pause,
   readReplicaLabel,
@@ -159,7 +159,7 @@ test("runs to the next election, once somebody has killed the leader", { tag: "@
 
 test("entering a seed starts a new run", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Run");
   const seed = settings.getByRole("textbox", { name: "Seed" });
   await seed.fill("7");
   await seed.press("Enter");

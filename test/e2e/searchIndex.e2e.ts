@@ -1,7 +1,7 @@
 // The HNSW index: enabling it, lowering its recall, viewing its search path and undoing the change.
 
 import type { Page } from "@playwright/test";
-import { openApp, openPaused, seekAndWait } from "./appDriver.ts";
+import { openApp, openPaused, openSettings, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -30,7 +30,7 @@ test("a lower ef reduces recall and makes replicas disagree, and exact search re
 }, async ({ page }) => {
   // Replicas apply new index settings only while the run plays.
   await openApp(page);
-  await page.getByRole("tab", { name: "Settings" }).click();
+  await openSettings(page, "Search index");
   await section(page).getByRole("button", { name: "HNSW" }).click();
   await expect.poll(() => leastRecall(page)).toBeGreaterThan(0.99);
 
@@ -52,7 +52,7 @@ test("a lower ef reduces recall and makes replicas disagree, and exact search re
   await expect(way.getByRole("listitem").first()).toContainText(/^Layer \d: p-\d+ /);
 
   await expectAccessible(page, "the way of a search on the map", { within: ".panel" });
-  await page.getByRole("tab", { name: "Settings" }).click();
+  await openSettings(page, "Search index");
   await expect(section(page).getByRole("table")).toBeVisible();
   await expectAccessible(page, "the settings of the index", { within: ".panel" });
   await section(page).getByRole("button", { name: "Exact" }).click();
@@ -64,7 +64,7 @@ test("the index can be enabled on a single replica, and undo reverts the change"
   page,
 }) => {
   await openPaused(page);
-  await page.getByRole("tab", { name: "Settings" }).click();
+  await openSettings(page, "Search index");
   await section(page).getByRole("button", { name: "HNSW" }).click();
   for (const name of ["r1", "r3"]) {
     await section(page).getByRole("button", { name, pressed: true }).click();

@@ -10,6 +10,7 @@ import {
   openApp,
   openPanel,
   openPaused,
+  openSettings,
   replica,
   search,
   seekAndWait,
@@ -56,7 +57,7 @@ test("panels and menus open and killed replicas restart without a network", { ta
   await waitForPrefetch(page);
   await blockAllRequests(page);
 
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Run");
   await expect(settings.getByRole("combobox", { name: "Dataset" })).toBeVisible();
   await page.getByRole("button", { name: "Menu", exact: true }).click();
   await expect(page.getByRole("menu")).toBeVisible();
@@ -96,6 +97,7 @@ test("a panel whose script fails to load shows an error, then appears once the s
   await expect(panel.getByRole("alert")).toContainText("The settings panel could not be loaded.");
   await expectRunning(page);
   await letThrough();
+  await panel.getByRole("button", { name: /^Run seed/ }).click();
   await expect(panel.getByRole("combobox", { name: "Dataset" })).toBeVisible();
   mishaps.length = 0;
 });

@@ -9,6 +9,7 @@ import {
   openApp,
   openPanel,
   openPaused,
+  openSettings,
   partitionNetwork,
   receipt,
   replica,
@@ -86,7 +87,7 @@ test("a real client search under the quorum policy lists the replicas that took 
 }) => {
   await openApp(page);
   await selectRealTime(page);
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Reads and searches");
   await settings.getByRole("combobox", { name: "Read policy" }).selectOption("quorum");
   await search(page, "sharp kitchen knife");
   const customer = page.getByRole("region", { name: "What a customer sees" });

@@ -1,5 +1,5 @@
 // Switching to leaderless replication, injecting a fault, and undoing the switch.
-import { chooseReplicaAction, headline, leader, openPanel, openPaused, replica, seekAndWait } from "./appDriver.ts";
+import { chooseReplicaAction, headline, leader, openPaused, openSettings, replica, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -20,7 +20,7 @@ test("switches to leaderless at the same time, isolates and reconnects a replica
   await expect(page.getByRole("button", { name: /^link r1 to r3, (blocked|disconnected)/ })).toBeVisible();
   await seekAndWait(page, 7);
   await expect(headline(page)).toContainText(/r3 is isolated/);
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Leaderless replication");
   await settings.getByRole("button", { name: "Conflict resolution…" }).click();
   const rules = page.getByRole("region", { name: "Conflict resolution" });
   await expect(rules.getByRole("heading", { name: /^There are no conflicts|two texts/ })).toBeVisible();

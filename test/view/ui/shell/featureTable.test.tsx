@@ -292,6 +292,7 @@ describe("a control that cannot work", () => {
 
   it("is disabled in the settings and says why", async () => {
     await renderControls(CLUSTERS["sharded leaderless"]);
+    for (const name of [/^Run seed/, /^Regions/]) await userEvent.click(screen.getByRole("button", { name }));
     const control = screen.getByRole("button", { name: "Set up regions…" });
     expect(control).toBeDisabled();
     expect(control.closest("fieldset")).toHaveAccessibleDescription(expect.stringContaining(FEATURES.regions.sharded));

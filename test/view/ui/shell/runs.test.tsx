@@ -7,10 +7,11 @@ import { createRunInputs } from "../../../../src/view/store/runInputs.ts";
 import { submitReplicaCount } from "../../../support/clusterForm.ts";
 import { aConfig, aFrame } from "../../../support/frames.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
+import { openSettings } from "../../../support/settings.ts";
 
 async function withSettings() {
   const app = await renderApp({ frame: aFrame({ playing: true, playbackRate: 0.05, virtualNow: seconds(7) }) });
-  await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+  await openSettings(app, "Run");
   await screen.findByRole("heading", { name: "Run" });
   return app;
 }

@@ -11,6 +11,7 @@ import { submitReplicaCount } from "../../../../support/clusterForm.ts";
 import { aConfig, aFrame, healthyTrio } from "../../../../support/frames.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import { readVectorTable, sampleJsonLines } from "../../../../support/sampleVectorFiles.ts";
+import { openSettings } from "../../../../support/settings.ts";
 
 afterEach(() => {
   unloadAllBut([]);
@@ -104,8 +105,8 @@ describe("a run with imported vectors", () => {
 
   it("shows the file's name in the settings, and offers to import another", async () => {
     const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
-    const { user } = await renderApp({ frame: frameOf(data) });
-    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    const { user, store } = await renderApp({ frame: frameOf(data) });
+    await openSettings({ user, store }, "Run");
     expect(await screen.findByRole("combobox", { name: "Dataset" })).toHaveDisplayValue("items.jsonl");
     await user.click(screen.getByRole("button", { name: /Import vectors/ }));
     expect(await screen.findByRole("dialog", { name: "Import vectors" })).toBeVisible();
@@ -126,8 +127,8 @@ describe("a run with imported vectors", () => {
 
   it("estimates memory use before adding replicas to a large data set", async () => {
     const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
-    const { user } = await renderApp({ frame: frameOf({ ...data, rows: 50_000, dimension: 384 }) });
-    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    const { user, store } = await renderApp({ frame: frameOf({ ...data, rows: 50_000, dimension: 384 }) });
+    await openSettings({ user, store }, "Run");
     await submitReplicaCount(user, 5);
     expect(
       await screen.findByText(/with 5 replicas\. .* This many vectors will need about 1\.\d GB of memory\./),

@@ -8,6 +8,7 @@ import { compileRun } from "../../../../support/compileInputs.ts";
 import { aConfig } from "../../../../support/frames.ts";
 import { chooseFromMainMenu } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 
 const theDialog = () => screen.findByRole("dialog", { name: "Equivalent database settings" });
 
@@ -59,7 +60,7 @@ describe("the database equivalents dialog", () => {
   it("opens from the leaderless settings, and uses R for reads", async () => {
     const app = await renderApp();
     await app.emit({ config: aConfig(3, { mode: "leaderless", readPolicy: "any", readQuorum: 2 }) });
-    await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+    await openSettings(app, "Leaderless replication");
     await app.user.click(await screen.findByRole("button", { name: /^Equivalent database settings/ }));
     const dialog = await theDialog();
     expect(dialog).toHaveAccessibleDescription(/Read policy: quorum, R = 2\./);
@@ -67,8 +68,8 @@ describe("the database equivalents dialog", () => {
   });
 
   it("opens by keyboard and has no axe violations", async () => {
-    const { user } = await renderApp();
-    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    const { user, store } = await renderApp();
+    await openSettings({ user, store }, "Reads and searches");
     const button = await screen.findByRole("button", { name: /^Equivalent database settings/ });
     button.focus();
     await user.keyboard("{Enter}");

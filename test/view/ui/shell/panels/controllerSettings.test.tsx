@@ -7,11 +7,12 @@ import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
 import { buildSettingItems } from "../../../../../src/view/ui/shell/palette/settingItems.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { renderPanel } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 
-async function openSettings(setup: ClusterSetup) {
+async function renderSettings(setup: ClusterSetup) {
   const config = configOfSetup(setup);
   const app = await renderPanel({ frame: { ...healthyTrio, config } });
-  await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+  await openSettings(app, "Controller");
   const location = await screen.findByRole("combobox", { name: "Location of controller" });
   const apply = async () => {
     await app.user.click(screen.getByRole("button", { name: "Apply and replay" }));
@@ -22,7 +23,7 @@ async function openSettings(setup: ClusterSetup) {
 }
 
 it("moves the controller onto the data machines, and keeps its other options", async () => {
-  const { user, store, controller, location, apply } = await openSettings({ cluster: { preset: "redis-sentinel" } });
+  const { user, store, controller, location, apply } = await renderSettings({ cluster: { preset: "redis-sentinel" } });
   expect(buildSettingItems(store.getState()).map(({ title }) => title)).toContain("Location of controller");
   expect(location).toHaveDisplayValue("on separate machines");
   await user.selectOptions(location, "on the data machines");
@@ -30,7 +31,7 @@ it("moves the controller onto the data machines, and keeps its other options", a
 });
 
 it("keeps a list of members when another option changes", async () => {
-  const { user, controller, location, apply } = await openSettings({
+  const { user, controller, location, apply } = await renderSettings({
     cluster: { preset: "patroni", replicas: 3, controller: { members: ["r1", "r3", "separate"], firstMember: "r3" } },
   });
   expect(location).toHaveDisplayValue("as the scenario lists");

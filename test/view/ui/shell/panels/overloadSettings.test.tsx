@@ -15,10 +15,11 @@ import { convertRunToMode, describeModeConversion } from "../../../../../src/vie
 import { aConfig, healthyTrio } from "../../../../support/frames.ts";
 import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
 import { renderPanel } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 
-async function openSettings(frame: Frame) {
+async function renderSettings(frame: Frame) {
   const app = await renderPanel({ frame });
-  await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+  await openSettings(app, "Retries and queues");
   await screen.findByRole("heading", { name: "Retries and queues" });
   return app;
 }
@@ -33,7 +34,7 @@ function compileStorm(): RunInputs {
 it("changes one option and keeps the others", async () => {
   const { config } = healthyTrio;
   const retryOptions = { retries: 2, retryBackoff: seconds(1) };
-  const { user, session, emit } = await openSettings({
+  const { user, session, emit } = await renderSettings({
     ...healthyTrio,
     config: { ...config, workload: { ...config.workload, ...retryOptions } },
   });
@@ -55,7 +56,7 @@ it("changes one option and keeps the others", async () => {
 });
 
 it("says why a leaderless cluster has no such fields", async () => {
-  await openSettings(leaderlessTrouble);
+  await renderSettings(leaderlessTrouble);
   expect(screen.getByText(/A leaderless cluster does not support retries/)).toBeVisible();
   expect(screen.queryByRole("textbox", { name: "Retries" })).toBeNull();
 });

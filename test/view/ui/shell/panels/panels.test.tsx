@@ -9,6 +9,7 @@ import type { SearchComparison } from "../../../../../src/model/protocol/searchC
 import { aConfig, aFrame, c1, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
 import { renderApp, renderPanel } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 import { acknowledged, done, lost, replicaEvent, rolledBack } from "../../../store/eventFixtures.ts";
 
 const colourConfig = { ...aConfig(3), workload: { ...aConfig(3).workload, dataset: "colours" as const } };
@@ -281,7 +282,7 @@ describe("the events tab", () => {
 describe("the settings tab", () => {
   async function opened(parts: Parameters<typeof renderApp>[0] = {}) {
     const app = await renderPanel(parts);
-    await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+    await openSettings(app, "Network latency", "Link settings", "Elections", "Reads and searches");
     const network = within(await screen.findByRole("region", { name: "Network latency" }));
     return { ...app, network };
   }

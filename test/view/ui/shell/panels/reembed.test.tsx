@@ -5,13 +5,14 @@ import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 
 const [c1, c2, c3] = [clientId(1), clientId(2), clientId(3)];
 
 describe("the embedding model in the settings", () => {
   it("migrates all clients in one click", async () => {
-    const { user, session } = await renderApp({ frame: aFrame() });
-    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    const { user, store, session } = await renderApp({ frame: aFrame() });
+    await openSettings({ user, store }, "Embedding model");
     await user.click(await screen.findByRole("button", { name: "Change everybody" }));
     expect(session.commands).toEqual([{ kind: "reembed", clients: [c1, c2, c3], perSecond: expect.any(Number) }]);
   });
@@ -24,7 +25,7 @@ describe("the embedding model in the settings", () => {
     ];
     const placed = { ...healthyTrio, config: { ...config, cluster: { ...cluster, regions } } };
     const app = await renderApp({ frame: aFrame(placed) });
-    await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+    await openSettings(app, "Embedding model");
     const names = () => screen.getAllByRole("button", { name: /^Change / }).map(({ textContent }) => textContent);
     expect(await screen.findByRole("button", { name: "Change west" })).toBeDefined();
     expect(names()).toEqual(["Change everybody", "Change west", "Change east"]);
@@ -38,8 +39,8 @@ describe("the embedding model in the settings", () => {
   it("offers to restart with the letter-based model if the run is already semantic", async () => {
     const { workload, ...config } = aConfig(3);
     const byMeaning = { ...config, workload: { ...workload, embedding: "meaning" as const } };
-    const { user, session, emit } = await renderApp({ frame: aFrame({ config: byMeaning }) });
-    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    const { user, store, session, emit } = await renderApp({ frame: aFrame({ config: byMeaning }) });
+    await openSettings({ user, store }, "Embedding model");
     await user.click(await screen.findByRole("button", { name: "Start with spelling" }));
     expect(await screen.findByText(/^Products are now embedded by spelling\./)).toBeDefined();
     expect(session.opened.at(-1)?.inputs.config.workload.embedding).toBe("letters");

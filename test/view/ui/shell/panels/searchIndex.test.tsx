@@ -11,6 +11,7 @@ import { reportInterval } from "../../../../../src/view/ui/shell/panels/settings
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { renderApp, renderPanel } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const index: SearchIndexConfig = { kind: "hnsw", m: 16, efConstruction: 128, ef: 64, replicas: "all" };
@@ -62,7 +63,7 @@ beforeAll(async () => {
 async function settingsOf(frame: Frame) {
   const app = await renderPanel({ frame });
   app.session.indexReportNow = report;
-  await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+  await openSettings(app, "Search index");
   const section = within(await screen.findByRole("region", { name: "Search index" }));
   return { app, section };
 }

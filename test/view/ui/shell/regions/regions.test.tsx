@@ -23,10 +23,11 @@ import { replayWithLeader } from "../../../../../src/view/controllers/runLifecyc
 import { isLongSuite } from "../../../../support/cases.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 import { tinyDataset } from "../../../../support/tinyDataset.ts";
 
 async function openDialog(app: Awaited<ReturnType<typeof renderApp>>) {
-  await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+  await openSettings(app, "Regions");
   await app.user.click(await screen.findByRole("button", { name: /^Set up regions/ }));
   return within(await screen.findByRole("dialog", { name: "Regions" }));
 }

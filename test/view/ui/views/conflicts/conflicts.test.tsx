@@ -10,6 +10,7 @@ import { FakeSession } from "../../../../support/fakeSession.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { leaderlessFive } from "../../../../support/leaderlessFrames.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../support/settings.ts";
 import "../../../../../src/view/ui/views/cluster/stage/ConflictTag.tsx";
 import "../../../../../src/view/ui/views/conflicts/ConflictRulesView.tsx";
 
@@ -68,8 +69,8 @@ describe("the conflict rules view", () => {
   });
 
   it("opens from the settings, and explains how conflicts arise if there is none", async () => {
-    const { user } = await renderApp({ frame: leaderlessFive });
-    await user.click(screen.getByRole("tab", { name: "Settings" }));
+    const { user, store } = await renderApp({ frame: leaderlessFive });
+    await openSettings({ user, store }, "Leaderless replication");
     await user.click(await screen.findByRole("button", { name: "Conflict resolution…" }));
     expect(await screen.findByText(/^During a partition, both sides/)).toBeVisible();
   });

@@ -5,9 +5,9 @@ import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/con
 import type { ControllerConfig } from "../../../../../model/protocol/controller.ts";
 import { setControllerOptions } from "../../../../controllers/failoverSettings.ts";
 import { findPlacement, listPlacements, moveController } from "../../../../store/controllerPlacements.ts";
+import { formatShortDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
@@ -23,6 +23,7 @@ import {
   parseControllerForm,
   UNCLEAN_FIELD,
 } from "./controllerForm.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 const UNCLEAN_CHOICES = [
   { value: "default", label: "if writes wait for the leader only", allows: undefined },
@@ -159,8 +160,11 @@ function ControllerForm({
 export function ControllerSection({ config: { cluster } }: { readonly config: RunConfig }) {
   if (cluster.controller === undefined) return null;
   return (
-    <Section title="Controller">
+    <SettingsSection
+      title="Controller"
+      summary={`failover timeout ${formatShortDuration(cluster.controller.failoverAfter)}`}
+    >
       <ControllerForm cluster={cluster} controller={cluster.controller} />
-    </Section>
+    </SettingsSection>
   );
 }

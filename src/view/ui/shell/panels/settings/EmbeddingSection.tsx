@@ -8,9 +8,9 @@ import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { replayWithLexicalEmbeddings } from "../../../../controllers/lexicalReplay.ts";
 import { formatList } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useUnsupportedReason } from "../../../shared/hooks/useUnsupportedReason.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 /** Target time for re-embedding every item, in virtual seconds. */
 const REEMBED_SECONDS = 10;
@@ -41,6 +41,13 @@ function describeMigrationProgress({ second, left }: EmbeddingFrame): string {
   return `${who} ${verb} the second embedding model. ${rest}`;
 }
 
+function summarizeModel(workload: RunConfig["workload"], migration: EmbeddingFrame | undefined): string {
+  if (migration !== undefined)
+    return migration.left === 0 && migration.second.length === workload.clients ? "second model" : "two models";
+  if (workload.dataset !== "products") return "original";
+  return workload.embedding === "meaning" ? "by meaning" : "by spelling";
+}
+
 function explainMigration({ dataset, embedding }: RunConfig["workload"]): string {
   const meanwhile = "Until every item is re-embedded, searches that mix the two models return poor results.";
   if (dataset === "products" && embedding === "letters") {
@@ -56,12 +63,12 @@ function explainMigration({ dataset, embedding }: RunConfig["workload"]): string
 function RestartWithLetterModel() {
   const services = useServices();
   return (
-    <Section title="Embedding model">
+    <SettingsSection title="Embedding model" summary="by meaning">
       <p className="note">
         This shop matches text by meaning. To try a live migration, start with a model that matches by spelling.
       </p>
       <Button onClick={() => void replayWithLexicalEmbeddings(services)}>Start with spelling</Button>
-    </Section>
+    </SettingsSection>
   );
 }
 
@@ -73,9 +80,9 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
   const unsupported = useUnsupportedReason("reembedding");
   if (unsupported !== undefined)
     return (
-      <Section title="Embedding model">
+      <SettingsSection title="Embedding model" summary={summarizeModel(config.workload, embedding)}>
         <p className="note">{unsupported}</p>
-      </Section>
+      </SettingsSection>
     );
   const homes = new Map(clients.map(({ clientId, home }) => [clientId, home]));
   const perSecond = Math.min(1_000, Math.max(1, Math.round(items / REEMBED_SECONDS)));
@@ -84,7 +91,7 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
   const change = (group: Group) =>
     void dispatchCommand(services, { kind: "reembed", clients: group.clients, perSecond });
   return (
-    <Section title="Embedding model">
+    <SettingsSection title="Embedding model" summary={summarizeModel(config.workload, embedding)}>
       <p className="note">
         {embedding === undefined ? explainMigration(config.workload) : describeMigrationProgress(embedding)}
       </p>
@@ -93,6 +100,6 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
           Change {group.name}
         </Button>
       ))}
-    </Section>
+    </SettingsSection>
   );
 }

@@ -9,14 +9,17 @@ import { createVectorQuery } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 import { buildSetIndexCommand, INDEX_SETTINGS, indexedReplicas, toggleIndexedReplica } from "./indexSettings.ts";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import { RebuildField } from "./RebuildField.tsx";
+import { SettingsSection } from "./SettingsSection.tsx";
 import { useIndexReport } from "./useIndexReport.ts";
+import { useOpenSections } from "./useOpenSections.ts";
+
+const TITLE = "Search index";
 
 const KINDS = [
   { value: "exact", label: "Exact" },
@@ -158,6 +161,7 @@ function Report() {
 const REPORT_K = 10;
 
 function IndexSettings({ index, config }: IndexProps & { readonly config: RunConfig }) {
+  const [openSections] = useOpenSections();
   const searchK = useView((state) => state.searchK);
   const k = Math.max(REPORT_K, searchK ?? config.workload.k);
   return (
@@ -179,7 +183,8 @@ function IndexSettings({ index, config }: IndexProps & { readonly config: RunCon
         give about 0.6.
       </p>
       <RebuildField config={config} />
-      <Report />
+      {/* The report keeps querying every replica. */}
+      {openSections[TITLE] ? <Report /> : null}
     </>
   );
 }
@@ -199,7 +204,7 @@ export function IndexSection({ config }: { readonly config: RunConfig }) {
   const choose = (kind: (typeof KINDS)[number]["value"]) =>
     void dispatchCommand(services, buildSetIndexCommand(kind === "exact" ? undefined : DEFAULT_INDEX));
   return (
-    <Section title="Search index">
+    <SettingsSection title={TITLE} summary={index === undefined ? "exact" : `HNSW, ef ${index.ef}`}>
       <SegmentedControl
         label="Search"
         value={index === undefined ? "exact" : "hnsw"}
@@ -214,6 +219,6 @@ export function IndexSection({ config }: { readonly config: RunConfig }) {
       ) : (
         <IndexSettings index={index} config={config} />
       )}
-    </Section>
+    </SettingsSection>
   );
 }

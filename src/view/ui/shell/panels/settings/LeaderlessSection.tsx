@@ -12,15 +12,22 @@ import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
 import { CONFLICT_RULE_TEXT } from "../../../../narration/leaderlessSettingsText.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { DatabasesButton } from "./DatabasesButton.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import type { NumberSetting } from "./numberSettings.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 const rules: readonly ConflictRule[] = ["lastWrite", "siblings", "newestModel", "mean"];
+
+const RULE_SUMMARIES: Readonly<Record<ConflictRule, string>> = {
+  lastWrite: "last write wins",
+  siblings: "keeps both",
+  newestModel: "newer model",
+  mean: "mean vector",
+};
 
 const RULE_COSTS: Readonly<Record<ConflictRule, string>> = {
   lastWrite: "Simple and fast, but the other write is discarded even though it was acknowledged.",
@@ -109,7 +116,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
     }));
   const isRegional = settings.quorumOf === "region";
   return (
-    <Section title="Leaderless replication">
+    <SettingsSection title="Leaderless replication" summary={RULE_SUMMARIES[settings.conflictRule]}>
       <SelectField
         label="Conflict rule"
         value={settings.conflictRule}
@@ -122,6 +129,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
       </FeatureFields>
       <SelectField
         label="Read repair"
+        row
         value={settings.readRepair}
         choices={repairs}
         onChoose={(readRepair) => set({ readRepair })}
@@ -142,6 +150,6 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         />
       ) : null}
       <DatabasesButton />
-    </Section>
+    </SettingsSection>
   );
 }

@@ -8,12 +8,16 @@ import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 import { LinkQualityFields } from "./LinkQualityFields.tsx";
 import { linkScope } from "./linkQualitySettings.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
+import { summarizeLinks } from "./sectionSummaries.ts";
+import { useOpenSections } from "./useOpenSections.ts";
+
+const TITLE = "Link settings";
 
 interface Ends {
   readonly from?: Address;
@@ -39,17 +43,22 @@ function useEnds(config: RunConfig) {
   return { addresses, from, to, choose: setChosen };
 }
 
-/** Scrolls to this section and focuses it when the user opens a link's settings from the stage. */
+/** Unfolds this section and focuses it when the user opens a link's settings from the stage. */
 function useRevealRequestedLink(place: RefObject<HTMLDivElement | null>, choose: (ends: Ends) => void): void {
   const { store } = useServices();
   const isWanted = useView((state) => state.wantsLink);
+  const [openSections, setOpenSections] = useOpenSections();
   useEffect(() => {
     if (!isWanted) return;
+    if (!openSections[TITLE]) {
+      setOpenSections({ [TITLE]: true });
+      return;
+    }
     choose({});
     place.current?.closest("section")?.scrollIntoView({ block: "start" });
     place.current?.querySelector("select")?.focus({ preventScroll: true });
     store.setState({ wantsLink: false });
-  }, [isWanted, place, choose, store]);
+  }, [isWanted, place, choose, store, openSections, setOpenSections]);
 }
 
 interface LinkActionsProps {
@@ -63,7 +72,7 @@ function LinkActions({ network, from, to }: LinkActionsProps) {
   const quality = linkQualityOverride(network, from, to);
   const isOwn = quality !== undefined;
   return (
-    <div className="row apart">
+    <div className="rows gap-1">
       <p className="note">{isOwn ? "This direction has custom settings." : "Uses the network’s settings."}</p>
       <span className="buttons">
         <Button
@@ -90,12 +99,13 @@ function LinkActions({ network, from, to }: LinkActionsProps) {
 export function LinkSection({ config }: { readonly config: RunConfig }) {
   const place = useRef<HTMLDivElement>(null);
   const { addresses, from, to, choose } = useEnds(config);
+  const distantReplicas = useView(({ replicas }) => replicas.filter(({ conditions }) => conditions.distance).length);
   useRevealRequestedLink(place, choose);
   if (from === undefined || to === undefined) return null;
   const choices = addresses.map(shownName);
   const named = (name: string) => addresses.find((address) => shownName(address) === name) ?? from;
   return (
-    <Section title="Link settings">
+    <SettingsSection title={TITLE} summary={summarizeLinks(config.network, distantReplicas)}>
       <div className="line" ref={place}>
         <SelectField
           label="From"
@@ -118,6 +128,6 @@ export function LinkSection({ config }: { readonly config: RunConfig }) {
           <LinkActions network={config.network} from={from} to={to} />
         </>
       )}
-    </Section>
+    </SettingsSection>
   );
 }

@@ -7,10 +7,10 @@ import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchC
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { type RuleNotes, RuleSwitches } from "./SafetyRulesSection.tsx";
+import { type RuleNotes, RuleSwitches, summarizeRuleChanges } from "./SafetyRulesSection.tsx";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 interface Choice<Value> {
   readonly value: Value;
@@ -51,7 +51,6 @@ const RULES: RuleNotes = [
   ["strictReconfigCheck", "Off: the leader accepts a change that leaves too few reachable voters, and writes stop."],
 ];
 
-/** Collapsed by default, because few users need these options. */
 function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
   const { membershipChange = "single", changeCounts = "written", rules } = cluster;
@@ -65,28 +64,25 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
       ...changed,
     }));
   return (
-    <details>
-      <summary className="target">Membership options</summary>
-      <div className="rows one-column">
-        <SelectField
-          label="Membership changes"
-          row
-          value={membershipChange}
-          choices={CHANGE_METHODS}
-          onChoose={(way) => set({ membershipChange: way })}
-        />
-        <p className="note">{CHANGE_METHODS.find(({ value }) => value === membershipChange)?.note}</p>
-        <SelectField
-          label="A change takes effect"
-          row
-          value={changeCounts}
-          choices={TAKES_EFFECT_CHOICES}
-          onChoose={(when) => set({ changeCounts: when })}
-        />
-        <p className="note">{TAKES_EFFECT_CHOICES.find(({ value }) => value === changeCounts)?.note}</p>
-        <RuleSwitches notes={RULES} rules={rules} />
-      </div>
-    </details>
+    <>
+      <SelectField
+        label="Membership changes"
+        row
+        value={membershipChange}
+        choices={CHANGE_METHODS}
+        onChoose={(way) => set({ membershipChange: way })}
+      />
+      <p className="note">{CHANGE_METHODS.find(({ value }) => value === membershipChange)?.note}</p>
+      <SelectField
+        label="A change takes effect"
+        row
+        value={changeCounts}
+        choices={TAKES_EFFECT_CHOICES}
+        onChoose={(when) => set({ changeCounts: when })}
+      />
+      <p className="note">{TAKES_EFFECT_CHOICES.find(({ value }) => value === changeCounts)?.note}</p>
+      <RuleSwitches notes={RULES} rules={rules} />
+    </>
   );
 }
 
@@ -102,8 +98,9 @@ export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig
     (state) => selectSupports(state, "manualMembership") && selectSupports(state, "membershipRules"),
   );
   if (!hasRules) return null;
+  const method = CHANGE_METHODS.find(({ value }) => value === (cluster.membershipChange ?? "single"));
   return (
-    <Section title="Membership">
+    <SettingsSection title="Membership" summary={summarizeRuleChanges(RULES, cluster.rules) ?? method?.label ?? ""}>
       <MemberRules cluster={cluster} />
       {removedWhileDown.length === 0 ? null : (
         <>
@@ -117,6 +114,6 @@ export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig
           </div>
         </>
       )}
-    </Section>
+    </SettingsSection>
   );
 }

@@ -1,10 +1,10 @@
 /** Settings for how clients and replicas behave under overload. */
 
+import { plural } from "../../../../../base/formatText.ts";
 import type { RunConfig } from "../../../../../model/protocol/config.ts";
 import { changeRetries } from "../../../../controllers/changeRetries.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { describeDuration } from "../../../../store/format.ts";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
@@ -17,6 +17,7 @@ import {
   QUEUE_TIMEOUT_SETTING,
   RETRIES_SETTING,
 } from "./overloadSettings.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 function ClientFields({ config }: { readonly config: RunConfig }) {
   const services = useServices();
@@ -42,6 +43,7 @@ function ClientFields({ config }: { readonly config: RunConfig }) {
       {retryBudget === undefined ? null : <NumberSettingField setting={BUDGET_SETTING} config={config} />}
       <SelectField
         label="Load balancing"
+        row
         value={loadBalancing}
         choices={[
           { value: "nearest", label: "Nearest replica" },
@@ -61,6 +63,7 @@ function QueueFields({ config }: { readonly config: RunConfig }) {
       <p className="note">A replica drops reads and searches that have waited this long. 0 turns the timeout off.</p>
       <SelectField
         label="Queue priority"
+        row
         value={config.cluster.queueOrder ?? "fifo"}
         choices={[
           { value: "fifo", label: "First in, first out" },
@@ -74,8 +77,9 @@ function QueueFields({ config }: { readonly config: RunConfig }) {
 
 export function OverloadSection({ config }: { readonly config: RunConfig }) {
   const unavailable = useUnsupportedReason("overload");
+  const retries = plural(RETRIES_SETTING.read(config), "retry", "retries");
   return (
-    <Section title="Retries and queues">
+    <SettingsSection title="Retries and queues" summary={unavailable === undefined ? retries : "unavailable"}>
       {unavailable === undefined ? (
         <>
           <ClientFields config={config} />
@@ -84,6 +88,6 @@ export function OverloadSection({ config }: { readonly config: RunConfig }) {
       ) : (
         <p className="note">{unavailable}</p>
       )}
-    </Section>
+    </SettingsSection>
   );
 }

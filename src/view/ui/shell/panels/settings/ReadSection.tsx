@@ -5,7 +5,6 @@ import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../../model/
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { READ_POLICY_LABELS } from "../../../../narration/commandText.ts";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
@@ -13,6 +12,7 @@ import { DatabasesButton } from "./DatabasesButton.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import { STALENESS_SETTING } from "./numberSettings.ts";
 import { RefreshField } from "./RefreshField.tsx";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 const policies: readonly ReadPolicy[] = ["any", "session", "monotonic", "bounded", "leader", "linearizable", "quorum"];
 
@@ -32,13 +32,14 @@ function describeCost(cluster: ClusterConfig): string {
   return "Before each read, the leader confirms with the in-sync set that it is still the leader. Only an unclean election can make a read stale.";
 }
 
-export function ReadSection({ config }: { readonly config: RunConfig }) {
+export function ReadSection({ config, startsOpen }: { readonly config: RunConfig; readonly startsOpen: boolean }) {
   const services = useServices();
   const { readPolicy, rules, synchronousDegrades } = config.cluster;
   return (
-    <Section title="Reads and searches">
+    <SettingsSection title="Reads and searches" summary={READ_POLICY_LABELS[readPolicy]} startsOpen={startsOpen}>
       <SelectField
         label="Read policy"
+        row
         value={readPolicy}
         choices={policies.map((value) => ({ value, label: READ_POLICY_LABELS[value] }))}
         onChoose={(chosen) =>
@@ -67,6 +68,6 @@ export function ReadSection({ config }: { readonly config: RunConfig }) {
         />
       </FeatureFields>
       <DatabasesButton />
-    </Section>
+    </SettingsSection>
   );
 }

@@ -1,14 +1,15 @@
 /** Lists the regions and their replicas, with buttons that transfer leadership to another region. */
 
 import { Globe } from "lucide-react";
+import { plural } from "../../../../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { formatList } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 interface PlaceProps {
   readonly name: string;
@@ -42,7 +43,7 @@ function Place({ name, replicas }: PlaceProps) {
 export function RegionSection({ cluster: { regions } }: { readonly cluster: ClusterConfig }) {
   const openDialog = useView((state) => state.openDialog);
   return (
-    <Section title="Regions">
+    <SettingsSection title="Regions" summary={regions.length === 0 ? "none" : plural(regions.length, "region")}>
       {regions.length === 0 ? (
         <p>None. All links have the same latency.</p>
       ) : (
@@ -58,6 +59,6 @@ export function RegionSection({ cluster: { regions } }: { readonly cluster: Clus
           Set up regions…
         </Button>
       </FeatureFields>
-    </Section>
+    </SettingsSection>
   );
 }

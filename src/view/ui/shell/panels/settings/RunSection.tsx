@@ -12,9 +12,9 @@ import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { InputField } from "../../../shared/controls/InputField.tsx";
 import { parseSeed } from "../../../shared/controls/parseNumber.ts";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 const OWN = "own";
 
@@ -61,15 +61,19 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
   const canUndo = useView((state) => state.undoRuns.length > 0);
   const canRedo = useView((state) => state.redoRuns.length > 0);
   const canResize = useView((state) => selectSupports(state, "manualMembership"));
+  const { dataset } = config.workload;
   const describe = useAction("cluster");
   return (
-    <Section title="Run">
+    <SettingsSection
+      title="Run"
+      summary={`seed ${config.seed}, ${isImportedDataset(dataset) ? dataset.file : dataset}`}
+    >
       <Button aria-haspopup="dialog" onClick={describe.perform}>
         {describe.name}
       </Button>
       <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(config.cluster)}</p>
       <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
-      <DatasetField dataset={config.workload.dataset} />
+      <DatasetField dataset={dataset} />
       <Button onClick={() => openDialog({ kind: "load" })}>
         <FileUp size={16} aria-hidden="true" />
         Import vectors…
@@ -84,6 +88,6 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
           <Button {...ariaButtonProps(canRedo, () => void redoRun(services))}>Redo</Button>
         </div>
       ) : null}
-    </Section>
+    </SettingsSection>
   );
 }

@@ -1,6 +1,7 @@
 /** Switches for Raft's safety rules, so that the user can see what breaks without each one. */
 
 import { useShallow } from "zustand/react/shallow";
+import { plural } from "../../../../../base/formatText.ts";
 import { featureOfRule } from "../../../../../model/protocol/commandFeatures.ts";
 import { type ClusterConfig, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
@@ -8,9 +9,9 @@ import { labelRule } from "../../../../narration/commandText.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { SettingsSection } from "./SettingsSection.tsx";
 
 export type RuleNotes = readonly (readonly [rule: keyof Rules, note: string])[];
 
@@ -43,6 +44,14 @@ export function describeRule(
   return { label, note: "Off: a replica forgets its term on restart, so it can follow a deposed leader." };
 }
 
+/** Counts the rules in `notes` that were turned off, or else the optional ones that are on. */
+export function summarizeRuleChanges(notes: RuleNotes, rules: Rules): string | undefined {
+  const changed = notes.filter(([rule]) => rules[rule] !== DEFAULT_RULES[rule]);
+  const off = changed.filter(([rule]) => !rules[rule]);
+  if (off.length > 0) return `${plural(off.length, "rule")} off`;
+  return changed.length === 0 ? undefined : plural(changed.length, "extra rule");
+}
+
 /** A switch for each rule in `notes`. */
 export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; readonly rules: Rules }) {
   const services = useServices();
@@ -71,10 +80,10 @@ export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfi
     }
   };
   return (
-    <Section title="Safety rules">
+    <SettingsSection title="Safety rules" summary={summarizeRuleChanges(notes, rules) ?? "standard"}>
       <p className="note">Turning a rule off voids its guarantee for the rest of the run.</p>
       <RuleSwitches notes={notes} rules={rules} />
       {notes.length < RULE_NOTES.length ? null : <Button onClick={() => void tutorial()}>Textbook elections</Button>}
-    </Section>
+    </SettingsSection>
   );
 }

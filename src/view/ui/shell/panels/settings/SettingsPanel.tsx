@@ -1,4 +1,4 @@
-/** The Settings tab. Changes apply immediately, except for those that start a new run. */
+/** The Settings panel. Changes apply immediately, except for those that start a new run. */
 import { plural } from "../../../../../base/formatText.ts";
 import { micros } from "../../../../../base/units.ts";
 import { electsLeader } from "../../../../../model/protocol/clusterTraits.ts";
@@ -7,7 +7,6 @@ import { longestLatency } from "../../../../../model/protocol/latency.ts";
 import { timingWarnings } from "../../../../../model/protocol/timeouts.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { isPuzzleOpen } from "../../../../store/puzzle.ts";
-import { Section } from "../../../shared/controls/Section.tsx";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { ControllerSection } from "./ControllerSection.tsx";
 import { EmbeddingSection } from "./EmbeddingSection.tsx";
@@ -30,7 +29,10 @@ import { ReadSection } from "./ReadSection.tsx";
 import { RegionSection } from "./RegionSection.tsx";
 import { RunSection } from "./RunSection.tsx";
 import { SafetyRulesSection } from "./SafetyRulesSection.tsx";
+import { SettingsSection } from "./SettingsSection.tsx";
+import { summarizeCosts, summarizeNetwork, summarizeTimings, summarizeWorkload } from "./sectionSummaries.ts";
 import { useSettingFocus } from "./useSettingFocus.ts";
+import "./settings.css";
 
 interface NumbersProps {
   readonly settings: readonly NumberSetting[];
@@ -44,14 +46,14 @@ function Numbers({ settings, config }: NumbersProps) {
 function TimingSection({ config }: { readonly config: RunConfig }) {
   const isElected = electsLeader(config.cluster);
   return (
-    <Section title={isElected ? "Elections" : "Heartbeats"}>
+    <SettingsSection title={isElected ? "Elections" : "Heartbeats"} summary={summarizeTimings(config.cluster)}>
       <Numbers settings={isElected ? TIMING_SETTINGS : [HEARTBEAT_SETTING]} config={config} />
       {timingWarnings(config).map((warning) => (
         <p key={warning} className="small warning" role="status">
           {warning}
         </p>
       ))}
-    </Section>
+    </SettingsSection>
   );
 }
 
@@ -74,7 +76,10 @@ const SECTIONS_BY_KIND = {
   leaderless: { Replication: LeaderlessSection, Reads: undefined },
 } satisfies Readonly<Record<ClusterKind, unknown>>;
 
-/** Puzzles forbid starting a new run or changing request rates, so they hide those sections. */
+/**
+ * Puzzles forbid starting a new run or changing request rates, so they hide those sections. They start with the read
+ * policy in sight instead.
+ */
 export default function SettingsPanel() {
   const config = useView((state) => state.config);
   const isPuzzle = useView(isPuzzleOpen);
@@ -82,30 +87,30 @@ export default function SettingsPanel() {
   if (config === undefined)
     return <p className="rows quiet starts pad-y-2">Settings appear once the run has started.</p>;
   const Own = SECTIONS_BY_KIND[kindOfCluster(config.cluster)];
-  const reads = Own.Reads === undefined ? null : <Own.Reads config={config} />;
+  const reads = Own.Reads === undefined ? null : <Own.Reads config={config} startsOpen={isPuzzle} />;
   return (
-    <div ref={panel} className="rows gap-4 one-column">
+    <div ref={panel}>
       {isPuzzle ? reads : <RunSection config={config} />}
       <RegionSection cluster={config.cluster} />
-      <Section title="Network latency">
+      <SettingsSection title="Network latency" summary={summarizeNetwork(config.network)}>
         <LinkQualityFields scope={NETWORK_SCOPE} config={config} />
         <LinkOverridesNote config={config} />
-      </Section>
+      </SettingsSection>
       <LinkSection config={config} />
       {isPuzzle ? null : <ControllerSection config={config} />}
       <Own.Replication config={config} />
       {isPuzzle ? null : (
-        <Section title="Workload">
+        <SettingsSection title="Workload" summary={summarizeWorkload(config.workload)}>
           <Numbers settings={RATE_SETTINGS} config={config} />
-        </Section>
+        </SettingsSection>
       )}
-      <Section title="Processing and disks">
+      <SettingsSection title="Processing and disks" summary={summarizeCosts(config.cluster)}>
         <Numbers settings={COST_SETTINGS} config={config} />
         <p className="note">
           Each message, and each entry in it, takes this long to process. A replica does one thing at a time, and syncs
           its disk before acknowledging. To slow down a single replica, use its menu.
         </p>
-      </Section>
+      </SettingsSection>
       {isPuzzle ? null : reads}
       <OverloadSection config={config} />
       <IndexSection config={config} />

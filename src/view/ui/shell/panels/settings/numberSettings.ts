@@ -1,4 +1,4 @@
-/** Defines the numeric fields of the Settings tab: their limits, and how to read and change each value. */
+/** Defines the numeric fields of the Settings panel: their limits, and how to read and change each value. */
 import { millis, toMillis } from "../../../../../base/units.ts";
 import type { Command } from "../../../../../model/protocol/commands.ts";
 import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config.ts";

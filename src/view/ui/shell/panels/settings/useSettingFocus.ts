@@ -1,23 +1,30 @@
 import { type RefObject, useEffect, useRef } from "react";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useOpenSections } from "./useOpenSections.ts";
 
-/** Returns a ref for the settings panel, and focuses the field or section that the command palette asks for. */
+/** Returns a ref for the settings panel. Unfolds and focuses the field or section that the command palette asks for. */
 export function useSettingFocus(): RefObject<HTMLDivElement | null> {
   const { store } = useServices();
   const wanted = useView((state) => state.settingToFocus?.toLowerCase());
+  const [openSections, setOpenSections] = useOpenSections();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (wanted === undefined) return;
-    store.setState({ settingToFocus: undefined });
-    const labels = [...(panel.current?.querySelectorAll<HTMLElement>("label, h3") ?? [])];
+    const labels = [...(panel.current?.querySelectorAll<HTMLElement>("label, .settings-title") ?? [])];
     const label = labels.find(({ textContent }) => textContent.toLowerCase() === wanted);
+    const title = label?.closest("section")?.getAttribute("data-section");
+    if (title && !openSections[title]) {
+      // A hidden field cannot take the focus. This effect runs again once the section is open.
+      setOpenSections({ [title]: true });
+      return;
+    }
+    store.setState({ settingToFocus: undefined });
     if (label === undefined || label.closest("fieldset[disabled]")) return;
-    label.closest("details")?.setAttribute("open", "");
-    const control = label instanceof HTMLLabelElement ? label.control : null;
-    if (control === null) label.tabIndex = -1;
-    (control ?? label).focus({ preventScroll: true });
+    const isField = label instanceof HTMLLabelElement;
+    const control = isField ? label.control : label.closest("button");
+    control?.focus({ preventScroll: true });
     if (control instanceof HTMLInputElement) control.select();
-    label.scrollIntoView({ block: control === null ? "start" : "center" });
-  }, [store, wanted]);
+    control?.scrollIntoView({ block: isField ? "center" : "start" });
+  }, [store, wanted, openSections, setOpenSections]);
   return panel;
 }

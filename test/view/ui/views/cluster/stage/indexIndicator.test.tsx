@@ -1,5 +1,5 @@
 // Tests the index indicator on real runs: its states, what it withholds in a lesson, and where the page shows it.
-import { act, screen } from "@testing-library/react";
+import { screen } from "@testing-library/react";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../../src/base/ids.ts";
@@ -23,6 +23,7 @@ import { compileInputs } from "../../../../../support/compileInputs.ts";
 import { lessonNamed, lessonStops } from "../../../../../support/lessonStops.ts";
 import { renderApp, renderPanel, renderStage } from "../../../../../support/renderApp.tsx";
 import { openPausedSession } from "../../../../../support/runRoundTrip.ts";
+import { openSettings } from "../../../../../support/settings.ts";
 
 const INDEXED = { leader: "r1", scanTime: "100ms", searchIndex: { insertTime: "25ms" } };
 const REFRESHED = { leader: "r1", refreshInterval: "1s" };
@@ -145,7 +146,7 @@ describe("the page during a rebuild", () => {
 it("sets the time of a rebuild in Settings, and warns if exact searches take no time", async () => {
   const app = await renderPanel();
   await app.emit(await frameAt(500, { searchIndex: { insertTime: "1ms" } }));
-  act(() => app.store.getState().setPanel("settings"));
+  await openSettings(app, "Search index");
   const field = await screen.findByRole("textbox", { name: "Rebuild time per vector" });
   expect(screen.getByText(/so a rebuild slows nothing down/)).toBeVisible();
   expect(screen.getByRole("button", { name: "Replay with 100 ms per exact search" })).toBeVisible();

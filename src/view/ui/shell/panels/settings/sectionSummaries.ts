@@ -1,0 +1,45 @@
+/** The summaries of folded sections that depend on more than one value. */
+import { formatPercent, plural } from "../../../../../base/formatText.ts";
+import { micros, toMillis } from "../../../../../base/units.ts";
+import { electsLeader } from "../../../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../../model/protocol/config.ts";
+import { meanLatency } from "../../../../../model/protocol/latency.ts";
+import { formatCount, formatShortDuration } from "../../../../store/format.ts";
+
+export function summarizeNetwork({ quality, minimumLatency }: NetworkConfig): string {
+  const { latency, latencyByClass, loss } = quality;
+  const means = [latencyByClass?.request, latencyByClass?.reply].map((model = latency) => {
+    const mean = Math.max(meanLatency(model), minimumLatency);
+    return Number.isFinite(mean) ? formatShortDuration(micros(mean)) : "∞";
+  });
+  const delay = [...new Set(means)].join(" / ");
+  return loss === 0 ? `mean ${delay}` : `${delay}, ${formatPercent(loss)} loss`;
+}
+
+/** Dragging a replica away slows its links without overriding their settings. */
+export function summarizeLinks({ overrides }: NetworkConfig, distantReplicas: number): string {
+  if (overrides.length > 0) return plural(overrides.length, "direction differs", "directions differ");
+  return distantReplicas === 0 ? "all the same" : plural(distantReplicas, "distant replica");
+}
+
+export function summarizeTimings(cluster: ClusterConfig): string {
+  if (!electsLeader(cluster)) return `every ${formatShortDuration(cluster.heartbeatInterval)}`;
+  const { min, max } = cluster.electionTimeout;
+  return `${[...new Set([min, max])].map((time) => formatCount(toMillis(time))).join("–")} ms`;
+}
+
+/** Names the first kind of request that the clients send at all. */
+export function summarizeWorkload({
+  writesPerSecond,
+  searchesPerSecond,
+  readsPerSecond,
+}: RunConfig["workload"]): string {
+  if (writesPerSecond > 0) return `${plural(writesPerSecond, "write")}/s`;
+  if (searchesPerSecond > 0) return `${plural(searchesPerSecond, "search", "searches")}/s`;
+  return readsPerSecond > 0 ? `${plural(readsPerSecond, "read")}/s` : "none";
+}
+
+export function summarizeCosts({ processingCost, diskSync }: ClusterConfig): string {
+  const costs = Object.entries({ CPU: processingCost, disk: diskSync }).filter(([, time]) => time > 0);
+  return costs.map(([name, time]) => `${name} ${toMillis(time)} ms`).join(", ") || "instant";
+}
