@@ -146,7 +146,7 @@ async function showController(page: Page): Promise<void> {
   await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();
   await expect(replica(page, "r3")).toHaveCount(0);
   await seekAndWait(page, 11);
-  await chooseReplicaAction(page, replica(page, "r2"), "Process", /^Pause/, /^Until resumed/);
+  await chooseReplicaAction(page, replica(page, "r2"), "More", "Process", /^Pause/, /^Until resumed/);
   await seekAndWait(page, 23);
   await expect(page.getByRole("button", { name: /^Skip ahead/ })).toBeVisible();
 }
@@ -154,7 +154,7 @@ async function showController(page: Page): Promise<void> {
 async function showReplacement(page: Page): Promise<void> {
   await openFirstScreen(page);
   await chooseReplicaAction(page, replica(page, "r3"), /^Kill/);
-  await chooseReplicaAction(page, replica(page, "r3", "down"), "Membership", /^Replace r3/);
+  await chooseReplicaAction(page, replica(page, "r3", "down"), "More", "Membership", /^Replace r3/);
   await expect(replica(page, "r4")).toBeVisible();
   await seekAndWait(page, 5.06);
   await expect(headline(page)).toContainText("r4 is catching up as a learner");

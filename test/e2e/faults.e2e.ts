@@ -239,7 +239,7 @@ test("one direction of a link gets its own latency distribution and is shown as 
 test("paused and slow replicas are labelled, and a timed pause ends by itself", {
   tag: "@long",
 }, async ({ still: page }) => {
-  await chooseReplicaAction(page, replica(page, "r3"), "Inspect…");
+  await chooseReplicaAction(page, replica(page, "r3"), "More", "Inspect…");
   const machine = page.getByRole("dialog", { name: "Inspect r3" });
   await machine.getByRole("textbox", { name: "Slowdown" }).fill("4");
   await machine.getByRole("button", { name: "Pause", exact: true }).click();

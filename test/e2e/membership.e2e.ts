@@ -19,6 +19,8 @@ test("replaces a crashed replica, after which the cluster tolerates another cras
 
   await replica(page, "r3", "down").focus();
   await page.keyboard.press("Enter");
+  await page.getByRole("menuitem", { name: "More" }).press("ArrowRight");
+  await expect(page.getByRole("menuitem", { name: "Network", exact: true })).toBeFocused();
   await page.getByRole("menuitem", { name: "Membership" }).press("ArrowRight");
   const replace = page.getByRole("menuitem", { name: /^Replace r3/ });
   await expect(replace).toHaveText("Replace r3 Quorum: 2 of 3. Tolerates one failure.");

@@ -1,7 +1,7 @@
 // The menus, the command palette and the lesson catalog, used with the keyboard alone and audited while they are open.
 
 import type { Locator, Page } from "@playwright/test";
-import { replica } from "./appDriver.ts";
+import { openPaused, replica } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -36,13 +36,28 @@ test("the main menu opens a submenu and a dialog, and gets the focus back", asyn
 
 test("a replica's menu disconnects a link from a submenu, and returns the focus", async ({ still: page }) => {
   await replica(page, "r2").press("Enter");
-  await arrowDownTo(page, menuItem(page, "Network"));
+  await arrowDownTo(page, menuItem(page, "More"));
+  await page.keyboard.press("ArrowRight");
+  await expect(menuItem(page, "Network")).toBeFocused();
   await page.keyboard.press("ArrowRight");
   await expect(menuItem(page, "Disconnect from r1")).toBeFocused();
   await expectAccessible(page, "a replica's menu with a submenu", { within: "[role=menu]" });
   await page.keyboard.press("Enter");
   await expect(page.getByRole("button", { name: /^link r1 to r2, disconnected/ })).toBeVisible();
   await expect(replica(page, "r2")).toBeFocused();
+});
+
+test("nested submenus at the window's right edge do not cover each other", { tag: "@long" }, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPaused(page, "./");
+  await replica(page, "r2").click();
+  for (const name of ["More", "Process", "Pause"]) await menuItem(page, name).click();
+  await expect(menuItem(page, "For 1 s")).toBeVisible();
+  const lefts = await page
+    .getByRole("menu")
+    .evaluateAll((menus) => menus.map((menu) => menu.getBoundingClientRect().left));
+  expect(lefts).toHaveLength(4);
+  expect(lefts).toEqual(lefts.toSorted((one, other) => other - one));
 });
 
 test("the command palette explains an unavailable action and runs an available one", async ({ still: page }) => {

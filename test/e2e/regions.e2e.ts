@@ -1,11 +1,11 @@
 // Replicas on three continents: placed in the settings, drawn as a map, and led from another region: from the beginning, or from now on.
 
-import { chooseReplicaAction, openPanel, openPaused, replica, virtualNow } from "./appDriver.ts";
+import { chooseReplicaAction, openPaused, openSettings, replica, virtualNow } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 test("places replicas in three regions and lets another one lead", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
-  const settings = await openPanel(page, "Settings");
+  const settings = await openSettings(page, "Regions");
   await settings.getByRole("button", { name: "Set up regions…" }).click();
   const dialog = page.getByRole("dialog", { name: "Regions" });
   await dialog.getByRole("button", { name: /^Three regions Virginia 1/ }).click();
@@ -15,7 +15,7 @@ test("places replicas in three regions and lets another one lead", { tag: "@long
   await expect(page.getByText("W = 2: 70.5 ms")).toBeVisible();
 
   const before = await virtualNow(page);
-  await chooseReplicaAction(page, replica(page, "r3", "follower"), "Leadership", "Replay with this leader");
+  await chooseReplicaAction(page, replica(page, "r3", "follower"), "More", "Leadership", "Replay with this leader");
   await expect(replica(page, "r3", "leader")).toBeVisible();
   await expect(page.getByText("W = 2: 187 ms")).toBeVisible();
   expect(await virtualNow(page)).toBe(before);

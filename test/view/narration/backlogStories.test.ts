@@ -142,7 +142,10 @@ it("synchronous writes wait for a slowed follower, and then time out", async () 
 
 it("does not offer to overload a machine that other shards share", () => {
   const page = new MenuRun(buildMenuConfig({ replicaCount: 3 }), DEFAULT_SHARDS);
-  const names = page.menuOf(r3).map(({ name }) => name);
+  const names = page
+    .menuOf(r3)
+    .flatMap((entry) => entry.choices ?? entry)
+    .map(({ name }) => name);
   expect(names).toContain("Process");
   expect(names).not.toContain("Slow down");
 });

@@ -38,15 +38,26 @@ function InlineSubmenu({ name, children }: SubmenuProps) {
 
 /** A submenu that opens beside its parent. A phone has no space for that, so there it expands in place. */
 export function Submenu({ name, children }: SubmenuProps) {
+  const trigger = useRef<HTMLDivElement>(null);
+  const [side, setSide] = useState<"left" | "right">("right");
+  // Once a menu has had to open to the left, turning back would cover the menu before it.
+  const followParent = (): void =>
+    setSide(trigger.current?.closest("[role=menu]")?.getAttribute("data-side") === "left" ? "left" : "right");
   if (useMediaQuery(NARROW_VIEWPORT)) return <InlineSubmenu name={name}>{children}</InlineSubmenu>;
   return (
-    <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className="menu-item apart breaks">
+    <Menu.SubmenuRoot onOpenChange={followParent}>
+      <Menu.SubmenuTrigger ref={trigger} className="menu-item apart breaks">
         {name}
         <ChevronRight size={16} aria-hidden="true" />
       </Menu.SubmenuTrigger>
       <Menu.Portal>
-        <Menu.Positioner className="popup-positioner" positionMethod="fixed" sideOffset={2} alignOffset={-5}>
+        <Menu.Positioner
+          className="popup-positioner"
+          positionMethod="fixed"
+          side={side}
+          sideOffset={2}
+          alignOffset={-5}
+        >
           <Menu.Popup className="popup menu">{children}</Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>

@@ -68,7 +68,7 @@ export function buildSearchPairItem(state: ViewState): PaletteItem {
 }
 
 /** Submenus whose entries make sense without the submenu's name. */
-const UNNAMED_SUBMENUS = ["network", "process", "membership"];
+const UNNAMED_SUBMENUS = ["more", "network", "process", "membership"];
 
 /** Returns a title such as "Isolate r2" or "r2: Clock › Correct". */
 function formatTitle(path: readonly MenuEntry[], target: string | undefined): string {
@@ -82,6 +82,8 @@ function formatTitle(path: readonly MenuEntry[], target: string | undefined): st
 
 function flattenEntry(entry: MenuEntry, target?: string, parents: readonly MenuEntry[] = []): readonly PaletteItem[] {
   const { id, note, perform, choices = [] } = entry;
+  // Healing affects the whole network, and is already a registered action.
+  if (id === "heal") return [];
   const path = [...parents, entry];
   if (perform === undefined) return choices.flatMap((choice) => flattenEntry(choice, target, path));
   const [description = "", synonyms = []] =
@@ -91,13 +93,8 @@ function flattenEntry(entry: MenuEntry, target?: string, parents: readonly MenuE
   ];
 }
 
-/** Healing affects the whole network, and is already a registered action. */
 function flattenMenu(menu: readonly MenuGroup[], target: string): readonly PaletteItem[] {
-  return menu
-    .flat()
-    .flatMap((entry) =>
-      entry.id === "heal" ? [] : flattenEntry(entry, entry.id === "restartAll" ? undefined : target),
-    );
+  return menu.flat().flatMap((entry) => flattenEntry(entry, entry.id === "restartAll" ? undefined : target));
 }
 
 function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {

@@ -1,4 +1,4 @@
-/** A replica's menu: kill, restart, isolate, move, inject machine faults, change membership or make it the leader. */
+/** A replica's menu: kill, isolate, slow down and search, with every other action under More. */
 
 import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
@@ -15,6 +15,7 @@ import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
 import { distanceMenuEntries } from "./distanceControls.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";
 import {
+  blockedSenders,
   commandMenuEntry,
   createCommandAction,
   healMenuEntries,
@@ -34,10 +35,10 @@ export function buildReplicaMenu(
 ): readonly MenuGroup[] {
   const replica = state.replicas.find((summary) => summary.replicaId === replicaId);
   if (replica === undefined) return [];
-  const others = [
-    ...state.replicas.map((summary) => summary.replicaId).filter((id) => id !== replicaId),
-    ...(frame?.controller ? [CONTROLLER] : []),
-  ];
+  const peers = state.replicas.map((summary) => summary.replicaId).filter((id) => id !== replicaId);
+  const others = [...peers, ...(frame?.controller ? [CONTROLLER] : [])];
+  const healing = healMenuEntries(state).flat();
+  const isIsolated = healing.length > 0 && peers.every((peer) => blockedSenders(replicaId, peer, state).length === 2);
   const isolating = others.length === 0 ? [] : [commandMenuEntry("isolate", "Isolate", { kind: "isolate", replicaId })];
   const links = others.map((other) => linkEntry(replicaId, other, state));
   const looking: MenuEntry = {
@@ -50,28 +51,33 @@ export function buildReplicaMenu(
     name: "Write here",
     perform: (services) => writeToReplica(services, replicaId),
   };
-  const using = replica.alive && isVotingMember(replica) && state.clients.length > 0 ? [writing, looking] : [looking];
+  const canWrite = replica.alive && isVotingMember(replica) && state.clients.length > 0;
   const inspecting: MenuEntry = {
     id: "machine",
     name: "Inspect…",
     perform: ({ store }) => store.getState().openDialog({ kind: "machine", replicaId }),
   };
+  const more = [
+    ...submenuEntries("network", "Network", [...links, ...distanceMenuEntries(replicaId, state, frame)]),
+    ...submenuEntries("process", "Process", processEntries(replica, selectClusterKindText(state))),
+    ...submenuEntries("disk", "Disk", diskEntries(replicaId)),
+    ...submenuEntries("clock", "Clock", clockEntries(replicaId)),
+    ...submenuEntries("leadership", "Leadership", leadershipEntries(replica, state)),
+    ...submenuEntries("membership", "Membership", buildReplicaMembershipItems(replica, state)),
+    // Isolating stays possible, because the replica may still reach its clients or the controller.
+    ...(isIsolated ? isolating : healing),
+    ...(canWrite ? [writing] : []),
+    inspecting,
+    ...explainRollbackEntries(replicaId, state, frame),
+  ];
   return [
     [
       killOrRestartEntry(replicaId, replica),
-      ...isolating,
+      ...(isIsolated ? healing : isolating),
       ...slowDownEntries(replica, state),
-      ...healMenuEntries(state).flat(),
+      looking,
     ],
-    [
-      ...submenuEntries("network", "Network", [...links, ...distanceMenuEntries(replicaId, state, frame)]),
-      ...submenuEntries("process", "Process", processEntries(replica, selectClusterKindText(state))),
-      ...submenuEntries("disk", "Disk", diskEntries(replicaId)),
-      ...submenuEntries("clock", "Clock", clockEntries(replicaId)),
-      ...submenuEntries("leadership", "Leadership", leadershipEntries(replica, state)),
-      ...submenuEntries("membership", "Membership", buildReplicaMembershipItems(replica, state)),
-    ],
-    [...using, inspecting, ...explainRollbackEntries(replicaId, state, frame)],
+    submenuEntries("more", "More", more),
   ];
 }
 

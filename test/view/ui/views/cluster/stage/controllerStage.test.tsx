@@ -87,7 +87,7 @@ describe("the controller on the stage", () => {
     await user.click(figure(/^link r3 to controller, blocked from r3/));
     await chooseMenuItem(user, "Reconnect r3 → controller");
     await user.click(figure(/^replica r2/));
-    await chooseMenuItem(user, "Network", "Disconnect from the controller");
+    await chooseMenuItem(user, "More", "Network", "Disconnect from the controller");
     expect(session.commands).toEqual([
       { kind: "restore", from: r3, to: CONTROLLER },
       { kind: "cut", from: r2, to: CONTROLLER },

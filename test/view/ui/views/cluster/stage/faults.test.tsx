@@ -9,6 +9,7 @@ import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../
 import { healthyTrio, partitionOfFive } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";
 import { renderApp, renderStage } from "../../../../../support/renderApp.tsx";
+import { openSettings } from "../../../../../support/settings.ts";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
 
@@ -24,18 +25,18 @@ async function choose({ user }: App, on: RegExp, ...verbs: readonly (string | Re
 describe("a replica's menu", () => {
   const cases: readonly (readonly [readonly (string | RegExp)[], UserCommand])[] = [
     [["Isolate"], { kind: "isolate", replicaId: r2 }],
-    [["Process", "Pause", "Until resumed"], { kind: "pause", replicaId: r2 }],
-    [["Process", "Pause", "For 1 s"], { kind: "pause", replicaId: r2, lasts: seconds(1) }],
-    [["Process", "Speed", "20× slower"], { kind: "slow", replicaId: r2, factor: 20 }],
-    [["Process", "Reject writes"], { kind: "refuseWrites", replicaId: r2 }],
-    [["Disk", "Slow sync"], { kind: "disk", replicaId: r2, syncTime: millis(20), lies: false }],
-    [["Disk", "Unsafe sync"], { kind: "disk", replicaId: r2, syncTime: seconds(1), lies: true }],
-    [["Disk", "Corrupt a record"], { kind: "corrupt", replicaId: r2 }],
-    [["Disk", "Wipe and restart"], { kind: "wipe", replicaId: r2 }],
-    [["Clock", "Behind by 1 s"], { kind: "clock", replicaId: r2, offset: seconds(-1), drift: 0 }],
-    [["Clock", "20% slow"], { kind: "clock", replicaId: r2, offset: seconds(0), drift: -0.2 }],
-    [["Leadership", "Force promotion"], { kind: "promote", replicaId: r2 }],
-    [["Leadership", "Transfer here"], { kind: "transfer", replicaId: r2 }],
+    [["More", "Process", "Pause", "Until resumed"], { kind: "pause", replicaId: r2 }],
+    [["More", "Process", "Pause", "For 1 s"], { kind: "pause", replicaId: r2, lasts: seconds(1) }],
+    [["More", "Process", "Speed", "20× slower"], { kind: "slow", replicaId: r2, factor: 20 }],
+    [["More", "Process", "Reject writes"], { kind: "refuseWrites", replicaId: r2 }],
+    [["More", "Disk", "Slow sync"], { kind: "disk", replicaId: r2, syncTime: millis(20), lies: false }],
+    [["More", "Disk", "Unsafe sync"], { kind: "disk", replicaId: r2, syncTime: seconds(1), lies: true }],
+    [["More", "Disk", "Corrupt a record"], { kind: "corrupt", replicaId: r2 }],
+    [["More", "Disk", "Wipe and restart"], { kind: "wipe", replicaId: r2 }],
+    [["More", "Clock", "Behind by 1 s"], { kind: "clock", replicaId: r2, offset: seconds(-1), drift: 0 }],
+    [["More", "Clock", "20% slow"], { kind: "clock", replicaId: r2, offset: seconds(0), drift: -0.2 }],
+    [["More", "Leadership", "Force promotion"], { kind: "promote", replicaId: r2 }],
+    [["More", "Leadership", "Transfer here"], { kind: "transfer", replicaId: r2 }],
   ];
 
   it.each(cases)("%j", async (verbs, command) => {
@@ -44,13 +45,38 @@ describe("a replica's menu", () => {
     expect(app.session.commands).toEqual([command]);
   });
 
+  const listEntries = async (): Promise<readonly (string | null | undefined)[]> =>
+    (await screen.findAllByRole("menuitem")).map(({ firstChild }) => firstChild?.textContent);
+  const cutFrom = (...peers: readonly (typeof r1)[]) =>
+    peers.flatMap((peer) => [
+      { from: r2, to: peer },
+      { from: peer, to: r2 },
+    ]);
+
+  it("has four actions and More", async () => {
+    const { user } = await renderStage({ frame: healthyTrio });
+    await user.click(figure(/^replica r2/));
+    expect(await listEntries()).toEqual(["Kill", "Isolate", "Slow down", "Search here", "More"]);
+  });
+
+  it.each([
+    ["partly disconnected", [r1], "Isolate", "Heal the network", "heal"],
+    ["isolated", [r1, r3], "Heal the network", "Isolate", "isolate"],
+  ])("can both isolate and heal a replica that is %s", async (_, peers, first, other, kind) => {
+    const { user, session } = await renderStage({ frame: { ...healthyTrio, cuts: cutFrom(...peers) } });
+    await user.click(figure(/^replica r2/));
+    expect(await listEntries()).toEqual(["Kill", first, "Slow down", "Search here", "More"]);
+    await chooseMenuItem(user, "More", other);
+    expect(session.commands).toMatchObject([{ kind }]);
+  });
+
   it("offers to clear active faults", async () => {
     const ill = { conditions: { ...HEALTHY, paused: true, refusesWrites: true } };
     const frame = aFrame({ replicas: [aReplica(r1, { status: leading([r2]) }), aReplica(r2, { status: ill })] });
     const app = await renderStage({ frame });
-    await choose(app, /^replica r2/, "Process", "Resume");
-    await choose(app, /^replica r2/, "Process", "Accept writes");
-    await choose(app, /^replica r2/, "Process", "Speed", "Full speed");
+    await choose(app, /^replica r2/, "More", "Process", "Resume");
+    await choose(app, /^replica r2/, "More", "Process", "Accept writes");
+    await choose(app, /^replica r2/, "More", "Process", "Speed", "Full speed");
     expect(app.session.commands).toEqual([
       { kind: "resume", replicaId: r2 },
       { kind: "acceptWrites", replicaId: r2 },
@@ -60,7 +86,7 @@ describe("a replica's menu", () => {
 
   it("opens a dialog whose numeric values apply as they are typed", async () => {
     const app = await renderApp({ frame: healthyTrio });
-    await choose(app, /^replica r2/, "Inspect…");
+    await choose(app, /^replica r2/, "More", "Inspect…");
     const dialog = within(await screen.findByRole("dialog", { name: "Inspect r2" }));
     const type = async (name: string, text: string) => {
       const field = dialog.getByRole("textbox", { name });
@@ -201,7 +227,7 @@ describe("a link's latency", () => {
 
   it("can differ for requests and replies, shows its minimum, and can be copied to the reverse direction", async () => {
     const app = await renderApp({ frame: healthyTrio });
-    await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+    await openSettings(app, "Link settings");
     const section = within(await screen.findByRole("region", { name: "Link settings" }));
     await app.user.click(section.getByRole("switch", { name: "Separate settings for replies" }));
     const { network } = aConfig(3);
@@ -225,7 +251,7 @@ describe("a link's latency", () => {
     const { network } = aConfig(3);
     const quality = { ...network.quality, latency: { kind: "samples" as const, values: [millis(10)] } };
     const app = await renderApp({ frame: aFrame({ config: { ...aConfig(3), network: { ...network, quality } } }) });
-    await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+    await openSettings(app, "Network latency");
     const section = within(await screen.findByRole("region", { name: "Network latency" }));
     const values = section.getByRole("textbox", { name: /^Values in ms/ });
     await app.user.clear(values);
@@ -244,7 +270,7 @@ describe("a link's latency", () => {
 describe("processing and disk costs", () => {
   it("can be changed in the settings", async () => {
     const app = await renderApp({ frame: healthyTrio });
-    await app.user.click(screen.getByRole("tab", { name: "Settings" }));
+    await openSettings(app, "Processing and disks");
     const section = within(await screen.findByRole("region", { name: "Processing and disks" }));
     const work = section.getByRole("textbox", { name: "Processing time" });
     await app.user.clear(work);
