@@ -48,7 +48,7 @@ test("the wheel scrolls the host page, and shortcuts work only after a click in 
   await expect(frame.getByRole("button", { name: "Pause" })).toBeVisible();
   await expect(frame.getByRole("button", { name: /^replica r\d, down/ })).toHaveCount(0);
 
-  await frame.locator("body").click({ position: { x: 400, y: 50 } });
+  await frame.locator("body").click({ position: { x: 20, y: 20 } });
   await page.keyboard.press("k");
   await expect(frame.getByRole("button", { name: /^replica r\d, down/ })).toBeVisible();
   await page.keyboard.press("Space");

@@ -14,7 +14,7 @@ import type { StageSize } from "./stageSizes.ts";
 const GLYPH_GAPS = [5, 14, 26];
 /** Every 10 degrees, from the top downwards on both sides. */
 const ANGLES = Array.from({ length: 36 }, (_, step) => ((-1) ** step * Math.ceil(step / 2) * Math.PI) / 18);
-/** Every other glyph must be at least this much further from the badge. */
+/** Every other glyph must be twice as far from the badge, plus this margin. */
 const OWNER_MARGIN = 12;
 
 /** Returns the nearest and highest places first, all on the glyph's side of any partition. They may be occupied. */
@@ -33,7 +33,7 @@ export function listBadgeCandidates(glyph: Circle, size: StageSize, { discs, wal
   ).filter((box) => {
     const way = { a: glyph, b: centreOf(box) };
     return (
-      others.every((other) => measureGap(other, box) > measureGap(glyph, box) + OWNER_MARGIN) &&
+      others.every((other) => measureGap(other, box) > 2 * measureGap(glyph, box) + OWNER_MARGIN) &&
       !walls.some((wall) => segmentsCross(wall, way))
     );
   });

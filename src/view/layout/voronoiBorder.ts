@@ -52,7 +52,7 @@ export function traceVoronoiBorder(
     return distance(point, sites[nearest] ?? point);
   };
   const lines = edgesBetween(delaunay, sites)
-    .flatMap((line) => partsIn(frame, pointsAlong(line, step)))
+    .flatMap((line) => partsIn(frame, pointsAlong(startOutside(frame, line), step)))
     .map((line) => smoothed(line, clearanceAt, clearance));
   return { lines, room: Math.min(...lines.flat().map(clearanceAt)) };
 }
@@ -84,6 +84,14 @@ function edgesBetween(delaunay: Delaunay<unknown>, sites: readonly VoronoiSite[]
     }
   }
   return lines;
+}
+
+/** Restarts a closed line outside `frame`, so that its visible part is one piece without a kink. */
+function startOutside(frame: Box, line: readonly Point[]): readonly Point[] {
+  const [first, last] = [line[0], line.at(-1)];
+  const start = line.findIndex((point) => !contains(frame, point));
+  const isClosed = first !== undefined && last !== undefined && distance(first, last) === 0;
+  return isClosed && start > 0 ? [...line.slice(start), ...line.slice(1, start + 1)] : line;
 }
 
 /** The parts of a line that are inside `frame`. */

@@ -55,8 +55,9 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
     },
     { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
   ];
-  // That a replica is down matters more than how far it is behind.
-  const keepsTitle = story.shape === "dead" && !hasBacklogSpace(facts);
+  // That a replica is down, or still leads a majority after a membership change, matters more
+  // than how far it is behind.
+  const keepsTitle = (story.shape === "dead" || hasMajority(story)) && !hasBacklogSpace(facts);
   return {
     ...arrangeBacklog(title, keepsTitle ? "" : story.late, queue, facts),
     note: hasGoneLine ? [lostWritesSpan(story.name, gone, false)] : [],

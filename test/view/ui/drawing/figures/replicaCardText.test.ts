@@ -109,3 +109,15 @@ it("keeps the role, lag and queue on the smallest detailed card", () => {
   });
   expect(titles).toEqual([["leader"], ["follower"], ["6.0 s", "■ 28"], ["r1", "down"]]);
 });
+
+it("keeps the title of a lagging leader only if the leader still has a majority", () => {
+  const replica = aReplica(r1, { lag: seconds(3), queueDepth: 11, status: { role: "leader" } });
+  const frame = aFrame({ replicas: [replica, aReplica(r2, { status: leading([r1]) })] });
+  const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
+  const space = { isTerse: false, backlogLines: 0, textSize: 13, hasGoneLine: false, namesFollower: true } as const;
+  const titles = [2, 3].map((held) => {
+    const answering = [{ held, needed: 3, voters: 5 }];
+    return simpleCardText({ ...story, answering }, { ...story, ...space, missing: 0, gone: 0 }).title[0]?.text;
+  });
+  expect(titles).toEqual([undefined, "leader"]);
+});
