@@ -254,11 +254,12 @@ export async function readSettledState(page: Page): Promise<{ readonly instant: 
 
 /** Opens a side panel and returns its content. */
 export async function openPanel(page: Page, name: "Search" | "Write" | "Events" | "Settings"): Promise<Locator> {
-  const tab = page.getByRole("tab", { name });
-  // Escape closes the panel, too.
-  if (!(await tab.isVisible())) await page.keyboard.press("/");
-  await tab.click();
-  return page.getByRole("tabpanel", { name });
+  const panel = page.getByRole("region", { name: `${name} panel` });
+  if (await panel.isVisible()) return panel;
+  await viewSwitcher(page).click();
+  await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
+  await expect(page.getByRole("menu")).toHaveCount(0);
+  return panel;
 }
 
 /** Opens the Settings panel, unfolds the sections with these titles, and returns the panel's content. */
@@ -380,12 +381,14 @@ export function answers(page: Page): Locator {
   return page.getByRole("table", { name: "Rank of each item in each replica’s results" });
 }
 
-/** Searches for a text and waits for the results. */
+/** Searches for a text and opens the table of ranks. */
 export async function search(page: Page, words: string): Promise<Locator> {
   const panel = await openPanel(page, "Search");
   const field = panel.getByRole("textbox", { name: /^Search/ });
   await field.fill(words);
   await field.press("Enter");
+  const toggle = panel.getByRole("button", { name: /^(Ranks and options|Back to the results)$/ });
+  if ((await toggle.innerText()) === "Ranks and options") await toggle.click();
   await expect(answers(page)).toBeVisible();
   return answers(page);
 }

@@ -219,8 +219,6 @@ export function findButtonProblem(
       const saved = state.feed.find(({ sequence }) => sequence === action.sequence)?.fact;
       return saved?.kind === "writeAcknowledged" ? undefined : `“${label}” for nothing`;
     }
-    case "ask":
-      return action.server === undefined || truth.isAlive(action.server) ? undefined : `“${label}”, and it is down`;
     case "why":
       return state.feed.some(
         ({ at, fact }) =>
@@ -238,8 +236,8 @@ export function findButtonProblem(
         : `“${label}” without a countdown`;
     case "endScript":
       return state.travelled.scriptEnd === undefined ? `“${label}”, and there is none` : undefined;
-    case "closeWindow":
-      return state.watched === undefined ? `“${label}”, and no window is open` : undefined;
+    case "closePanel":
+      return state.watched === undefined ? `“${label}”, and no search is open` : undefined;
     case "showShard":
       return `“${label}”, and there are no shards`;
     case "seek":

@@ -22,15 +22,14 @@ import "../../src/view/ui/shell/toolbar/MenuPopup.tsx";
 import "../../src/view/ui/shell/toolbar/ViewMenu.tsx";
 import "../../src/view/ui/views/compare/CompareView.tsx";
 import "../../src/view/ui/views/cluster/stage/AnswerBadge.tsx";
-import "../../src/view/ui/views/cluster/customer/CustomerWindow.tsx";
-import "../../src/view/ui/views/cluster/customer/CustomerNarration.tsx";
+import "../../src/view/ui/shell/panels/search/SearchPanel.tsx";
+import "../../src/view/ui/views/cluster/storyPanel/CustomerNarration.tsx";
 import "../../src/view/ui/shell/dialogs/Dialogs.tsx";
 import "../../src/view/ui/views/map/EmbeddingMap.tsx";
 import "../../src/view/ui/shell/panels/events/EventsPanel.tsx";
 import "../../src/view/ui/shell/panels/settings/SettingsPanel.tsx";
-import "../../src/view/ui/shell/panels/search/Answers.tsx";
-import "../../src/view/ui/shell/panels/search/AnswersDialog.tsx";
-import "../../src/view/ui/shell/panels/search/SearchAsClient.tsx";
+import "../../src/view/ui/shell/panels/search/RanksAndOptions.tsx";
+import "../../src/view/ui/shell/panels/PanelMenu.tsx";
 import "../../src/view/ui/shell/panels/shop/ShopPanel.tsx";
 import "../../src/view/ui/shell/panels/write/WritePanel.tsx";
 import "../../src/view/ui/views/cluster/stage/StageMenu.tsx";
@@ -85,9 +84,8 @@ export const renderStage = (parts: RenderAppOptions = {}) =>
     ),
   });
 
-/** Renders the side panel alone, for tests of one of its tabs. */
-export const renderPanel = (parts: RenderAppOptions = {}) =>
-  renderApp({ ...parts, only: <SidePanel isTall={false} onTall={() => undefined} /> });
+/** Renders the side panel alone, for tests of one panel. */
+export const renderPanel = (parts: RenderAppOptions = {}) => renderApp({ ...parts, only: <SidePanel /> });
 
 /** Renders the page and shows it the fake's frame. */
 export async function renderApp(parts: RenderAppOptions = {}) {

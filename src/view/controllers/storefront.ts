@@ -1,7 +1,4 @@
-/**
- * Opens and closes the storefront, a popup that shows a client's search results as a customer would see them. When all
- * panels are visible, the search panel is used instead.
- */
+/** Opens the search panel, and chooses the client, the replica and the query that it starts with. */
 
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
@@ -11,33 +8,13 @@ import { findBackloggedWrite, isSlow } from "../narration/backlogStories.ts";
 import { selectStory } from "../narration/selectStory.ts";
 import { createStoryContext } from "../narration/storyContext.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
-import { isLessonOpen, selectLessonProgress } from "../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../store/puzzle.ts";
-import { isShardOverview } from "../store/shardSelection.ts";
-import type { ViewportRect } from "../store/uiState.ts";
+import { isLessonOpen } from "../store/lessonProgress.ts";
+import { predictRead } from "../store/readPrediction.ts";
+import { areResultsWithheld, isSearchOpen } from "../store/searchPanel.ts";
+import type { StorefrontState } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { createVectorQuery, embedTextQuery, getExampleQueries } from "./searchQueries.ts";
 import type { AppServices } from "./services.ts";
-
-/** True if the layout has space for the storefront. In the shard overview, a lesson or puzzle takes that space. */
-export function canShowStorefront(state: ViewState): boolean {
-  const hasRoom =
-    state.sharded === undefined || (isShardOverview(state) && !isLessonOpen(state) && !isPuzzleOpen(state));
-  return !state.showsAll && state.picture === "stage" && state.clients.length > 0 && hasRoom;
-}
-
-export function isStorefrontOpen(state: ViewState): boolean {
-  const shop = state.watched?.shop;
-  return canShowStorefront(state) && state.clients.some(({ clientId }) => clientId === shop);
-}
-
-/**
- * True if the storefront may search as soon as it opens. A sharded search is a command, so it must not start a branch
- * or resume a paused run.
- */
-export function canAutoSearch({ sharded, playing, virtualNow, travelled }: ViewState): boolean {
-  return sharded === undefined || (playing && virtualNow >= travelled.end);
-}
 
 /** Shorter lag is ignored, because every replica is briefly behind after each write. */
 const MIN_NOTABLE_LAG = seconds(1);
@@ -63,12 +40,14 @@ function findStalestClient({ clients, replicas }: ViewState): ClientId | undefin
 }
 
 /**
- * Sets an example query if there is none, so that the storefront is not empty. An imported data set uses its first
+ * Sets an example query if there is none, so that the panel is not empty. An imported data set uses its first
  * vector.
  */
 export async function setDefaultQuery({ store }: AppServices): Promise<void> {
   const { config, question, ask } = store.getState();
   if (config === undefined || question.vector !== undefined || question.text !== "") return;
+  // The map would draw the results, which may answer a lesson's question.
+  if (areResultsWithheld(store.getState())) return;
   const { dataset } = config.workload;
   if (isImportedDataset(dataset)) {
     const [first] = isDatasetInMemory(dataset) ? getLoadedDataset(dataset).items : [];
@@ -82,46 +61,60 @@ export async function setDefaultQuery({ store }: AppServices): Promise<void> {
   if (words !== undefined) await embedTextQuery(config.workload, words, (usual) => ask({ ...usual, isUsual: true }));
 }
 
-/** Opens the storefront of the client `shop`. `pill` is the position of the button that the user pressed. */
-export async function openStorefront(services: AppServices, shop: ClientId, pill: ViewportRect): Promise<void> {
-  services.store.setState({ watched: { shop, pill } });
+function showResults({ store }: AppServices, watched: StorefrontState | undefined): void {
+  // A lesson's own search keeps its marks hidden until the lesson reveals them.
+  const { isBare } = store.getState().watched ?? {};
+  store.setState({
+    panel: "search",
+    sheetOpen: true,
+    showsRanks: false,
+    watched: isBare === undefined ? watched : { ...watched, isBare },
+  });
+}
+
+/** Previews the search of the client `shop`. */
+export async function openStorefront(services: AppServices, shop: ClientId): Promise<void> {
+  showResults(services, { shop });
   await setDefaultQuery(services);
 }
 
-/**
- * Shows the results from the replica `server` in the storefront. Opens the search panel if the storefront does not fit.
- */
-export function openStorefrontForReplica({ store }: AppServices, server: ReplicaId): void {
-  const state = store.getState();
-  if (!canShowStorefront(state)) {
-    state.setPanel("search");
-    return;
-  }
+/** Previews the search of the client that reads from the replica `server`, or else that replica's own data. */
+export function openStorefrontForReplica(services: AppServices, server: ReplicaId): void {
+  const state = services.store.getState();
   const beside = state.clients.find(({ clientId, home }) => home === server && isConnected(state.cuts, clientId, home));
   const shop = beside?.clientId ?? state.clients[0]?.clientId;
   // A client soon takes its searches from a slow replica to another one.
   const isAvoided = state.replicas.some((one) => one.replicaId === server && isSlow(one));
-  const isOwn = beside !== undefined && state.config?.cluster.readPolicy === "any" && !isAvoided;
-  if (shop !== undefined) store.setState({ watched: isOwn ? { shop } : { shop, server } });
+  const { latest } = services.frames;
+  const isAnswering = beside && latest && predictRead(latest, beside.clientId).replicaId === server;
+  const isOwn = isAnswering && state.config?.cluster.readPolicy === "any" && !isAvoided && state.sharded === undefined;
+  showResults(services, isOwn ? { shop } : { shop, server });
 }
 
-/**
- * Chooses which replica answers in the open storefront. Undefined selects the replica that the client would normally
- * query.
- */
+/** Previews the replica's own data. Undefined previews the answer that the client would get. */
 export function selectAnsweringReplica({ store }: AppServices, server: ReplicaId | undefined): void {
-  store.setState(({ watched }) => (watched === undefined ? {} : { watched: { shop: watched.shop, server } }));
+  store.setState(({ watched }) => ({ watched: { ...watched, server, sent: undefined } }));
 }
 
-/** Focuses the search field of the storefront, or of the search panel if the storefront does not fit. */
+/** A closed panel opens on the client that is most likely to see a failure, unless a lesson has chosen one. */
+function showSearchPanel(services: AppServices): void {
+  const state = services.store.getState();
+  if (isSearchOpen(state)) state.setPanel("search");
+  else if (state.watched?.isBare !== undefined) showResults(services, state.watched);
+  else showResults(services, { shop: findStoryClient(state) ?? findStalestClient(state) });
+}
+
 export async function openSearch(services: AppServices): Promise<void> {
-  const { store } = services;
-  const state = store.getState();
-  const shop = state.watched?.shop ?? findStoryClient(state) ?? findStalestClient(state);
-  if (!canShowStorefront(state) || selectLessonProgress(state) !== undefined || shop === undefined)
-    return state.focusSearch();
-  store.setState(({ watched }) => ({ watched: { ...watched, shop, typed: (watched?.typed ?? 0) + 1 } }));
-  if (canAutoSearch(state)) await setDefaultQuery(services);
+  showSearchPanel(services);
+  services.store.getState().focusSearch();
+  await setDefaultQuery(services);
+}
+
+/** Opens the table of every replica's ranks. */
+export async function openRanks(services: AppServices): Promise<void> {
+  showSearchPanel(services);
+  services.store.setState({ showsRanks: true });
+  await setDefaultQuery(services);
 }
 
 /** Sets the query to the product whose write was acknowledged in event `sequence`. */
@@ -141,12 +134,6 @@ export async function searchOnReplica(services: AppServices, replicaId: ReplicaI
   const isTyped = question.text !== "" && question.isUsual !== true && question.itemId === undefined;
   const write = config && replica && findBackloggedWrite(createStoryContext(state, config), replica);
   if (write !== undefined && !isTyped && !isLessonOpen(state)) askForWrite(services, write);
-  if (canShowStorefront(state)) openStorefrontForReplica(services, replicaId);
-  else state.select({ kind: "replica", replicaId });
+  openStorefrontForReplica(services, replicaId);
   await openSearch(services);
-}
-
-/** Closes the storefront. The query is remembered for next time. */
-export function closeStorefront({ store }: AppServices): void {
-  store.setState({ watched: undefined });
 }

@@ -11,7 +11,7 @@ import { endScript, restartRun } from "./runLifecycle.ts";
 import { seekTo, skipCountdown } from "./seek.ts";
 import type { AppServices } from "./services.ts";
 import { canShowViolation, showViolation } from "./showViolation.ts";
-import { askForWrite, closeStorefront, openStorefrontForReplica, selectAnsweringReplica } from "./storefront.ts";
+import { askForWrite, openStorefrontForReplica } from "./storefront.ts";
 
 async function perform(services: AppServices, action: StoryAction): Promise<void> {
   const { session, store } = services;
@@ -31,10 +31,8 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       askForWrite(services, action.sequence);
       // The focus stays out of the search field: the space bar would type there, and a phone would show its keyboard.
       return openStorefrontForReplica(services, action.replicaId);
-    case "ask":
-      return selectAnsweringReplica(services, action.server);
-    case "closeWindow":
-      return closeStorefront(services);
+    case "closePanel":
+      return store.getState().closePanel();
     case "why":
       return store.getState().askWhy(action.question);
     case "showBreak": {

@@ -18,7 +18,6 @@ interface DispatchOptions {
   readonly more?: readonly UserCommand[];
   readonly says?: string | undefined;
   readonly rate?: number | undefined;
-  readonly isOfPage?: boolean;
   readonly name?: string;
   readonly isRouted?: boolean;
 }
@@ -28,7 +27,6 @@ interface DispatchOptions {
  * - `more`: further commands in the same undo step.
  * - `says`: text for the start of the notification.
  * - `rate`: the playback rate to restore on undo.
- * - `isOfPage`: the app sent the command, so it adds no undo step unless it starts a branch.
  * - `name`: the name of the undo step and of a new branch, instead of the first command's name.
  * - `isRouted`: the commands already name machines, even if one shard is shown.
  */
@@ -43,7 +41,7 @@ export function tryCommand(
 async function sendAndRecord(
   services: AppServices,
   command: UserCommand,
-  { more = [], says, rate, isOfPage = false, name, isRouted = false }: DispatchOptions,
+  { more = [], says, rate, name, isRouted = false }: DispatchOptions,
 ): Promise<CommandOutcome> {
   const { session, frames, store } = services;
   const shown = store.getState();
@@ -70,15 +68,13 @@ async function sendAndRecord(
   }
   const { lanes, currentBranch, noteCommandGiven } = store.getState();
   const given = { before, at, end, name: name ?? formatRoutedCommandName(shown, placed, at, lanes), rate };
-  const isStep = !isOfPage || startsNewBranch(given);
-  if (isStep) noteCommandGiven(given);
+  noteCommandGiven(given);
   // A sharded search after this time belongs to the abandoned future.
   store.setState(({ storeSearch }) => ({
     lookBack: undefined,
     storeSearch: storeSearch !== undefined && storeSearch.at > at ? undefined : storeSearch,
   }));
-  if (isStep)
-    notifyAfterCommand(services, given, currentBranch.name, says ?? (shown.sharded && getShardedCommandHint(command)));
+  notifyAfterCommand(services, given, currentBranch.name, says ?? (shown.sharded && getShardedCommandHint(command)));
   return outcome;
 }
 

@@ -1,5 +1,7 @@
-/** The short corrections shown under stale or missing products in the storefront. */
+/** The short corrections shown under stale or missing products in search results. */
+
 import type { ItemPayload } from "../../model/protocol/item.ts";
+import type { UserSearchHit } from "../../model/protocol/receipt.ts";
 import { formatPrice } from "../store/format.ts";
 import type { StorefrontProduct } from "../store/storefrontResults.ts";
 
@@ -60,4 +62,18 @@ export function getProductNote(product: StorefrontProduct): Note | undefined {
     case "lost":
       return isShown ? describeLostUpdate(product) : { words: "lost" };
   }
+}
+
+const HIT_FAULT_NOTES: Readonly<Record<NonNullable<UserSearchHit["fault"]>, string>> = {
+  missing: "not found",
+  skipped: "missed by the index",
+  outdated: "stale",
+  ghost: "was deleted",
+  unconfirmed: "not acknowledged yet",
+};
+
+/** The note for a product in the answer to a search that was sent; empty if the product is correct. */
+export function describeHitFault({ fault, isLost, isUnsearchable }: UserSearchHit): string {
+  if (isUnsearchable && !isLost) return "awaits a refresh";
+  return fault === undefined ? "" : isLost ? "lost" : HIT_FAULT_NOTES[fault];
 }

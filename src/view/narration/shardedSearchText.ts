@@ -1,9 +1,11 @@
 /** Describes the result of a scatter-gather search across shards. */
-import { plural } from "../../base/formatText.ts";
+import { capitalize, plural } from "../../base/formatText.ts";
 import { between } from "../../base/units.ts";
 import type { ClusterCapacity, ShardedClusterSize } from "../../model/protocol/shardingCapacity.ts";
-import { type MergedAnswer, type ProbeCoverage, shardName } from "../../model/protocol/shards.ts";
+import { type MergedAnswer, type MissedNeighbour, type ProbeCoverage, shardName } from "../../model/protocol/shards.ts";
 import { describeDuration, formatList, formatPercent } from "../store/format.ts";
+import { spellNumber } from "./storyPhrases.ts";
+import type { Story } from "./storyTypes.ts";
 
 /**
  * Reports write throughput and search latency for this cluster size. `worth` is undefined while they are being
@@ -41,6 +43,30 @@ export const RESULT_FAULT_TEXT = {
   unsearchable: "stored, but not yet searchable",
   skipped: "the index missed it",
 } as const;
+
+const MISSING_REASONS: Readonly<Record<MissedNeighbour["why"], string>> = {
+  silent: " did not reply",
+  notAsked: " was not queried",
+  missing: "’s replica lacked the write",
+  unsearchable: " awaited a refresh",
+  skipped: "’s index is approximate",
+};
+
+/** Follows "Never received, because". */
+export function describeMissingResults({ outcome }: MergedAnswer, { shard, why }: MissedNeighbour): string {
+  return outcome === "none" ? "the search failed" : `shard ${shardName(shard)}${MISSING_REASONS[why]}`;
+}
+
+/** The headline for a search that some shards did not answer; undefined for any other search. */
+export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAnswer): Story | undefined {
+  const silent = parts.filter((part) => part.outcome === "silent").map(({ shard }) => shardName(shard));
+  if (silent.length === 0 || missing === undefined || truth === undefined) return undefined;
+  const sentence = `${silent.length === 1 ? "Shard" : "Shards"} ${formatList(silent)} did not reply.`;
+  if (outcome === "none") return { sentence, reason: "The search failed." };
+  const count = missing.length === 0 ? "None" : capitalize(spellNumber(missing.length));
+  const verb = missing.length > 1 ? "are" : "is";
+  return { sentence, reason: `${count} of the best ${spellNumber(truth.length)} ${verb} missing.` };
+}
 
 /** The quality of an answer for the customer: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */
 export function describeMergedAnswerQuality(answer: MergedAnswer): string {

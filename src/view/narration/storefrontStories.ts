@@ -1,4 +1,4 @@
-/** Stories that explain the search results shown in a client's storefront. */
+/** Stories that explain the search panel's preview. */
 
 import { type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
@@ -24,8 +24,6 @@ import { assessClientAvailability } from "./leaderlessAvailability.ts";
 import { nameEarlierLossModes } from "./modeResultText.ts";
 import { offerNormalSpeed } from "./slowdownStories.ts";
 import {
-  createAskReplicaButton,
-  createCompareAnswersButton,
   createGuaranteesButton,
   createHealButton,
   createIsolateButton,
@@ -39,7 +37,7 @@ import { offerSpeedUp, type StoryContext, suggestWaitingForWrite, WAIT_FOR_WRITE
 import { formatClientName, formatReplicaCount, formatWriteCount } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 
-/** What the storefront is showing. */
+/** What the preview shows. */
 export interface StorefrontContext {
   readonly shop: ClientId;
   /** The replica that answered, if any. */
@@ -50,6 +48,8 @@ export interface StorefrontContext {
   readonly waits: boolean;
   /** Undefined while the client waits or no replica answers. */
   readonly answer: StorefrontResults | undefined;
+  /** The number of replicas whose answers a leaderless coordinator merges, if there are several. */
+  readonly merged?: number | undefined;
   readonly behind: ReplicaLag | undefined;
   /** A replica that has the correct answer, if the displayed answer is wrong or missing. */
   readonly better: ReplicaId | undefined;
@@ -105,18 +105,12 @@ function describeMissingWrites(context: StoryContext, server: ReplicaSummary, be
   return PROPAGATION[kindOfCluster(context.config)].notYet(who, behind);
 }
 
-/** After a wrong or missing answer, suggests querying an up-to-date replica or fixing the fault. */
-function better(
-  context: StoryContext,
-  { better: other, isInstead }: StorefrontContext,
-  server?: ReplicaSummary,
-): StorySuggestion {
-  if (other !== undefined) return { step: createAskReplicaButton(`Ask ${nameOf(other)} instead`, other) };
-  if (isInstead) return { step: createAskReplicaButton("Ask the client’s own replica", undefined) };
+/** After a wrong or missing answer, suggests fixing the fault. A tab with the correct answer is suggestion enough. */
+function suggestRepair(context: StoryContext, { better }: StorefrontContext, server?: ReplicaSummary): StorySuggestion {
   if (server?.alive === false) return { step: createRestartButton(server.replicaId) };
   if (server?.conditions.paused === true) return { step: createResumeButton(server.replicaId) };
-  if (context.facts.cuts.length > 0) return { step: createHealButton() };
-  return { step: context.facts.playing ? createCompareAnswersButton() : PLAY_BUTTON };
+  if (context.facts.cuts.length > 0) return better === undefined ? { step: createHealButton() } : {};
+  return context.facts.playing ? {} : { step: PLAY_BUTTON };
 }
 
 /** Says why the replica cannot answer the client, or returns undefined if it can. */
@@ -129,13 +123,13 @@ function whySilent({ facts }: StoryContext, shop: ClientId, server: ReplicaSumma
 function narrateNoAnswer(context: StoryContext, watching: StorefrontContext): Story {
   if (watching.isInstead && watching.server !== undefined) {
     const sentence = `${nameOf(watching.server)} is down.`;
-    return { sentence, reason: "It cannot answer searches.", ...better(context, watching) };
+    return { sentence, reason: "It cannot answer searches.", step: createRestartButton(watching.server) };
   }
   const { clients, replicas } = context.facts;
   const home = clients.find(({ clientId }) => clientId === watching.shop)?.home;
   const server = replicas.find(({ replicaId }) => replicaId === home);
   const sentence = `No replica is answering ${formatClientName(watching.shop)}.`;
-  const next = better(context, watching, server);
+  const next = suggestRepair(context, watching, server);
   const state = server && whySilent(context, watching.shop, server);
   if (server === undefined || state === undefined) {
     return { sentence, reason: "The replicas it asks cannot answer right now.", ...next };
@@ -172,7 +166,7 @@ function narrateWrongAnswer(
   marks: ReadonlySet<SearchMark>,
 ): Story {
   const who = nameOf(server.replicaId);
-  const next = better(context, watching, server);
+  const next = suggestRepair(context, watching, server);
   if ([...marks].some(isFixedByCatchUp)) {
     const { behind } = watching;
     const restore =
@@ -224,11 +218,7 @@ function isTakingWrites({ health, facts, run }: StoryContext, servers: readonly 
 }
 
 /** Suggests a next step when the answer is correct despite a partition. */
-function suggestDuringPartition(
-  context: StoryContext,
-  server: ReplicaSummary,
-  { isInstead }: StorefrontContext,
-): StorySuggestion {
+function suggestDuringPartition(context: StoryContext, server: ReplicaSummary): StorySuggestion {
   const { health, facts } = context;
   const who = nameOf(server.replicaId);
   const unheard = findWriteMissedBy(context, server);
@@ -239,18 +229,11 @@ function suggestDuringPartition(
   const beyond = findUnreachableReplicas(health, server).filter(isResponsive);
   if (unheard === undefined && isTakingWrites(context, beyond))
     return suggestWaitingForWrite(context, `What will ${who} miss?`, WAIT_FOR_WRITE_NOTE);
-  const [other] = beyond;
-  if (other === undefined || isInstead)
-    return { question: "What happens when the partition heals?", step: createHealButton() };
-  const name = nameOf(other.replicaId);
-  return {
-    question: `What does ${name} answer?`,
-    step: createAskReplicaButton(`Ask ${name} instead`, other.replicaId),
-  };
+  return { question: "What happens when the partition heals?", step: createHealButton() };
 }
 
 /** The next suggestion while the displayed answer is right. */
-function suggestNextStep(context: StoryContext, server: ReplicaSummary, watching: StorefrontContext): StorySuggestion {
+function suggestNextStep(context: StoryContext, server: ReplicaSummary): StorySuggestion {
   const { health, facts } = context;
   const { replicaId } = server;
   const who = nameOf(replicaId);
@@ -261,12 +244,11 @@ function suggestNextStep(context: StoryContext, server: ReplicaSummary, watching
       question: "What about a newer write?",
       step: createSearchButton("Search for the newest write", replicaId, write),
     };
-  if (facts.cuts.length > 0) return suggestDuringPartition(context, server, watching);
-  if (watching.isInstead) return { step: createAskReplicaButton("Ask the client’s own replica", undefined) };
+  if (facts.cuts.length > 0) return suggestDuringPartition(context, server);
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
   const isTold = context.past.done.at(-1)?.command.kind === "heal" && facts.question.itemId !== undefined;
   return isTold
-    ? { question: "What else is there to try?", step: { label: "Back to the tour", action: { kind: "closeWindow" } } }
+    ? { question: "What else is there to try?", step: { label: "Back to the tour", action: { kind: "closePanel" } } }
     : { question: `What if ${who} is isolated?`, step: createIsolateButton(replicaId, facts.clients) };
 }
 
@@ -279,7 +261,7 @@ function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, wat
     return {
       sentence: restored.sentence,
       reason: sentence,
-      step: { label: "Back to the cluster", action: { kind: "closeWindow" } },
+      step: { label: "Back to the cluster", action: { kind: "closePanel" } },
     };
   return {
     sentence,
@@ -289,11 +271,11 @@ function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, wat
           (!receivesWrites(context, server) || (isSlow(server) && hasBacklog(context, server)))
         ? `The writes that ${who} is missing do not affect these results.`
         : "They include every acknowledged write to these products.",
-    ...suggestNextStep(context, server, watching),
+    ...suggestNextStep(context, server),
   };
 }
 
-/** Says whether the storefront's results are correct and why, and suggests a next step. */
+/** Says whether the previewed results are correct and why, and suggests a next step. */
 export function narrateStorefront(context: StoryContext, watching: StorefrontContext): Story {
   const { server: id, answer, waits, shop } = watching;
   const server = context.health.facts.replicas.find(({ replicaId }) => replicaId === id);
@@ -301,7 +283,7 @@ export function narrateStorefront(context: StoryContext, watching: StorefrontCon
     return {
       sentence: `${nameOf(server.replicaId)} is making ${formatClientName(shop)} wait.`,
       reason: "It will answer once it can satisfy the read policy.",
-      ...better(context, watching, server),
+      ...suggestRepair(context, watching, server),
     };
   }
   if (server === undefined || answer === undefined) return narrateNoAnswer(context, watching);

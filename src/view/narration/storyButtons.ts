@@ -112,11 +112,6 @@ export function createSearchButton(label: string, replicaId: ReplicaId, sequence
   return { label, action: { kind: "search", replicaId, sequence } };
 }
 
-/** Shows one replica's results in the storefront. Undefined selects the client's usual replica. */
-export function createAskReplicaButton(label: string, server: ReplicaId | undefined): StoryButton {
-  return { label, action: { kind: "ask", server } };
-}
-
 /** Opens the comparison of conflict resolution rules. */
 export function createCompareRulesButton(label = "See who can find it"): StoryButton {
   return { label, key: "q", action: { kind: "compareRules" } };
@@ -138,11 +133,6 @@ export function suggestExplainingLoss(loss: ClusterEvent): StorySuggestion {
 
 export function createGuaranteesButton(): StoryButton {
   return { label: "Show the guarantees", action: { kind: "open", dialog: "verdicts" } };
-}
-
-/** Opens the table of every replica's results for the current search. */
-export function createCompareAnswersButton(): StoryButton {
-  return { label: "Compare replicas’ results", action: { kind: "open", dialog: "answers" } };
 }
 
 export function createLessonsButton(): StoryButton {

@@ -28,14 +28,12 @@ export type StoryAction =
   | { readonly kind: "again"; readonly at: Micros; readonly copies: number }
   /** Searches on `replicaId` for the product whose write was acknowledged in event `sequence`. */
   | { readonly kind: "search"; readonly replicaId: ReplicaId; readonly sequence: number }
-  /** Shows the replica `server`'s results in the storefront. Undefined selects the client's usual replica. */
-  | { readonly kind: "ask"; readonly server: ReplicaId | undefined }
-  /** Closes the storefront and returns to the main story. */
-  | { readonly kind: "closeWindow" }
+  /** Closes the search panel and returns to the main story. */
+  | { readonly kind: "closePanel" }
   | { readonly kind: "why"; readonly question: WhyQuestion }
   /** Jumps to where a guarantee was violated. */
   | { readonly kind: "showBreak"; readonly verdict: VerdictName }
-  | { readonly kind: "open"; readonly dialog: "verdicts" | "lessons" | "answers" }
+  | { readonly kind: "open"; readonly dialog: "verdicts" | "lessons" }
   | { readonly kind: "compareRules" }
   | { readonly kind: "showDiagram"; readonly diagram: "load" | "backups" }
   /** Partitions the network for three seconds while both sides update the same product. */
@@ -83,7 +81,7 @@ export interface Story {
   readonly more?: StoryButton;
   readonly question?: string;
   readonly step?: StoryButton;
-  /** The replica that the story is about. A search opens its client's storefront. */
+  /** The replica that the story is about. A search starts from its client. */
   readonly about?: ReplicaId;
   /** True when the logs on the stage show what the sentence says. Their cells then show term numbers. */
   readonly readsLogs?: true;

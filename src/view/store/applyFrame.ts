@@ -260,8 +260,6 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     pointedItem: undefined,
     shopItem: undefined,
     writeTarget: undefined,
-    // In a sharded cluster, an open storefront sends a search that changes the run, so only the user may open it.
-    ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
     ...closeUnavailableViews(before, frame, shard),
     shard,
     ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),

@@ -33,31 +33,23 @@ export type HypotheticalChange =
   | { readonly what: "joins" }
   | { readonly what: "dark"; readonly zone: string };
 
+/** "shop" is the search panel's product page. */
 export type PanelName = "search" | "shop" | "write" | "events" | "settings";
 
-/** A rectangle in the browser window, in CSS pixels. */
-export interface ViewportRect {
-  readonly left: number;
-  readonly top: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-/** The open storefront, which shows the search results of the client `shop`. */
+/** Whose search the search panel shows. */
 export interface StorefrontState {
-  readonly shop: ClientId;
-  /** Overrides the replica that this client would normally query. */
+  /** The searching client. Defaults to the first one. */
+  readonly shop?: ClientId | undefined;
+  /** The replica whose own data is shown instead of the answer that the client would get. */
   readonly server?: ReplicaId | undefined;
-  /** The position of the client button that opened the storefront. */
-  readonly pill?: ViewportRect | undefined;
-  /** True while the answer is shown without any marks, as the customer sees it. */
+  /** The client's request that replaces the preview. `isEarlier` if it was chosen from the list of past requests. */
+  readonly sent?: { readonly at: Micros; readonly isEarlier?: true } | undefined;
+  /** True while the answer is shown without any marks, as the customer sees it. Only lessons set this. */
   readonly isBare?: boolean;
   /**
-   * The product that a lesson asks about, as this client wrote it. The storefront shows a gap if the results omit it.
+   * The product that a lesson asks about, as this client wrote it. The panel shows a gap if the results omit it.
    */
   readonly sought?: { readonly id: string; readonly payload: ItemPayload; readonly note: string } | undefined;
-  /** Incremented to focus the storefront's search field. */
-  readonly typed?: number;
 }
 
 /** A search across all shards that a client sent at time `at`. */
@@ -162,8 +154,6 @@ export type OpenDialog =
   | { readonly kind: "share" }
   /** The runs that are stored in this browser. */
   | { readonly kind: "runs" }
-  /** The answers of all replicas in a wide table. */
-  | { readonly kind: "answers" }
   | { readonly kind: "load"; readonly request?: VectorImportRequest }
   | { readonly kind: "newRun"; readonly change: RunProposal };
 
@@ -176,7 +166,7 @@ export interface SearchQuery {
   readonly vector: Float32Array | undefined;
   /** The reason why the text has no embedding, shown beside the field. */
   readonly problem: string | undefined;
-  /** True for the example query that fills an empty storefront. */
+  /** True for the example query that fills an empty search panel. */
   readonly isUsual?: boolean;
 }
 
@@ -261,20 +251,20 @@ export interface UiState extends OpenViews {
   readonly answeredQuestion: SearchQuery;
   /** The number of results that the user wants. Defaults to the workload's k. */
   readonly searchK: number | undefined;
+  /** True while the search panel shows its ranks and options instead of the results. */
+  readonly showsRanks: boolean;
   /** True when the table of answers shows only rows in which some replica is wrong. */
   readonly onlyDifferences: boolean;
   /** The item under the pointer or with the focus, in a list or on the map. */
   readonly pointedItem: string | undefined;
-  /** The product that the shop panel shows, in the state in which it was chosen. Undefined: the first product. */
+  /** The product that the product page shows, in the state in which it was chosen. Undefined: the first product. */
   readonly shopItem: Item | undefined;
-  /** The replica or client whose shop is shown. Undefined: the first client. */
-  readonly shopSource: Address | undefined;
   /** The item whose history the user has chosen to see. */
   readonly historyItem: string | undefined;
   /** The item that the write panel is changing. */
   readonly writeTarget: string | undefined;
   readonly watched: StorefrontState | undefined;
-  /** Counter that increases when the search field should get the focus. */
+  /** Counter that increases when the search field should get the focus. The field resets it. */
   readonly searchFocus: number;
   /** True until the settings panel has displayed the selected link and has moved the focus there. */
   readonly wantsLink: boolean;
@@ -355,10 +345,10 @@ export const INITIAL_UI_STATE: UiState = {
   comparison: undefined,
   answeredQuestion: EMPTY_QUERY,
   searchK: undefined,
+  showsRanks: false,
   onlyDifferences: false,
   pointedItem: undefined,
   shopItem: undefined,
-  shopSource: undefined,
   historyItem: undefined,
   writeTarget: undefined,
   watched: undefined,

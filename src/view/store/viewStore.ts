@@ -41,8 +41,9 @@ interface ViewActions {
   readonly select: (selection: Selection | undefined) => void;
   readonly hover: (replicaId: ReplicaId | undefined) => void;
   readonly hoverMessage: (flight: number | undefined) => void;
-  /** Shows a tab of the side panel. On small screens the panel also opens. */
+  /** Opens a side panel. */
   readonly setPanel: (panel: PanelName) => void;
+  readonly closePanel: () => void;
   /** Shows all parts of the page, or only those that the run needs. The panel opens if the window has room for it. */
   readonly showAll: (all: boolean, isNarrow?: boolean) => void;
   /** Opens a view above the others. If the run does not support it, a notice says why. */
@@ -152,6 +153,7 @@ function createActions(set: SetState): ViewActions {
     dismissNotice: () => set({ notice: undefined }),
     leaveNotice: () => set(({ notice }) => (notice?.stays === true ? {} : { notice: undefined })),
     setPanel: (panel) => set({ panel, sheetOpen: true }),
+    closePanel: () => set({ sheetOpen: false, searchFocus: 0 }),
     showPicture: (picture) =>
       set(
         guard(
@@ -174,7 +176,11 @@ function createActions(set: SetState): ViewActions {
     showAll: (showsAll, isNarrow = false) =>
       set(({ sheetOpen }) => ({ showsAll, sheetOpen: showsAll && (sheetOpen || !isNarrow), footOpen: showsAll })),
     ask: (question) =>
-      set(({ comparison }) => ({ question, comparison: question.vector === undefined ? undefined : comparison })),
+      set(({ comparison, watched }) => ({
+        question,
+        comparison: question.vector === undefined ? undefined : comparison,
+        watched: watched?.sent === undefined ? watched : { ...watched, sent: undefined },
+      })),
     editItem: (writeTarget) => set({ writeTarget, panel: "write", sheetOpen: true }),
     focusSearch: () => set(({ searchFocus }) => ({ panel: "search", sheetOpen: true, searchFocus: searchFocus + 1 })),
     tuneLink: (from, to) =>

@@ -1,19 +1,20 @@
 /** The root component. Provides the app's services and lays out the toolbar, stage, side panel and timeline. */
 
 import { CSPProvider } from "@base-ui/react/csp-provider";
-import { useEffect, useLayoutEffect, useState } from "react";
+import { useEffect, useLayoutEffect } from "react";
 import { isDiagramName } from "../../../model/protocol/diagrams.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
+import { isPreviewShown } from "../../store/searchPanel.ts";
 import { isPageView } from "../../store/views.ts";
 import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "../shared/hooks/appContext.ts";
 import { Diagram } from "../views/Diagram.tsx";
 import "./app.css";
 import "./aroundStage.css";
+import "./sidePanelGrid.css";
 import "./notices/notices.css";
 import "./timeline/foot.css";
 import { isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
-import { isStorefrontOpen } from "../../controllers/storefront.ts";
 import { isComputingRun } from "../../narration/selectStory.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
 import { isExploringLesson, isLessonOpen, selectMessageDiagramSpan } from "../../store/lessonProgress.ts";
@@ -66,28 +67,15 @@ const CommandPalette = lazyComponent("The command palette", () => import("./pale
   closes: ({ onClose }) => onClose,
 });
 
-// The shop window and the shard grid report load failures, so the components that accompany them can stay quiet.
-const CustomerWindow = lazyComponent("The shop window", () => import("../views/cluster/customer/CustomerWindow.tsx"));
+// The search panel and the shard grid report load failures, so the components that accompany them can stay quiet.
 const CustomerText = lazyComponent(
-  "The customer’s story",
-  async () => ({ default: (await import("../views/cluster/customer/CustomerNarration.tsx")).CustomerNarration }),
+  "The search’s story",
+  () => import("../views/cluster/storyPanel/CustomerNarration.tsx"),
   { isQuiet: true, waiting: <StoryPanel /> },
-);
-const CustomerCounters = lazyComponent(
-  "The counters",
-  async () => ({ default: (await import("../views/cluster/customer/CustomerNarration.tsx")).CustomerCounters }),
-  { isQuiet: true, waiting: <StageCounters /> },
 );
 const ShardGrid = lazyComponent("The shard overview", () => import("../views/cluster/shards/ShardGrid.tsx"), {
   waiting: <p className="start rows gap-3">Loading the shards…</p>,
 });
-const ShardCustomer = lazyComponent(
-  "The shop window",
-  () => import("../views/cluster/shards/ShardedCustomerWindow.tsx"),
-  {
-    isQuiet: true,
-  },
-);
 const ShardText = lazyComponent(
   "The story",
   async () => ({ default: (await import("../views/cluster/shards/ShardNarration.tsx")).ShardNarration }),
@@ -179,15 +167,14 @@ function MainView() {
   );
 }
 
-/** Narrates the run or the customer's experience. Lessons and presentations supply their own text. */
+/** Narrates the run or the previewed search. Lessons and presentations supply their own text. */
 function StageNarration() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
-  const isShopOpen = useView(isStorefrontOpen);
+  const isOfSearch = useView((state) => isPreviewShown(state) && !state.showsAll && state.picture === "stage");
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
-  if (isShopOpen && isSharded) return <ShardCustomer />;
   if (isTaught) return null;
-  if (isShopOpen) return <CustomerText />;
+  if (isOfSearch && !isSharded) return <CustomerText />;
   if (followsDrill) return <DrillText />;
   return isSharded ? <ShardText /> : <StoryPanel />;
 }
@@ -215,34 +202,21 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useView((state) => {
-    const { presents, picture, showsAll, sheetOpen } = state;
+    const { presents, picture, showsAll } = state;
     if (hasDiagramStory(state) || fillsPage(state)) return "none";
     if (presents && !isPuzzleOpen(state)) return "class";
     if (hasLessonText(state)) return "lesson";
     if (isStandaloneView(picture) || (picture !== "stage" && !isLarge)) return "none";
-    if (isStorefrontOpen(state)) return "large";
-    return showsAll || picture !== "stage" || (isShardOverview(state) && (sheetOpen || isCramped)) ? "small" : "large";
+    return showsAll || picture !== "stage" || (isShardOverview(state) && isCramped) ? "small" : "large";
   });
 }
 
 /** The counters on the stage. A lesson hides them except while the user is experimenting with its run. */
 function VisibleCounters() {
   const isTaught = useView((state) => hasLessonText(state) && !isExploringLesson(state));
-  const isShopOpen = useView((state) => isStorefrontOpen(state) && state.sharded === undefined);
-  if (isTaught) return null;
-  return isShopOpen ? <CustomerCounters /> : <StageCounters />;
-}
-
-/** Tracks whether the side panel is expanded on a phone. It expands when a search result or write receipt arrives. */
-function useTallPanel() {
-  const [isTall, setTall] = useState(false);
-  const toRead = useView(({ comparison, receipts }) => receipts.length + (comparison === undefined ? 0 : 1));
-  const [read, setRead] = useState(toRead);
-  if (toRead !== read) {
-    setRead(toRead);
-    if (toRead > read) setTall(true);
-  }
-  return [isTall, setTall] as const;
+  // In a presentation, the side panel and the stage need the whole width.
+  const hasNoRoom = useView((state) => state.presents && state.sheetOpen);
+  return isTaught || hasNoRoom ? null : <StageCounters />;
 }
 
 /** Installs the normal shortcuts. Not rendered during a presentation, which has its own. */
@@ -252,14 +226,12 @@ function KeyboardShortcuts() {
 }
 
 function Page({ services }: { readonly services: AppServices }) {
-  const [isTall, setTall] = useTallPanel();
   const picture = useView((state) => state.picture);
   const words = useTextLayout();
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
   const isPage = useView(fillsPage);
   const isDrillRun = useView(isWatchingDrillRun);
-  const isShopOpen = useView(isStorefrontOpen);
-  const hasWindow = useView((state) => isStorefrontOpen(state) && state.sharded === undefined) && !isPage;
+  const hasPanel = useView((state) => state.sheetOpen) && !isPage;
   const isPuzzle = useView(isPuzzleOpen);
   // A presented puzzle or diagram story keeps its own panel and the normal shortcuts.
   const isPresented = useView((state) => state.presents && !hasDiagramStory(state)) && !isPuzzle;
@@ -281,12 +253,12 @@ function Page({ services }: { readonly services: AppServices }) {
   useEffect(() => listenForBackButton(services), [services]);
   usePaletteShortcut(services);
   useTheme();
-  useFocusRecovery([picture, isShopOpen, isOfShards].join());
+  useFocusRecovery([picture, hasPanel, isOfShards].join());
   useSearchPolling();
   return (
     <div
       className="app"
-      data-tall={isTall ? "" : undefined}
+      data-panel={hasPanel ? (words === "large" ? "shared" : "own") : undefined}
       data-page={isPage ? "" : undefined}
       data-words={words}
       data-card={hasCard ? "" : undefined}
@@ -306,26 +278,23 @@ function Page({ services }: { readonly services: AppServices }) {
               <StageTags />
             </>
           )}
+          {isPage ? null : <SidePanel key={naming} />}
           <ErrorBoundary name="This view">
             <MainView key={naming} />
           </ErrorBoundary>
           {isBehind ? <ComputingNote /> : null}
           <FailureBanner />
           <StageCards />
-          {hasWindow ? <CustomerWindow /> : null}
           {words === "lesson" ? <div className="app-words">{isPuzzle ? <PuzzlePanel /> : <LessonPlayer />}</div> : null}
         </main>
         {isPresented ? <Presentation /> : null}
       </div>
       {isPage ? null : (
-        <>
-          <SidePanel key={naming} isTall={isTall} onTall={setTall} />
-          <section className="app-time" aria-label="Time">
-            <ErrorBoundary name="The timeline">
-              <TimePanel key={naming} />
-            </ErrorBoundary>
-          </section>
-        </>
+        <section className="app-time" aria-label="Time">
+          <ErrorBoundary name="The timeline">
+            <TimePanel key={naming} />
+          </ErrorBoundary>
+        </section>
       )}
       <OpenDialog />
       <LiveRegion />

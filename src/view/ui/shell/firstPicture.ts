@@ -12,6 +12,7 @@ import { keepTextFitted } from "../views/cluster/storyPanel/fitText.ts";
 import "../shared/styles/page.css";
 import "./app.css";
 import "./aroundStage.css";
+import "./sidePanelGrid.css";
 import "../views/cluster/stage/stage.css";
 import "../views/cluster/stage/figures.css";
 import "../views/cluster/stage/nodes.css";
@@ -96,9 +97,8 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   Object.assign(page.dataset, { words: all ? "small" : "large", boot: "picture" });
   root.replaceChildren(page);
   if (panel) {
-    const side = createElement("div", "app-side");
-    side.dataset.open = "";
-    page.append(side);
+    page.dataset.panel = all ? "own" : "shared";
+    cells.append(createElement("div", "app-side"));
   }
   if (isFootOpen) {
     const { height } = fullRows(DEFAULT_LANES.led, readUiScale(time), matchMedia(SPACIOUS_VIEWPORT).matches);

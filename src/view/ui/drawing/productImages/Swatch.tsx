@@ -1,4 +1,5 @@
 /** A colour swatch for an item of the colours data set. */
+import "./swatch.css";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 
 /** Renders nothing for other kinds of item. */

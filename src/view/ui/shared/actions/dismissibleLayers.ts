@@ -5,7 +5,6 @@ import { isWatchingDrillRun, showDrill } from "../../../controllers/drillNavigat
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { returnToLive } from "../../../controllers/showViolation.ts";
-import { closeStorefront, isStorefrontOpen } from "../../../controllers/storefront.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { isExploringLesson } from "../../../store/lessonProgress.ts";
 import { isShardView } from "../../../store/shardSelection.ts";
@@ -76,16 +75,8 @@ const ORDERED_LAYERS: readonly Layer[] = [
       return listUserViews(state).some(isShardView) ? state.closeView() : state.showShard(undefined);
     },
   },
-  // The storefront keeps its place while a view covers it.
-  {
-    isOpen: (state) => state.watched !== undefined && isStorefrontOpen({ ...state, picture: "stage" }),
-    close: closeStorefront,
-  },
-  // With Details on, the side panel and timeline stay open.
-  {
-    isOpen: ({ sheetOpen, showsAll }) => sheetOpen && !showsAll,
-    close: ({ store }) => store.setState({ sheetOpen: false }),
-  },
+  { isOpen: ({ sheetOpen }) => sheetOpen, close: ({ store }) => store.getState().closePanel() },
+  // With Details on, the timeline stays open.
   {
     isOpen: ({ footOpen, showsAll }) => footOpen && !showsAll,
     close: ({ store }) => store.setState({ footOpen: false }),

@@ -1,5 +1,5 @@
 /** Buffers what the user types while the search field is still loading, so that the keys do not trigger shortcuts. */
-import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
+import type { ViewStore } from "../../../store/viewStore.ts";
 
 /** `isSent` is true once Enter has been pressed. */
 export interface BufferedTyping {
@@ -40,17 +40,13 @@ export function bufferKey(event: KeyboardEvent): void {
   event.stopImmediatePropagation();
 }
 
-function didRequestSearchField(now: ViewState, before: ViewState): boolean {
-  return now.searchFocus > before.searchFocus || (now.watched?.typed ?? 0) > (before.watched?.typed ?? 0);
-}
-
 /**
  * Starts buffering whenever the search field is requested, until `signal` aborts. Escape, Tab or a click discards the
  * buffer.
  */
 export function installTypeAhead(store: ViewStore, signal: AbortSignal): void {
   const stop = store.subscribe((now, before) => {
-    if (didRequestSearchField(now, before)) startTypeAhead();
+    if (now.searchFocus > before.searchFocus) startTypeAhead();
   });
   window.addEventListener("keydown", bufferKey, { capture: true, signal });
   window.addEventListener("pointerdown", takeBufferedTyping, { capture: true, signal });

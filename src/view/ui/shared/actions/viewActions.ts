@@ -4,7 +4,7 @@ import { present } from "../../../../base/assert.ts";
 import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
-import { openSearch, setDefaultQuery } from "../../../controllers/storefront.ts";
+import { openRanks, openSearch } from "../../../controllers/storefront.ts";
 import { getCompareBlockedReason } from "../../../store/lessonProgress.ts";
 import { pickMachineToKill, summarizeMachines } from "../../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shardSelection.ts";
@@ -13,12 +13,15 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/whatIfState.ts";
 import { isViewportCramped } from "../browser/panelPreferences.ts";
 import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
-import type { Action, ActionRecord, ActionRecords } from "./actionTypes.ts";
+import type { Action, ActionId, ActionRecord, ActionRecords } from "./actionTypes.ts";
 import { closeTopmostLayer } from "./dismissibleLayers.ts";
 import { togglePresentation } from "./fullscreen.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 type ActionBehaviour = Omit<ActionRecord, "name" | "group" | "help">;
+
+/** The actions that open a side panel, in the order of the menus. */
+export const PANEL_ACTION_IDS: readonly ActionId[] = ["search", "write", "events", "settings"];
 
 function opensPanel(panel: PanelName): ActionBehaviour {
   return {
@@ -72,21 +75,18 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "See what a customer would find", synonyms: ["query", "read", "shop"] },
     isAllowed: always,
-    whenPresenting: "unavailable",
+    whenPresenting: "keepsKey",
     perform: openSearch,
   },
   answers: {
-    name: "Compare replicas’ results…",
+    name: "Compare replicas’ results",
     key: "u",
     group: "View",
     help: { description: "Run the same search on every replica", synonyms: ["stale", "recall"] },
     isAllowed: hasRun,
     whyUnavailable: (state) =>
       isShardOverview(state) ? "Each shard has its own replicas. Open a shard to compare them." : undefined,
-    perform: async (services) => {
-      await setDefaultQuery(services);
-      services.store.getState().openDialog({ kind: "answers" });
-    },
+    perform: openRanks,
   },
   suppose: {
     name: "Preview a machine failure",

@@ -1,9 +1,8 @@
-/**
- * Works out which replica serves the customer window and what it returns. The window, arrow, narration and counters all
- * use this hook, so that they agree.
- */
+/** Works out the search panel's preview. The panel, the stage and the narration use this hook, so that they agree. */
+
 import { useMemo } from "react";
-import type { ReplicaId } from "../../../../base/ids.ts";
+import { clientId, type ReplicaId } from "../../../../base/ids.ts";
+import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../../../model/protocol/config.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { isResponsive } from "../../../narration/clusterHealth.ts";
@@ -11,6 +10,7 @@ import type { StorefrontContext } from "../../../narration/storefrontStories.ts"
 import { getAnswerViaReplica } from "../../../store/clientResults.ts";
 import { currentLeader } from "../../../store/clusterSelectors.ts";
 import type { ReadPrediction } from "../../../store/readPrediction.ts";
+import { isPreviewShown, selectSearchingClient } from "../../../store/searchPanel.ts";
 import { buildStorefrontResults } from "../../../store/storefrontResults.ts";
 import type { StorefrontState } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -40,7 +40,7 @@ function findCorrectReplica(
 
 /** The replica that serves a client, its results and lag, and a replica that would do better. */
 export function deriveCustomerState(
-  { shop, server: instead }: StorefrontState,
+  { shop = clientId(1), server: instead }: StorefrontState,
   comparison: SearchComparison,
   facts: ClusterContext,
 ): StorefrontContext {
@@ -52,7 +52,9 @@ export function deriveCustomerState(
   const own = server === undefined || isInstead ? local : getAnswerViaReplica(comparison, facts, server);
   const waits = !isInstead && own?.alive === true && policy?.waits === "yes";
   const answer = own?.alive === true && !waits ? buildStorefrontResults(comparison, own) : undefined;
+  const { cluster } = facts.config;
   return {
+    merged: isInstead || hasLeader(cluster) || cluster.readQuorum === 1 ? undefined : cluster.readQuorum,
     shop,
     server,
     isInstead,
@@ -63,19 +65,26 @@ export function deriveCustomerState(
   };
 }
 
-/** Returns undefined while the customer window is closed or has no results yet. */
+/** False without clients, and inside a shard, whose results are only a part of what a client gets. */
+export function canPreviewClient({ clients, sharded }: ViewState): boolean {
+  return clients.length > 0 && sharded === undefined;
+}
+
+/** Returns undefined unless the search panel shows a preview and has its results. */
 export function useCustomer(): StorefrontContext | undefined {
-  const watched = useView((state) => state.watched);
-  const comparison = useView((state) => state.comparison);
+  const comparison = useView((state) => (isPreviewShown(state) ? state.comparison : undefined));
+  const shop = useView(selectSearchingClient);
+  const chosen = useView(({ watched }) => watched?.server);
+  const hasClient = useView(canPreviewClient);
   const config = useView((state) => state.config);
   const replicas = useView((state) => state.replicas);
   const cuts = useView((state) => state.cuts);
-  const policy = useAnsweringReplica(watched?.shop);
-  return useMemo(
-    () =>
-      watched === undefined || comparison === undefined || config === undefined
-        ? undefined
-        : deriveCustomerState(watched, comparison, { config, replicas, cuts, policy }),
-    [watched, comparison, config, replicas, cuts, policy],
-  );
+  const policy = useAnsweringReplica(comparison && hasClient ? shop : undefined);
+  return useMemo(() => {
+    if (comparison === undefined || config === undefined) return undefined;
+    const members = comparison.answers.map(({ replicaId }) => replicaId);
+    // The chosen replica may have left the cluster.
+    const server = members.find((id) => id === chosen) ?? (hasClient ? undefined : members[0]);
+    return deriveCustomerState({ shop, server }, comparison, { config, replicas, cuts, policy });
+  }, [shop, chosen, hasClient, comparison, config, replicas, cuts, policy]);
 }

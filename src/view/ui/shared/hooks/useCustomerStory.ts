@@ -1,16 +1,16 @@
-/** Narrates the search results in the customer window. */
+/** Narrates the search panel's preview. */
 import { narrateStorefront } from "../../../narration/storefrontStories.ts";
 import { createStoryContext } from "../../../narration/storyContext.ts";
 import type { Story } from "../../../narration/storyTypes.ts";
 import { useEqualView } from "./appContext.ts";
 import { useCustomer } from "./useCustomer.ts";
 
-/** Returns undefined while the window is closed or has no results yet. The object is stable until its text changes. */
+/** Returns undefined without a preview, and inside a shard. The object is stable until its text changes. */
 export function useCustomerStory(): Story | undefined {
   const watching = useCustomer();
   return useEqualView((state) => {
     const { config } = state;
-    if (watching === undefined || config === undefined) return undefined;
+    if (watching === undefined || config === undefined || state.sharded !== undefined) return undefined;
     return narrateStorefront(createStoryContext(state, config), watching);
   });
 }

@@ -5,7 +5,6 @@ import { useView } from "../../shared/hooks/appContext.ts";
 import { LessonsDialog } from "../../teaching/catalog/LessonsDialog.tsx";
 import LessonEditorDialog from "../../teaching/lessonEditor/LessonEditorDialog.tsx";
 import ShardScalingDialog from "../../views/cluster/shards/ShardScalingDialog.tsx";
-import AnswersDialog from "../panels/search/AnswersDialog.tsx";
 import RegionsDialog from "../regions/RegionsDialog.tsx";
 import SavedRunsDialog from "../share/SavedRunsDialog.tsx";
 import ShareDialog from "../share/ShareDialog.tsx";
@@ -46,8 +45,6 @@ export default function Dialogs() {
       return <MachineFaultsDialog key={open.replicaId} replicaId={open.replicaId} />;
     case "gameDay":
       return <RandomFaultsDialog />;
-    case "answers":
-      return <AnswersDialog />;
     case "share":
       return <ShareDialog />;
     case "runs":

@@ -1,10 +1,11 @@
 /** The toolbar at the top of the page: view, replication mode, search, lessons, sharing and the menu. */
+import { isSearchOpen } from "../../../store/searchPanel.ts";
 import { ShardSwitcher } from "./ShardSwitcher.tsx";
 import "./bar.css";
 import { ArrowLeft, BookOpen, ClipboardCheck, Menu, Search, Share2, SquareTerminal } from "lucide-react";
 import { useRef } from "react";
 import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import { closeStorefront, isStorefrontOpen, openSearch } from "../../../controllers/storefront.ts";
+import { openSearch } from "../../../controllers/storefront.ts";
 import { isPageView } from "../../../store/views.ts";
 import { formatShortcut } from "../../shared/actions/performAction.ts";
 import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
@@ -34,14 +35,12 @@ function Wordmark({ isNarrow, isBare }: { readonly isNarrow: boolean; readonly i
 
 const MenuPopup = lazyPopup("The menu", () => import("./MenuPopup.tsx"));
 
-/** Toggles the shop window or, with Details on, the side panel with the search field. */
+/** Toggles the search panel. */
 function SearchButton({ word }: { readonly word: string | undefined }) {
   const services = useServices();
-  const isWatched = useView(isStorefrontOpen);
-  const isOpen = useView((state) => state.sheetOpen || isStorefrontOpen(state));
+  const isOpen = useView(isSearchOpen);
   const press = () => {
-    if (isWatched) closeStorefront(services);
-    else if (isOpen) services.store.setState({ sheetOpen: false });
+    if (isOpen) services.store.getState().closePanel();
     else void openSearch(services);
   };
   return (
@@ -50,7 +49,7 @@ function SearchButton({ word }: { readonly word: string | undefined }) {
       tip="Search products (/)"
       kind={word === undefined ? "icon" : "quiet"}
       aria-expanded={isOpen}
-      aria-controls={isWatched ? "customer" : "side"}
+      aria-controls="side"
       onClick={press}
     >
       <Search size={18} aria-hidden="true" />

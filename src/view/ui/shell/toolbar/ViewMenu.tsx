@@ -6,9 +6,10 @@ import { getViewName, VIEW_NAMES, VIEWS, type ViewName } from "../../../store/vi
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { getViewAction, openView } from "../../shared/actions/mainViewActions.ts";
 import { formatShortcut } from "../../shared/actions/performAction.ts";
+import { PANEL_ACTION_IDS } from "../../shared/actions/viewActions.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
-import { PopupMenu } from "../../shared/controls/PopupMenu.tsx";
+import { ActionItems, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./viewMenu.css";
 
@@ -43,6 +44,10 @@ export default function ViewMenu(props: PopupProps): ReactNode {
           <ViewItem key={name} name={name} />
         ))}
       </Menu.RadioGroup>
+      <Menu.Separator className="menu-line" />
+      <Menu.Group className="rows halves gap-0" aria-label="Panels">
+        <ActionItems ids={PANEL_ACTION_IDS} />
+      </Menu.Group>
     </PopupMenu>
   );
 }

@@ -6,7 +6,7 @@ import { homeReplicaOf, nameOf, type ReplicaId } from "../../../../base/ids.ts";
 import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
 import type { UserSearchHit } from "../../../../model/protocol/receipt.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
-import { formatProductValue, getProductNote } from "../../../narration/productNotes.ts";
+import { describeHitFault, formatProductValue, getProductNote } from "../../../narration/productNotes.ts";
 import { getAnswerViaReplica } from "../../../store/clientResults.ts";
 import {
   getSceneAnswer,
@@ -125,17 +125,8 @@ function LocalResults() {
   return <ResultsTable source={`Search on ${nameOf(found.server)}`} text={found.text} rows={found.rows} />;
 }
 
-const FAULT_NOTES: Readonly<Record<NonNullable<UserSearchHit["fault"]>, string>> = {
-  missing: NOT_FOUND_NOTE,
-  skipped: "missed by the index",
-  outdated: "stale",
-  ghost: "was deleted",
-  unconfirmed: "not acknowledged yet",
-};
-
-function hitToRow({ name, fault, isLost, isUnsearchable }: UserSearchHit, isShown: boolean): Row {
-  if (isUnsearchable && !isLost) return { name, isShown, price: "", wrong: "awaits a refresh" };
-  return { name, isShown, price: "", wrong: fault === undefined ? "" : isLost ? "lost" : FAULT_NOTES[fault] };
+function hitToRow(hit: UserSearchHit, isShown: boolean): Row {
+  return { name: hit.name, isShown, price: "", wrong: describeHitFault(hit) };
 }
 
 /**

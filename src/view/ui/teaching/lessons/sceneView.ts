@@ -19,6 +19,7 @@ import {
 import { countVisibleSearches, listScriptedSearches, searchCommandToQuery } from "../../../store/lessonSearches.ts";
 import { withViews } from "../../../store/openViews.ts";
 import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isSearchOpen } from "../../../store/searchPanel.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView, type MainViewName } from "../../../store/views.ts";
@@ -103,17 +104,18 @@ export function useLessonLayout(): void {
     const keepsViews = !hasOwnViews(store.getState());
     store.setState({
       showsAll: false,
-      sheetOpen: false,
+      sheetOpen: keepsViews && isSearchOpen(store.getState()),
       footOpen: false,
-      ...(keepsViews ? {} : withViews([])),
-      watched: undefined,
+      ...(keepsViews ? {} : { ...withViews([]), watched: undefined }),
     });
     return () => {
       // Compare, the drill, or a diagram that the user opens while presenting, replaces the panel and must stay open.
       const now = store.getState();
       const staysOpen =
         isPageView(now.picture) || (keepsViews && !hasOwnViews(now)) || (!hadLesson.current && hasDiagramStory(now));
-      store.setState({ showsAll, sheetOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
+      // A presentation of the user's own run shares the search panel with the page.
+      const isPanelOpen = keepsViews && !hasOwnViews(now) && now.panel === "search" ? now.sheetOpen : sheetOpen;
+      store.setState({ showsAll, sheetOpen: isPanelOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
   useSceneView();

@@ -1,5 +1,5 @@
 /**
- * Reveals the answer to a question about a search. The shop window opens with the client's results, and a second later
+ * Reveals the answer to a question about a search. The search panel opens with the client's results, and a second later
  * the wrong results are marked.
  */
 
@@ -28,7 +28,7 @@ function listClientSearches({ lesson }: Pick<ViewState, "lesson">, client: Clien
   );
 }
 
-/** A client's search, as shown in the shop window. */
+/** A client's search, as shown in the search panel. */
 export interface RevealedSearch {
   readonly shop: ClientId;
   readonly question: SearchQuery;
@@ -96,30 +96,36 @@ function useDelayedMarks(place: string | undefined): void {
   }, [store, place, isAwaited, isMarked]);
 }
 
-/** Opens the window of the shop with the answer, until the next step. Returns true while it is open. */
+/** Opens the search panel with the answer, until the next step. Returns true while it is open. */
 export function useSearchReveal(): boolean {
   const { store } = useServices();
   const [isLarge, isCramped] = [useMediaQuery(LARGE_VIEWPORT), useMediaQuery(CRAMPED_VIEWPORT)];
-  // A presentation has no text column, so the shop fits in a smaller viewport.
+  // A presentation has no text column, so the panel fits in a smaller viewport.
   const hasRoom = useView(({ presents }) => isLarge && (presents || !isCramped)) && !isEmbedded();
   const place = useView((state) => {
     const progress = selectLessonProgress(state);
     // The map already shows the products, and a what-if message diagram needs the space.
     if (isSceneOnMap(state) || selectPreviewSpan(state) !== undefined) return undefined;
-    // Above the shop window the stage is too short to draw regions, and the replicas would leave their places.
+    // Beside the panel the stage is too narrow to draw regions, and the replicas would leave their places.
     if (state.config?.cluster.regions?.length) return undefined;
     if (!hasRoom || progress === undefined || findStepSearch(state, progress) === undefined) return undefined;
     return `${state.runId} ${progress.at}`;
   });
   useEffect(() => {
-    const { searchK, ask } = store.getState();
+    const { searchK, panel, ask } = store.getState();
     const progress = selectLessonProgress(store.getState());
     const found = progress && findStepSearch(store.getState(), progress);
     if (place === undefined || found === undefined) return undefined;
-    store.setState({ watched: { shop: found.shop, sought: found.sought, isBare: true }, searchK: found.k });
+    store.setState({
+      watched: { shop: found.shop, sought: found.sought, isBare: true },
+      searchK: found.k,
+      panel: "search",
+      sheetOpen: true,
+      showsRanks: false,
+    });
     ask(found.question);
     return () => {
-      store.setState({ watched: undefined, searchK });
+      store.setState({ watched: undefined, searchK, panel, sheetOpen: false });
       ask(EMPTY_QUERY);
     };
   }, [store, place]);

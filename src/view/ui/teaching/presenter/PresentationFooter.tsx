@@ -1,10 +1,15 @@
 /** The bottom of the presenter panel: the what-if numbers, the leader strip, the clock and the tools. */
-import { NotebookText, QrCodeIcon, X } from "lucide-react";
+
+import { NotebookText, Pause, Play, QrCodeIcon, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { DiagramName } from "../../../../model/protocol/diagrams.ts";
+import { openSearch } from "../../../controllers/storefront.ts";
+import { isLessonLoading } from "../../../store/lectureState.ts";
 import { getSceneQuestion, selectLessonProgress, selectSceneDiagram } from "../../../store/lessonProgress.ts";
+import { isSearchOpen } from "../../../store/searchPanel.ts";
 import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
+import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { LessonWhatIf } from "../lessons/LessonWhatIf.tsx";
@@ -21,6 +26,33 @@ function WhatIfUnavailableNote(): ReactNode {
   if (progress?.step !== "answered" || !progress.isChanged || getSceneQuestion(progress)?.drag === undefined)
     return null;
   return <p className="small quiet">The class has changed this run. Restart the lesson to try its what-if numbers.</p>;
+}
+
+/** A lesson plays and searches by itself. Without one, the presenter does. */
+function RunControls(): ReactNode {
+  const services = useServices();
+  const isPlaying = useView(({ playing }) => playing);
+  const isOpen = useView(isSearchOpen);
+  const closePanel = useView((state) => state.closePanel);
+  if (useView((state) => selectLessonProgress(state) !== undefined || isLessonLoading(state))) return null;
+  const Sign = isPlaying ? Pause : Play;
+  return (
+    <>
+      <IconButton
+        name={isPlaying ? "Pause" : "Play"}
+        title="Play or pause (P)"
+        Icon={Sign}
+        onClick={() => handlePresenterInput(services, "pause")}
+      />
+      <Button
+        aria-expanded={isOpen}
+        aria-controls="side"
+        onClick={isOpen ? closePanel : () => void openSearch(services)}
+      >
+        Search
+      </Button>
+    </>
+  );
 }
 
 function Tools(): ReactNode {
@@ -75,6 +107,7 @@ export function PresentationFooter(): ReactNode {
     <>
       {hasStrip ? whatIf : null}
       <div className="present-footer row">
+        <RunControls />
         {hasStrip ? <LeaderTimeline /> : <div className="grow">{whatIf}</div>}
         <Clock />
         <Tools />

@@ -122,9 +122,9 @@ function buildLoadingView(state: ViewState) {
   };
 }
 
-/** True if the shop window and two rounds of votes leave no space on the projector for a summary of the votes. */
+/** True if the search panel and two rounds of votes leave no space on the projector for a summary of the votes. */
 function isCrowded(state: ViewState): boolean {
-  return state.watched !== undefined && selectVotes(state).second !== undefined;
+  return state.sheetOpen && selectVotes(state).second !== undefined;
 }
 
 /** Explains the most popular wrong answer in a step of its own. Without votes, only the lecturer sees the text. */

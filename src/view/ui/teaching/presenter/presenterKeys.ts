@@ -64,7 +64,7 @@ function isKeyNeededByTarget(focused: Element | undefined, key: string, reachedB
     return !(key.startsWith("Page") || (isTyped && (KEY_BINDINGS[key] === "black" || key === " ")));
   }
   if (reachedByPointer) return false;
-  const isFigure = focused.closest("svg, .stage-figure, .exercise-field") !== null;
+  const isFigure = focused.closest("svg, .stage-figure, .exercise-field, [role=tablist]") !== null;
   return (
     focused.closest(PRESSABLE_SELECTOR) !== null &&
     (key === "Enter" || key === " " || (isFigure && key.startsWith("Arrow")))

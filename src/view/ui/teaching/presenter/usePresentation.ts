@@ -1,13 +1,11 @@
 /** Hooks for a presentation: sizes of text, keys, and the connection to the lecturer's window. */
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { canShowStorefront, openSearch } from "../../../controllers/storefront.ts";
 import { performStoryAction } from "../../../controllers/storyActions.ts";
 import type { StoryButton } from "../../../narration/selectStory.ts";
 import { setHistoryLectureId } from "../../../storage/lectureStorage.ts";
 import { isLessonLoading } from "../../../store/lectureState.ts";
 import { isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
-import type { ViewState } from "../../../store/viewStore.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";
 import { closeTopmostLayer, stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { togglePresentation } from "../../shared/actions/fullscreen.ts";
@@ -74,11 +72,6 @@ export function useProjector(): void {
   }, [store]);
 }
 
-/** True when a search opens the window of a shop. The search panel, which opens otherwise, is hidden here. */
-function canSearch(state: ViewState): boolean {
-  return canShowStorefront(state) && selectLessonProgress(state) === undefined;
-}
-
 function onOtherKey(services: AppServices, key: string): boolean {
   const { lecture, isBlack = false, classSession } = services.store.getState().presenting ?? {};
   const kept = ALLOWED_ACTIONS.find((action) => action.key === key);
@@ -91,8 +84,6 @@ function onOtherKey(services: AppServices, key: string): boolean {
   else if (classSession?.showsCode === true) return key.length === 1;
   else if (key === "v") toggleSecondVote(services);
   else if (handleSandboxKey(services, key) || handleKeyWithoutLesson(services, key)) return true;
-  // During a lesson, shop windows open automatically together with the answers.
-  else if (key === "/" && canSearch(services.store.getState())) void openSearch(services);
   else if (kept !== undefined) void performAction(kept, services);
   // All other keys are ignored, because the panels that they would open are hidden.
   return key.length === 1 || key === "Escape";

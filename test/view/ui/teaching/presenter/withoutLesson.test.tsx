@@ -3,7 +3,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { stopPresenting } from "../../../../../src/view/ui/shared/actions/dismissibleLayers.ts";
-import { canSendToPhones } from "../../../../../src/view/ui/views/cluster/customer/SendToPhonesButton.tsx";
+import { canSendToPhones } from "../../../../../src/view/ui/shell/panels/search/SendToPhonesButton.tsx";
 import "../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
 import { keepScreenOn } from "../../../../../src/view/ui/teaching/presenter/wakeLock.ts";
 import { healthyTrio } from "../../../../support/frames.ts";

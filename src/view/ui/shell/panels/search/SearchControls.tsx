@@ -1,7 +1,4 @@
-/** Controls for the results table: the number of neighbours (k) and a "differences only" filter. */
-import { Maximize2 } from "lucide-react";
 import { useState } from "react";
-import { IconButton } from "../../../shared/controls/IconButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 export const MAX_SEARCH_K = 50;
@@ -40,15 +37,9 @@ function NeighbourCount() {
   );
 }
 
-interface SearchControlsProps {
-  /** True in the dialog with the enlarged table, which needs no button to open it. */
-  readonly wide?: boolean;
-}
-
-export function SearchControls({ wide = false }: SearchControlsProps) {
+export function SearchControls() {
   const { store } = useServices();
   const onlyDifferences = useView((state) => state.onlyDifferences);
-  const openDialog = useView((state) => state.openDialog);
   return (
     <div className="gap-3 pad-y-1 row wrap quiet fine">
       <NeighbourCount />
@@ -60,17 +51,6 @@ export function SearchControls({ wide = false }: SearchControlsProps) {
         />
         differences only
       </label>
-      {wide ? null : (
-        <IconButton
-          className="last"
-          name="Show the results at full width"
-          Icon={Maximize2}
-          size={16}
-          aria-haspopup="dialog"
-          title="Wide view"
-          onClick={() => openDialog({ kind: "answers" })}
-        />
-      )}
     </div>
   );
 }

@@ -1,31 +1,34 @@
-/** The Search tab: runs one query on every replica and compares the results with the ground truth. */
-import { X } from "lucide-react";
-import { DEFAULT_WORKLOAD } from "../../../../../model/protocol/config.ts";
-import { type DatasetName, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { describeSimilarityMetric, getExampleQueries, setTextQuery } from "../../../../controllers/searchQueries.ts";
-import { EMPTY_QUERY } from "../../../../store/uiState.ts";
-import { IconButton } from "../../../shared/controls/IconButton.tsx";
+/** The search panel: the query, and below it a preview, a sent request, the ranks or a product's page. */
+import { ArrowLeft } from "lucide-react";
+import { type ReactNode, useEffect, useRef } from "react";
+import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
+import { getExampleQueries, selectDataset, setTextQuery } from "../../../../controllers/searchQueries.ts";
+import { areResultsWithheld, selectPanel, selectSentSearch } from "../../../../store/searchPanel.ts";
+import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useRootAttribute } from "../../../shared/hooks/useRootAttribute.ts";
 import { SearchField } from "../../../views/parts/search/SearchField.tsx";
-import "./search.css";
+import { SearchFooter } from "./SearchFooter.tsx";
+import { SearchPreview } from "./SearchPreview.tsx";
+import { SentSearch } from "./SentSearch.tsx";
+import "./searchPanel.css";
 
-const Answers = lazyComponent("The results table", () => import("./Answers.tsx"), {
-  waiting: <p className="rows quiet starts pad-y-2">Querying all replicas…</p>,
-});
+const RanksAndOptions = lazyComponent("The table of ranks", () => import("./RanksAndOptions.tsx"));
+const ShardSearch = lazyComponent("The search across shards", () => import("./ShardSearch.tsx"));
+const ShopPanel = lazyComponent("The product page", () => import("../shop/ShopPanel.tsx"));
 
-const SearchAsClient = lazyComponent("The client search", () => import("./SearchAsClient.tsx"));
-
-const HnswSearchPath = lazyComponent("The search path", () => import("./HnswSearchPath.tsx"));
-
-function Suggestions({ dataset }: { readonly dataset: DatasetName }) {
+function Suggestions(): ReactNode {
   const services = useServices();
+  const examples = getExampleQueries(useView(selectDataset));
+  if (examples.length === 0) return null;
   return (
     <div className="rows quiet starts pad-y-2">
-      <p>Send the same query to every replica and see where the results differ. Try</p>
+      <p>Preview a search on every replica, and see where the results differ. Try</p>
       <ul className="rows">
-        {getExampleQueries(dataset).map((text) => (
+        {examples.map((text) => (
           <li key={text}>
             <LinkButton onPress={() => setTextQuery(services, text)}>{text}</LinkButton>
           </li>
@@ -35,39 +38,90 @@ function Suggestions({ dataset }: { readonly dataset: DatasetName }) {
   );
 }
 
-export function SearchPanel() {
-  const shop = useView((state) => state.config?.workload ?? DEFAULT_WORKLOAD);
-  const { dataset } = shop;
-  const comparison = useView((state) => state.comparison);
-  const isApproximate = useView(({ config }) => config?.cluster.searchIndex !== undefined);
-  const ask = useView((state) => state.ask);
-  const question = useView((state) => state.question);
-  const shown = useView((state) => (state.comparison === undefined ? state.question : state.answeredQuestion));
-  const wanted = useView((state) => state.searchFocus);
+function Results(): ReactNode {
+  const isOfShards = useView(isShardOverview);
+  const { vector, problem } = useView((state) => state.question);
+  const isAnswered = useView((state) => state.comparison !== undefined);
+  const showsRanks = useView((state) => state.showsRanks && state.watched?.isBare !== true);
+  const sent = useView(selectSentSearch);
+  if (isOfShards) return <ShardSearch />;
+  if (problem !== undefined && !isAnswered) return null;
+  if (vector === undefined) return <Suggestions />;
+  if (showsRanks) return <RanksAndOptions />;
+  return sent === undefined ? <SearchPreview /> : <SentSearch search={sent} />;
+}
+
+/** Names the item that is the query, because the field for imported vectors only finds items. */
+function ItemQuery(): ReactNode {
+  const label = useView((state) =>
+    isImportedDataset(selectDataset(state)) ? (state.comparison ? state.answeredQuestion : state.question).label : "",
+  );
+  return label === "" ? null : <p className="strong breaks pad-y-1">{label}</p>;
+}
+
+function ProductPage(): ReactNode {
+  const setPanel = useView((state) => state.setPanel);
   return (
     <>
-      <SearchField className="search-form" wanted={wanted} />
-      {shown.text !== "" || shown.vector === undefined ? null : (
-        <p className="pad-y-1 apart strong row gap-0">
-          <span>{shown.label}</span>
-          <IconButton name="Try another search" Icon={X} onClick={() => ask(EMPTY_QUERY)} />
-        </p>
-      )}
-      {question.vector === undefined && question.problem === undefined && !isImportedDataset(dataset) ? (
-        <Suggestions dataset={dataset} />
-      ) : null}
-      {question.vector !== undefined && comparison === undefined && question.problem === undefined ? (
-        <p className="rows quiet starts pad-y-2">Querying all replicas…</p>
-      ) : null}
-      {comparison === undefined ? null : (
-        <div className="rows gap-4 one-column">
-          <div className="part">
-            <Answers comparison={comparison} similarity={describeSimilarityMetric(shop)} />
-          </div>
-          {question.vector === undefined ? null : <SearchAsClient vector={question.vector} />}
-          {isApproximate ? <HnswSearchPath comparison={comparison} /> : null}
-        </div>
+      <div className="search-head row">
+        <Button kind="quiet" onClick={() => setPanel("search")}>
+          <ArrowLeft size="1em" aria-hidden="true" />
+          Back to the results
+        </Button>
+      </div>
+      <ShopPanel />
+    </>
+  );
+}
+
+function QueryPage({ isWithheld }: { readonly isWithheld: boolean }): ReactNode {
+  const { store } = useServices();
+  const wanted = useView((state) => state.searchFocus);
+  const isOfShards = useView(isShardOverview);
+  // A fulfilled request must not take the focus again when the field reappears.
+  const clearRequest = (): void => store.setState({ searchFocus: 0 });
+  return (
+    <>
+      <div className="search-head" onFocusCapture={clearRequest} onBlurCapture={clearRequest}>
+        <SearchField id="search-form" wanted={wanted} needsEnter={isOfShards} showsLabel />
+      </div>
+      {isWithheld ? (
+        <p className="quiet pad-y-2">Results could give away an answer. They appear once you have seen the answer.</p>
+      ) : (
+        <>
+          <ItemQuery />
+          <Results />
+          <SearchFooter formId="search-form" />
+        </>
       )}
     </>
+  );
+}
+
+export default function SearchPanel(): ReactNode {
+  const isWithheld = useView(areResultsWithheld);
+  const isProduct = useView((state) => selectPanel(state) === "shop" && state.watched?.isBare !== true) && !isWithheld;
+  const page = useView((state) => [isProduct, state.showsRanks, selectSentSearch(state) === undefined].join());
+  const body = useRef<HTMLDivElement>(null);
+  const focused = useRef<Element>(undefined);
+  useRootAttribute("customer", "");
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each page starts at its top, and may remove the focused control
+  useEffect(() => {
+    if (body.current === null) return;
+    body.current.scrollTop = 0;
+    if (focused.current?.isConnected === false && document.activeElement === document.body) body.current.focus();
+  }, [page]);
+  return (
+    <div
+      ref={body}
+      className="search-panel panel-body column grow relative scroller unringed"
+      tabIndex={-1}
+      onFocusCapture={({ target }) => {
+        focused.current = target;
+      }}
+    >
+      <h2 className="only-read">Search</h2>
+      {isProduct ? <ProductPage /> : <QueryPage isWithheld={isWithheld} />}
+    </div>
   );
 }

@@ -3,10 +3,9 @@
  * a divider.
  */
 
-import type { Ref } from "react";
 import type { WhyQuestion } from "../../../../../model/protocol/chronicle.ts";
 import type { ClusterEvent } from "../../../../../model/protocol/events.ts";
-import { compareVersions, type Item, type Version } from "../../../../../model/protocol/item.ts";
+import type { Item } from "../../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
 import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
@@ -20,6 +19,7 @@ import {
   type SearchRow,
   summarizeSearchFaults,
 } from "../../../../store/searchTable.ts";
+import { findWhyQuestion } from "../../../../store/searchWhy.ts";
 import { Swatch } from "../../../drawing/productImages/Swatch.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
@@ -32,31 +32,8 @@ import {
   ShiftedArrow,
 } from "../../../views/parts/search/SearchLegend.tsx";
 
-function lossQuestion(feed: readonly ClusterEvent[], id: string, version: Version): WhyQuestion | undefined {
-  const loss = feed.findLast(
-    ({ fact }) => fact.kind === "writeLost" && fact.id === id && compareVersions(fact.version, version) === 0,
-  );
-  return loss === undefined ? undefined : { kind: "fact", at: loss.at, sequence: loss.sequence };
-}
-
 /** Number of columns above which the name of a row is on a line of its own. */
 const STACK_ABOVE_COLUMNS = 5;
-
-/** The "Why" query for a marked cell, about the lost or unapplied write. Undefined if there is nothing to explain. */
-function whyQuestion(
-  { at, standing, answers }: SearchComparison,
-  { replicaId, mark }: SearchCell,
-  id: string,
-  feed: readonly ClusterEvent[],
-): WhyQuestion | undefined {
-  const version = standing.find((known) => known.id === id)?.version;
-  if (mark === "lost") return version === undefined ? undefined : lossQuestion(feed, id, version);
-  if (mark === "unsearchable")
-    return version && { kind: "unapplied", at, replicaId, version, id, isUnsearchable: true };
-  const isBehind = mark === "missing" || mark === "outdated" || mark === "ghost";
-  const isHeld = answers.find((answer) => answer.replicaId === replicaId)?.unanswered?.includes(id) === true;
-  return version !== undefined && isBehind && !isHeld ? { kind: "unapplied", at, replicaId, version, id } : undefined;
-}
 
 interface CellProps {
   readonly cell: SearchCell;
@@ -107,14 +84,9 @@ function Cell({ cell, why }: CellProps) {
 function ItemName({ item }: { readonly item: Item }) {
   const ask = useView((state) => state.ask);
   return (
-    <button
-      type="button"
-      className="search-item row wide ink"
-      title={item.payload.name}
-      onClick={() => ask(createSimilarItemsQuery(item))}
-    >
+    <button type="button" className="search-item row wide ink" onClick={() => ask(createSimilarItemsQuery(item))}>
       <Swatch payload={item.payload} />
-      <span className="one-line">{item.payload.name}</span>
+      <span className="breaks">{item.payload.name}</span>
       <span className="only-read">: find similar items</span>
     </button>
   );
@@ -133,7 +105,7 @@ function Row({ row, isStacked, comparison }: RowProps) {
   const pointing = useItemHighlight(row.item.id);
   const feed = useView((state) => (row.cells.some(({ mark }) => mark === "lost") ? state.feed : NO_FEED));
   const cells = row.cells.map((cell) => (
-    <Cell key={cell.replicaId} cell={cell} why={whyQuestion(comparison, cell, row.item.id, feed)} />
+    <Cell key={cell.replicaId} cell={cell} why={findWhyQuestion(comparison, cell, row.item.id, feed)} />
   ));
   if (!isStacked) {
     return (
@@ -168,11 +140,9 @@ interface HeadProps {
   readonly columns: readonly SearchColumn[];
   readonly outOf: number;
   readonly isNarrow: boolean;
-  /** True to say below each replica what differs in its answer. */
-  readonly hasFaults: boolean;
 }
 
-function Head({ columns, outOf, isNarrow, hasFaults }: HeadProps) {
+function Head({ columns, outOf, isNarrow }: HeadProps) {
   return (
     <thead>
       <tr>
@@ -199,18 +169,6 @@ function Head({ columns, outOf, isNarrow, hasFaults }: HeadProps) {
           </td>
         ))}
       </tr>
-      {hasFaults ? (
-        <tr>
-          <th className="faint strong" colSpan={2} scope="row">
-            differences
-          </th>
-          {columns.map((column) => (
-            <td key={column.replicaId} className={`to-middle pad-x-1 ${isAnswerWrong(column) ? "strong" : "quiet"}`}>
-              {summarizeSearchFaults(column)}
-            </td>
-          ))}
-        </tr>
-      ) : null}
     </thead>
   );
 }
@@ -234,12 +192,9 @@ function Differences({ columns }: { readonly columns: readonly SearchColumn[] })
 interface SearchResultsProps {
   readonly comparison: SearchComparison;
   readonly similarity: string;
-  /** True in the dialog with the enlarged table. */
-  readonly wide?: boolean;
-  readonly tableRef?: Ref<HTMLTableElement>;
 }
 
-export function SearchResults({ comparison, similarity, wide = false, tableRef }: SearchResultsProps) {
+export function SearchResults({ comparison, similarity }: SearchResultsProps) {
   const onlyDifferences = useView((state) => state.onlyDifferences);
   const table = buildSearchTable(comparison);
   const { columns, strangers, outOf, marks } = table;
@@ -248,15 +203,15 @@ export function SearchResults({ comparison, similarity, wide = false, tableRef }
   }
   const rows = onlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
   const hidden = table.rows.length - rows.length;
-  const isNarrow = !wide && columns.length > STACK_ABOVE_COLUMNS;
+  const isNarrow = columns.length > STACK_ABOVE_COLUMNS;
   const hasFaults = columns.some(differs);
   const answering = columns.filter((column) => column.alive).length;
   return (
     <>
-      {hasFaults && !wide ? <Differences columns={columns} /> : null}
-      <table ref={tableRef} className={`search-table wide ${wide ? "large" : "small"}`}>
+      {hasFaults ? <Differences columns={columns} /> : null}
+      <table className="search-table wide small">
         <caption className="only-read">Rank of each item in each replica’s results</caption>
-        <Head columns={columns} outOf={outOf} isNarrow={isNarrow} hasFaults={hasFaults && wide} />
+        <Head columns={columns} outOf={outOf} isNarrow={isNarrow} />
         <tbody>
           {rows.map((row) => (
             <Row key={row.item.id} row={row} isStacked={isNarrow} comparison={comparison} />

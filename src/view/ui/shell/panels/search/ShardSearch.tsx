@@ -1,87 +1,133 @@
-/** The Search tab for a sharded cluster: the merged results, the shard that each came from, and what is missing. */
+/** A search across shards. No replica holds the whole answer, so there is no preview and every search is sent. */
 
-import { capitalize } from "../../../../../base/formatText.ts";
-import { itemNames } from "../../../../../data/itemNames.ts";
+import { Fragment, type ReactNode } from "react";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import { initialItemPayload, itemNames } from "../../../../../data/itemNames.ts";
 import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards.ts";
-import { getExampleQueries, selectDataset, setTextQuery } from "../../../../controllers/searchQueries.ts";
+import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { shownName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/commandText.ts";
-import { describeShardResponses, RESULT_FAULT_TEXT } from "../../../../narration/shardedSearchText.ts";
-import { formatClientName } from "../../../../narration/storyPhrases.ts";
+import { formatProductValue } from "../../../../narration/productNotes.ts";
+import { describeShardReplies } from "../../../../narration/searchSourceText.ts";
+import { describeMissingResults, RESULT_FAULT_TEXT } from "../../../../narration/shardedSearchText.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";
-import { listFoundAndMissing, useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSearch.ts";
+import { selectUserSearch, useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSearch.ts";
 import { useSearchOnQueryChange } from "../../../views/cluster/shards/useSearchOnQueryChange.ts";
-import { SearchField } from "../../../views/parts/search/SearchField.tsx";
+import { useThrottledSearchResult } from "../../../views/cluster/shards/useThrottledSearchResult.ts";
+import ShardShop from "../shop/ShardShop.tsx";
+import { ClientField } from "./ClientField.tsx";
+import { ResultRow, SourceLine } from "./ResultRow.tsx";
 import { RoutingField } from "./RoutingField.tsx";
 
-function Found({ answer }: { readonly answer: MergedAnswer }) {
-  const names = itemNames(useView(selectDataset));
+function Products({ answer }: { readonly answer: MergedAnswer }): ReactNode {
+  const dataset = useView(selectDataset);
+  const names = itemNames(dataset);
+  const { neighbours, missing = [] } = answer;
+  const reasons = missing.map((product) => describeMissingResults(answer, product));
   return (
     <>
-      <p className="pad-y-3" role="status">
-        {capitalize(formatClientName(answer.client))} {answer.outcome === "skipped" ? "tried to search" : "searched"}.{" "}
-        {capitalize(describeShardResponses(answer))}.
-      </p>
-      <table className="facts wide">
-        <caption className="only-read">Products found and missed</caption>
-        <thead>
-          <tr>
-            <th scope="col">Found</th>
-            <th scope="col">Shard</th>
-          </tr>
-        </thead>
-        <tbody>
-          {listFoundAndMissing(answer).map(({ id, shard, fault, isShown }) => (
-            <tr key={id}>
-              <td>
-                {names.get(id) ?? id}
-                {fault === undefined ? null : (
-                  <span className="warning block">
-                    {" "}
-                    {isShown ? "" : "not found: "}
-                    {RESULT_FAULT_TEXT[fault]}
-                  </span>
-                )}
-              </td>
-              <td className="bold">{shardName(shard)}</td>
-            </tr>
+      {neighbours.length === 0 ? null : (
+        <ol className="results column" aria-label="Results">
+          {neighbours.map(({ id, shard, fault, now }) => (
+            <ResultRow
+              key={id}
+              id={id}
+              name={names.get(id) ?? id}
+              payload={initialItemPayload(dataset, id)}
+              isWrong={fault !== undefined}
+              value={<span className="fine">shard {shardName(shard)}</span>}
+              note={
+                fault && (
+                  <>
+                    <span className="flagged">{RESULT_FAULT_TEXT[fault]}</span>
+                    {now && formatProductValue(now) !== "" ? ` now ${formatProductValue(now)}` : ""}
+                  </>
+                )
+              }
+            />
           ))}
-        </tbody>
-      </table>
+        </ol>
+      )}
+      {[...new Set(reasons)].map((reason) => (
+        <Fragment key={reason}>
+          <SourceLine label="Never received,">because {reason}:</SourceLine>
+          <ul aria-label={`Never received, because ${reason}`}>
+            {missing
+              .filter((_, at) => reasons[at] === reason)
+              .map(({ id }) => (
+                <ResultRow
+                  key={id}
+                  id={id}
+                  name={names.get(id) ?? id}
+                  payload={initialItemPayload(dataset, id)}
+                  isAbsent
+                  value={<span className="flagged">missing</span>}
+                />
+              ))}
+          </ul>
+        </Fragment>
+      ))}
     </>
   );
 }
 
-export default function ShardSearch() {
-  const services = useServices();
-  const { store } = services;
-  const dataset = useView(selectDataset);
-  const own = useView((state) => state.storeSearch);
+function Answer(): ReactNode {
+  const own = useView(selectUserSearch);
+  const isOwn = useView(({ question }) => own?.label === question.label);
   const asked = useView((state) => describeNprobe(state.sharded?.config.nprobe));
   const answer = useDisplayedSearch();
-  const wanted = useView((state) => state.searchFocus);
-  const [example] = getExampleQueries(dataset);
-  useSearchOnQueryChange("panel");
+  const source =
+    answer === undefined ? (
+      own && (
+        <SourceLine label={`Sent at ${formatClock(own.at)}:`}>
+          {shownName(own.client)} is waiting for {asked}.
+        </SourceLine>
+      )
+    ) : (
+      <SourceLine label={`${answer.outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(answer.askedAt)}:`}>
+        {describeShardReplies(answer)}
+      </SourceLine>
+    );
   return (
     <>
-      <SearchField className="search-form" wanted={wanted} needsEnter />
-      {own !== undefined ? (
-        <p className="pad-y-3">
-          “{own.label}”{" "}
-          <LinkButton onPress={() => store.setState({ storeSearch: undefined })}>
-            Show the clients’ searches again
-          </LinkButton>
-        </p>
-      ) : example === undefined ? null : (
-        <p className="rows quiet starts pad-y-2">
-          A client queries {asked}. Try{" "}
-          <LinkButton onPress={() => setTextQuery(services, example)}>{example}</LinkButton>
-        </p>
+      {/* Only the user's own search is announced, because clients search continuously. */}
+      <div role="status">{isOwn ? source : null}</div>
+      {isOwn ? null : (
+        <>
+          <SourceLine label="Not sent yet.">
+            {source === undefined ? `A client will query ${asked}.` : "Below is another search of this run."}
+          </SourceLine>
+          {source}
+        </>
       )}
-      {answer === undefined ? <p className="rows quiet starts pad-y-2">No results yet.</p> : <Found answer={answer} />}
-      <RoutingField />
-      <NprobeControl />
+      {answer === undefined ? null : <Products answer={answer} />}
     </>
   );
+}
+
+function Options(): ReactNode {
+  const { store } = useServices();
+  const hasOwn = useView((state) => state.storeSearch !== undefined);
+  return (
+    <div className="rows gap-3 one-column pad-y-2">
+      <ClientField />
+      <RoutingField />
+      <NprobeControl />
+      {hasOwn ? (
+        <LinkButton onPress={() => store.setState({ storeSearch: undefined, showsRanks: false })}>
+          Show the clients’ searches again
+        </LinkButton>
+      ) : null}
+      <ShardShop />
+    </div>
+  );
+}
+
+export default function ShardSearch(): ReactNode {
+  const showsOptions = useView((state) => state.showsRanks);
+  useThrottledSearchResult();
+  useSearchOnQueryChange("panel");
+  return showsOptions ? <Options /> : <Answer />;
 }

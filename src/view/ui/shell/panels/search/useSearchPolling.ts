@@ -46,10 +46,8 @@ export function useSearchPolling(): void {
   const preview = useView((state) => state.preview);
   const searchK = useView((state) => state.searchK);
   const isSeen = useView(
-    ({ failure, panel, picture, dialog, watched, ...shown }) =>
-      failure === undefined &&
-      !isShardOverview(shown) &&
-      (panel === "search" || picture === "map" || dialog?.kind === "answers" || watched !== undefined),
+    ({ failure, panel, picture, sheetOpen, ...shown }) =>
+      failure === undefined && !isShardOverview(shown) && ((sheetOpen && panel === "search") || picture === "map"),
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run, or another k, is another answer to the same question
   useEffect(

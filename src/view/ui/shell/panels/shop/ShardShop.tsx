@@ -1,4 +1,4 @@
-/** The Shop tab for a sharded cluster: counts of search outcomes, and a list of recent searches. */
+/** For a sharded cluster, the counts of search outcomes, and a list of recent searches. */
 
 import { capitalize } from "../../../../../base/formatText.ts";
 import { formatClock } from "../../../../../base/formatTime.ts";

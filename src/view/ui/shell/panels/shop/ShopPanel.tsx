@@ -1,12 +1,15 @@
-/** The Shop tab: a product page whose recommendations come from one replica, or from a client under the read policy. */
+/** The search panel's product page. It previews one replica's data, or a client's answer under the read policy. */
 
 import { Check, CircleDashed, Hourglass, TriangleAlert } from "lucide-react";
+import { useShallow } from "zustand/react/shallow";
 import { type Address, clientIds, isClient, isReplica, type ReplicaId } from "../../../../../base/ids.ts";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
+import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
 import { shardName } from "../../../../../model/protocol/shards.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
+import { getAnswerViaReplica } from "../../../../store/clientResults.ts";
 import {
   buildRecommendations,
   describeMissingPrice,
@@ -23,6 +26,7 @@ import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
 import { findImportedItem } from "../write/importedItems.ts";
+import { ProductActions } from "./ProductActions.tsx";
 import { formatProductCategory, formatProductSubtitle, ProductTile } from "./ProductTile.tsx";
 import { SearchStats } from "./SearchStats.tsx";
 import "./shop.css";
@@ -201,12 +205,26 @@ function sourceLabel(source: Address): string {
 function useSource() {
   const replicas = useView((state) => state.replicas);
   const clients = useView((state) => state.config?.workload.clients ?? 0);
-  const chosen = useView((state) => state.shopSource);
+  const chosen = useView(({ watched }) => watched?.server ?? watched?.shop);
   const choices: readonly Address[] = [...clientIds(clients), ...replicas.map(({ replicaId }) => replicaId)];
   const source = choices.find((known) => known === chosen) ?? choices[0];
   const asked = useAnsweringReplica(source !== undefined && isClient(source) ? source : undefined);
   const replicaId: ReplicaId | undefined = source === undefined || !isReplica(source) ? asked?.replicaId : source;
   return { choices, source, asked, replica: replicas.find((known) => known.replicaId === replicaId) };
+}
+
+/** Replaces the own answer of a client's replica with the answer that it would return, which may be a merged one. */
+function useClientComparison(
+  comparison: SearchComparison | undefined,
+  server: ReplicaId | undefined,
+): SearchComparison | undefined {
+  const { config, replicas, cuts } = useView(useShallow(({ config, replicas, cuts }) => ({ config, replicas, cuts })));
+  if (comparison === undefined || config === undefined || server === undefined) return comparison;
+  const returned = getAnswerViaReplica(comparison, { config, replicas, cuts }, server);
+  const answers = comparison.answers.map((own) =>
+    own.replicaId === server && returned ? { ...returned, replicaId: server } : own,
+  );
+  return { ...comparison, answers };
 }
 
 const EMPTY_RESULTS: ShopWindow = {
@@ -226,7 +244,14 @@ export default function ShopPanel() {
   const k = useView((state) => state.config?.workload.k ?? 5);
   const { choices, source, asked, replica } = useSource();
   const part = useView(({ sharded }) => sharded?.shown);
-  const { product, comparison } = shop;
+  const { product } = shop;
+  const comparison = useClientComparison(shop.comparison, asked?.replicaId);
+  const chooseSource = (value: string): void => {
+    const next = choices.filter((choice) => String(choice) === value);
+    store.setState(({ watched }) => ({
+      watched: { ...watched, shop: next.find(isClient) ?? watched?.shop, server: next.find(isReplica) },
+    }));
+  };
   if (shop.problem !== undefined) return <p className="rows quiet starts pad-y-2">{shop.problem}</p>;
   if (product === undefined || comparison === undefined || source === undefined) {
     return <p className="rows quiet starts pad-y-2">Loading the shop…</p>;
@@ -239,31 +264,26 @@ export default function ShopPanel() {
   const held = own?.alive === true ? own.neighbours.find(({ id }) => id === product.id)?.item : undefined;
   const options = choices.map((choice) => ({ value: String(choice), label: sourceLabel(choice) }));
   return (
-    <div className="rows gap-3">
+    <div className="rows gap-3 one-column pad-y-1">
       {part === undefined ? null : (
         <p className="note">
           Shard {shardName(part)} holds these products. A customer sees the best results from all shards.
         </p>
       )}
-      <SelectField
-        label="From"
-        value={String(source)}
-        choices={options}
-        row
-        onChoose={(value) => store.setState({ shopSource: choices.find((choice) => String(choice) === value) })}
-      />
-      <ProductChooser shop={shop} product={product} />
+      <SelectField label="Preview from" value={String(source)} choices={options} row onChoose={chooseSource} />
       <Product
         item={held ?? product}
         unpriced={held === undefined ? describeMissingPrice(own) : undefined}
         standing={getProductStatus(comparison, product.id)}
       />
+      <ProductActions item={held ?? product} comparison={comparison} replicaId={replica?.replicaId} />
       <Recommendations
         window={window}
         sentence={replica === undefined || waits ? (asked?.reason ?? "") : explainRecommendations(window, replica)}
         reason={replica === undefined || waits ? undefined : asked?.reason}
         isUnsure={asked?.waits === "perhaps"}
       />
+      <ProductChooser shop={shop} product={product} />
       <SearchStats />
     </div>
   );

@@ -1,4 +1,4 @@
-/** Loads the products for the Shop tab, and polls for recommendations while it is open. */
+/** Loads the products for the product page, and polls for recommendations while it is open. */
 
 import { useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../../base/formatText.ts";

@@ -1,14 +1,24 @@
 /** The narration for a sharded cluster, beside the grid or a single shard. */
+import { narrateSilentShards } from "../../../../narration/shardedSearchText.ts";
 import { selectShardedStory } from "../../../../narration/shardedStories.ts";
+import type { Story } from "../../../../narration/storyTypes.ts";
+import { isSearchOpen } from "../../../../store/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shardSelection.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { StoryHeadline } from "../storyPanel/Headline.tsx";
 import { StoryLayout, WhatNextLink } from "../storyPanel/StoryPanel.tsx";
 
+/** The story of the user's search, while the search panel shows its answer. */
+function selectSearchStory(state: ViewState): Story | undefined {
+  const answer = isSearchOpen(state) && isShardOverview(state) ? state.storeSearch?.answer : undefined;
+  return answer !== undefined && answer.endedAt <= state.virtualNow ? narrateSilentShards(answer) : undefined;
+}
+
 /** Includes buttons for the suggested next steps. */
 export function ShardNarration() {
-  const story = useEqualView(selectShardedStory);
+  const story = useEqualView((state) => selectSearchStory(state) ?? selectShardedStory(state));
   const endsSteps = useView((state) => state.endsSteps && isShardOverview(state));
   if (story === undefined) return null;
   return <StoryLayout story={story} below={null} instead={endsSteps ? <WhatNextLink /> : undefined} />;

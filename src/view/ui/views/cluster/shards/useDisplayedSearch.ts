@@ -10,25 +10,9 @@ export function findLatestSearch(answers: readonly MergedAnswer[] | undefined): 
   return answers?.findLast(({ outcome }) => outcome !== "skipped");
 }
 
-/** The products that a search returned, followed by those that it missed. */
-export function listFoundAndMissing({ neighbours, missing = [] }: MergedAnswer) {
-  return [
-    ...neighbours.map(({ id, shard, fault, now }) => ({ id, shard, fault, now, isShown: true })),
-    ...missing.map(({ id, shard, why }) => ({ id, shard, fault: why, now: undefined, isShown: false })),
-  ];
-}
-
 /** The user's search, unless the playhead is before it. */
 export function selectUserSearch({ storeSearch, virtualNow }: ViewState): ShardedSearchState | undefined {
   return storeSearch !== undefined && virtualNow >= storeSearch.at ? storeSearch : undefined;
-}
-
-/** True if the result is for the query in the search field, rather than a background search. */
-export function matchesCurrentQuery(
-  { client, askedAt }: MergedAnswer,
-  { storeSearch: own, question }: ViewState,
-): boolean {
-  return own?.client === client && own.at === askedAt && own.label === question.label;
 }
 
 /** Returns undefined until the chosen search has completed. */

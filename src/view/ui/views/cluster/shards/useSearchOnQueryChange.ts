@@ -1,26 +1,17 @@
-/** Sends a client search to the sharded cluster whenever the user changes the query. */
+/** Sends a client search to the sharded cluster whenever the user submits a query. */
 import { useEffect, useRef } from "react";
-import { searchAllShards } from "../../../../controllers/shardedSearch.ts";
-import { canAutoSearch, isStorefrontOpen } from "../../../../controllers/storefront.ts";
+import { sendSearch } from "../../../../controllers/sendSearch.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
-/**
- * The customer `window` also searches when it opens, since earlier results may be stale. The `panel` leaves searching
- * to the window or the `map` while either is open.
- */
-export function useSearchOnQueryChange(place: "window" | "map" | "panel"): void {
+/** The `panel` leaves sending to the `map` while that is open. The example query is not the user's, and is not sent. */
+export function useSearchOnQueryChange(place: "map" | "panel"): void {
   const services = useServices();
-  const { store } = services;
   const question = useView((state) => state.question);
   const last = useRef(question);
-  const isNew = useRef(place === "window");
   useEffect(() => {
-    const state = store.getState();
-    const asksNow = isNew.current && canAutoSearch(state);
-    isNew.current = false;
-    if (last.current === question && !asksNow) return;
+    if (last.current === question) return;
     last.current = question;
-    const isOther = isStorefrontOpen(state) || state.picture === "map";
-    if (place !== "panel" || !isOther) void searchAllShards(services, question, asksNow || question.isUsual);
-  }, [services, store, question, place]);
+    const isResponsible = place === "map" || services.store.getState().picture !== "map";
+    if (isResponsible && question.isUsual !== true) void sendSearch(services, question);
+  }, [services, question, place]);
 }

@@ -5,6 +5,7 @@
 
 import { resetWhatIfValues } from "../../../../controllers/closePreview.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
+import { isPreviewShown } from "../../../../store/searchPanel.ts";
 import "./stage.css";
 import "./figures.css";
 import "./nodes.css";
@@ -13,7 +14,7 @@ import "./controller.css";
 import "./tags.css";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { plural } from "../../../../../base/formatText.ts";
-import { canShowStorefront, isStorefrontOpen, openStorefront } from "../../../../controllers/storefront.ts";
+import { openStorefront } from "../../../../controllers/storefront.ts";
 import { getCompareBlockedReason, selectLessonProgress } from "../../../../store/lessonProgress.ts";
 import { filterVoters } from "../../../../store/membershipView.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
@@ -37,9 +38,15 @@ const LessonPins = lazyComponent("The lesson overlay", () => import("../../../te
 const AnswerBadge = lazyComponent("The search badge", () => import("./AnswerBadge.tsx"), { isQuiet: true });
 const ConflictTag = lazyComponent("The conflict marker", () => import("./ConflictTag.tsx"));
 
-/** Whether clicking a client opens its results window. In a lesson or an embedded page, it opens a menu instead. */
-function opensResultsWindow(state: ViewState): boolean {
-  return canShowStorefront(state) && selectLessonProgress(state) === undefined && !isEmbedded();
+/** Whether clicking a client previews its search. In a lesson or an embedded page, it opens a menu instead. */
+function opensSearch(state: ViewState): boolean {
+  return (
+    !state.showsAll &&
+    state.picture === "stage" &&
+    state.sharded === undefined &&
+    selectLessonProgress(state) === undefined &&
+    !isEmbedded()
+  );
 }
 
 export function Stage() {
@@ -53,7 +60,7 @@ export function Stage() {
   const isCourse = useView((state) => selectLessonProgress(state) !== undefined);
   const showsAll = useView((state) => state.showsAll);
   const presents = useView((state) => state.presents);
-  const isWatched = useView(isStorefrontOpen);
+  const isWatched = useView(isPreviewShown);
   // The mark of a conflict opens the conflict view, so it is hidden without that view and while a question is open.
   const hasConflict = useView(
     (state) =>
@@ -66,9 +73,9 @@ export function Stage() {
       const state = store.getState();
       const { selection, element } = figure;
       if (offerPressToLesson(services, element, selection.kind === "replica" ? selection.replicaId : undefined)) return;
-      // Open the client's results window if one is available, and otherwise its menu.
-      if (selection.kind === "client" && opensResultsWindow(state)) {
-        void openStorefront(services, selection.clientId, element.getBoundingClientRect());
+      // Preview the client's search if possible, and otherwise open its menu.
+      if (selection.kind === "client" && opensSearch(state)) {
+        void openStorefront(services, selection.clientId);
         return;
       }
       // Menus act on the real run, so close any what-if preview. A preview's messages do not exist in the real run.

@@ -4,7 +4,6 @@ import { Check, X } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { countFailures } from "../../../../../model/protocol/requests.ts";
-import { isStorefrontOpen } from "../../../../controllers/storefront.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeFailedWrites, summarizeFailedWrites } from "../../../../narration/counterText.ts";
 import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
@@ -198,15 +197,13 @@ function keepCountersInside(cell: HTMLElement): () => void {
   return observeRow(cell, () => requestAnimationFrame(measure), measure);
 }
 
-/** The counters at the upper right of the stage. `isWrong` adds a mark that the search result beside them is wrong. */
-export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean }) {
+/** The counters at the upper right of the stage. */
+export function StageCounters() {
   const isWhole = useView((state) => countLostWrites(state).total + selectLossFigures(state).atRisk === 0);
   const hasRestoreCounter = useView(
     ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
   );
   const modes = useComparedModes();
-  // The narrow column beside the search results has room only for the current mode.
-  const isBesideSearch = useView(isStorefrontOpen);
   const isSplit = modes.length > 0;
   const cell = useRef<HTMLElement>(null);
   useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
@@ -215,17 +212,11 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
       {COUNTERS.filter(({ isByMode }) => !(isSplit && isByMode)).map((counter) => (
         <CounterItem key={counter.name} counter={counter} />
       ))}
-      {isWrong ? (
-        <dl className="counters-item">
-          <dt className="counters-name warning strong">wrong result</dt>
-          <dd className="counters-value row bold unbroken flagged">1</dd>
-        </dl>
-      ) : null}
-      {(isBesideSearch ? modes.slice(-1) : modes).map((result) => (
+      {modes.map((result) => (
         <ModeCounter key={result.mode} result={result} />
       ))}
-      {/* Beside a wrong answer or a restore's counters, "nothing lost" would be understood as "everything is fine". */}
-      {isSplit || ((isWrong || hasRestoreCounter) && isWhole) ? null : <LostCounter />}
+      {/* Beside a restore's counters, "nothing lost" would be understood as "everything is fine". */}
+      {isSplit || (hasRestoreCounter && isWhole) ? null : <LostCounter />}
     </section>
   );
 }

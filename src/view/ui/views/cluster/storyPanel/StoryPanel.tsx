@@ -44,10 +44,12 @@ interface StoryLayoutProps {
   readonly below: ReactNode;
   /** A link that replaces the next step after it was closed. */
   readonly instead?: ReactNode;
+  /** True for a story about the search panel, whose next step stays visible below that panel. */
+  readonly isOfSearch?: boolean;
 }
 
 /** A story with its next step. On a phone, the sentence is above the stage and the button below it. */
-export function StoryLayout({ story, below, instead }: StoryLayoutProps) {
+export function StoryLayout({ story, below, instead, isOfSearch = false }: StoryLayoutProps) {
   const services = useServices();
   const { sentence, reason, more, question, step, note, otherStep } = story;
   const linkTo = (one: StoryButton | undefined) =>
@@ -70,7 +72,7 @@ export function StoryLayout({ story, below, instead }: StoryLayoutProps) {
         </WhatIfAnswer>
       </div>
       {instead ?? (
-        <div className="steps-next">
+        <div className="steps-next" data-of-search={isOfSearch ? "" : undefined}>
           {step?.action.kind === "again" ? <StoryWhatIf cause={step.action.at} question={question} /> : null}
           {question === undefined || step?.action.kind === "again" ? null : (
             <p className="steps-question">{question}</p>

@@ -1,4 +1,4 @@
-/** The search field shared by the side panel, the customer window and the embedding map. */
+/** The search field shared by the search panel and the embedding map. */
 import { Search } from "lucide-react";
 import { type FormEvent, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
@@ -35,6 +35,8 @@ const COLOUR_LABELS: FieldNames = {
 const ERROR_ELEMENT_ID = "search-problem";
 
 interface SearchFieldProps {
+  /** The id of the form, for a submit button outside it. */
+  readonly id?: string;
   readonly className?: string;
   /** A counter of focus requests. The field takes focus whenever it changes. */
   readonly wanted?: number;
@@ -48,6 +50,7 @@ interface SearchFieldProps {
 }
 
 function TextQueryField({
+  id,
   className = "",
   wanted = 0,
   needsEnter = false,
@@ -56,7 +59,9 @@ function TextQueryField({
   names,
 }: SearchFieldProps) {
   const isColour = useView(selectDataset) === "colours";
-  const { text: words, label, problem, isUsual } = useView((state) => state.question);
+  const question = useView((state) => state.question);
+  const ask = useView((state) => state.ask);
+  const { text: words, label, problem, isUsual } = question;
   const [typed, type] = useDebouncedQuery(needsEnter);
   const text = typed ?? (showsLabel === true && words === "" ? label : words);
   const { form, field, placeholder } = names ?? (isColour ? COLOUR_LABELS : PRODUCT_LABELS);
@@ -68,10 +73,13 @@ function TextQueryField({
   }, [isExample]);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    type({ text, isSent: true });
+    // The label of a search for similar items is not a query text.
+    if (typed === undefined && text !== words) ask({ ...question });
+    else type({ text, isSent: true });
   };
   return (
     <form
+      id={id}
       ref={useSearchFocus(wanted, type)}
       className={`${className} rows one-column`}
       aria-label={form}

@@ -2,6 +2,7 @@
  * The marks in the search results table, and their legend. Amber marks clear once the replica catches up; red marks are
  * permanent.
  */
+import "./searchLegend.css";
 import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, Hourglass, X } from "lucide-react";
 import type { SearchMark } from "../../../../store/searchTable.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";

@@ -16,7 +16,7 @@ import {
   shardedTestConfig,
 } from "../../../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../../../support/tinyDataset.ts";
-import "../../../../../../src/view/ui/views/cluster/shards/ShardedCustomerWindow.tsx";
+import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/shell/panels/shop/ShardShop.tsx";

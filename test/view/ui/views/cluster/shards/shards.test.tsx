@@ -33,7 +33,7 @@ import { tinyDataset } from "../../../../../support/tinyDataset.ts";
 import { done } from "../../../../store/eventFixtures.ts";
 import "../../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
 import "../../../../../../src/view/ui/shell/dialogs/ShardedPartitionDialog.tsx";
-import "../../../../../../src/view/ui/views/cluster/shards/ShardedCustomerWindow.tsx";
+import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/shell/panels/shop/ShardShop.tsx";

@@ -1,6 +1,5 @@
 /** Lets a presenter send the current search to the students' phones when no lesson is open. */
 import { hasProductClients } from "../../../../../data/classroom/phoneOrders.ts";
-import { closeStorefront } from "../../../../controllers/storefront.ts";
 import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
 import { updateClassSession } from "../../../../store/updateClassSession.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
@@ -13,6 +12,7 @@ export function canSendToPhones(state: ViewState): boolean {
     presents && presenting?.classSession !== undefined && presenting.classSession.whyVotesOnly === undefined;
   return (
     isFollowed &&
+    state.sharded === undefined &&
     selectLessonProgress(state) === undefined &&
     config !== undefined &&
     hasProductClients(config.workload)
@@ -20,13 +20,12 @@ export function canSendToPhones(state: ViewState): boolean {
 }
 
 export function SendToPhonesButton() {
-  const services = useServices();
-  const { store } = services;
+  const { store } = useServices();
   if (!useView(canSendToPhones)) return null;
   const send = () => {
     updateClassSession(store, () => ({ sentSearch: store.getState().question.label, toldIn: undefined }));
     // Make space for the tally of the phones' results.
-    closeStorefront(services);
+    store.getState().closePanel();
   };
   return (
     <Button className="fixed unbroken" onClick={send}>

@@ -1,0 +1,26 @@
+/** Sends the user's search from a simulated client, so it is part of the run, takes virtual time and can fail. */
+import { searchTextField } from "../../model/protocol/commands.ts";
+import { selectSearchingClient } from "../store/searchPanel.ts";
+import { isShardOverview } from "../store/shardSelection.ts";
+import type { SearchQuery } from "../store/uiState.ts";
+import { notifyOnError } from "./notifyOnError.ts";
+import type { AppServices } from "./services.ts";
+import { tryCommand } from "./tryCommand.ts";
+
+/** The shard overview has no preview, so there a paused run resumes. Elsewhere the user can step through the search. */
+export async function sendSearch(services: AppServices, { vector, text, label }: SearchQuery): Promise<void> {
+  const { store, session } = services;
+  const state = store.getState();
+  const { config, searchK, playing, notify } = state;
+  const client = selectSearchingClient(state);
+  if (vector === undefined || client === undefined || config === undefined) return;
+  const k = searchK ?? config.workload.k;
+  await notifyOnError(services, async () => {
+    const outcome = await tryCommand(services, { kind: "search", client, values: vector, k, ...searchTextField(text) });
+    if (!outcome.taken) return notify(outcome.problem.message);
+    const { at } = outcome;
+    if (!isShardOverview(state)) return store.setState({ watched: { shop: client, sent: { at } }, showsRanks: false });
+    store.setState({ storeSearch: { client, at, label }, showsRanks: false });
+    if (!playing) await session.play();
+  });
+}

@@ -1,0 +1,39 @@
+/** What the side panel shows and, in the search panel, whose search it is. */
+import type { ClientId } from "../../base/ids.ts";
+import type { UserSearch } from "../../model/protocol/receipt.ts";
+import { hasOpenQuestion, selectLessonProgress } from "./lessonProgress.ts";
+import { isShardOverview } from "./shardSelection.ts";
+import type { PanelName } from "./uiState.ts";
+import type { ViewState } from "./viewStore.ts";
+
+/** The shard overview has only the search, because the other panels belong to one shard. */
+export function selectPanel(state: ViewState): PanelName {
+  return isShardOverview(state) ? "search" : state.panel;
+}
+
+/** The product page is a part of the search panel. */
+export function isSearchOpen(state: ViewState): boolean {
+  return state.sheetOpen && ["search", "shop"].includes(selectPanel(state));
+}
+
+/** The chosen client, or else the first one. The choice may refer to a client of an earlier run. */
+export function selectSearchingClient({ clients, watched }: ViewState): ClientId | undefined {
+  return (clients.find(({ clientId }) => clientId === watched?.shop) ?? clients[0])?.clientId;
+}
+
+/** The request that the panel shows instead of a preview. Undefined while the playhead is before it. */
+export function selectSentSearch({ searches, watched }: ViewState): UserSearch | undefined {
+  return searches.find(({ clientId, askedAt }) => clientId === watched?.shop && askedAt === watched.sent?.at);
+}
+
+/** True if results could give away the answer to a lesson's question. A search that the lesson opened cannot. */
+export function areResultsWithheld(state: ViewState): boolean {
+  return (
+    hasOpenQuestion(state) && selectLessonProgress(state)?.step !== "answered" && state.watched?.isBare === undefined
+  );
+}
+
+export function isPreviewShown(state: ViewState): boolean {
+  const isOpen = state.sheetOpen && state.panel === "search" && !isShardOverview(state);
+  return isOpen && !areResultsWithheld(state) && selectSentSearch(state) === undefined;
+}

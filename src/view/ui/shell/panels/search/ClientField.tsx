@@ -1,0 +1,25 @@
+import type { ReactNode } from "react";
+import { clientIds } from "../../../../../base/ids.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { selectSearchingClient } from "../../../../store/searchPanel.ts";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+/** Chooses the client that searches. Its position in the network may give different results. */
+export function ClientField(): ReactNode {
+  const { store } = useServices();
+  const clients = clientIds(useView((state) => state.clients.length));
+  const client = useView(selectSearchingClient);
+  if (client === undefined) return null;
+  const choose = (name: string): void =>
+    store.setState({ watched: { shop: clients.find((one) => shownName(one) === name) } });
+  return (
+    <SelectField
+      label="Searching client"
+      row
+      value={shownName(client)}
+      choices={clients.map(shownName)}
+      onChoose={choose}
+    />
+  );
+}

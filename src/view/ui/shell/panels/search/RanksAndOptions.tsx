@@ -1,0 +1,71 @@
+/** The search panel's second page: every replica's ranks in one table, the client, and the path through an index. */
+import type { ReactNode } from "react";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import type { ClusterConfig } from "../../../../../model/protocol/config.ts";
+import type { UserSearch } from "../../../../../model/protocol/receipt.ts";
+import { describeSimilarityMetric } from "../../../../controllers/searchQueries.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/clientSearchText.ts";
+import { describeReadPath } from "../../../../store/readPrediction.ts";
+import { selectSearchingClient } from "../../../../store/searchPanel.ts";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
+import { Section } from "../../../shared/controls/Section.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
+import { ClientField } from "./ClientField.tsx";
+import { PairOffer } from "./PairOffer.tsx";
+import { SourceLine } from "./ResultRow.tsx";
+import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
+import { SearchControls } from "./SearchControls.tsx";
+import { SearchResults } from "./SearchResults.tsx";
+import "./rankTable.css";
+
+const HnswSearchPath = lazyComponent("The search path", () => import("./HnswSearchPath.tsx"));
+
+function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactNode {
+  const { store } = useServices();
+  const searches = useView((state) => state.searches);
+  const policy = useAnsweringReplica(useView(selectSearchingClient));
+  if (policy === undefined) return null;
+  const show = ({ clientId, askedAt }: UserSearch): void =>
+    store.setState({ watched: { shop: clientId, sent: { at: askedAt, isEarlier: true } }, showsRanks: false });
+  return (
+    <Section title="Client">
+      <ClientField />
+      <p className="note">{describeReadPath(cluster)}</p>
+      <p>Now: {policy.reason}</p>
+      {searches.length === 0 ? null : (
+        <ol className="rows" aria-label="Client searches, newest first">
+          {searches.map((search) => (
+            <li key={search.requestId}>
+              <LinkButton onPress={() => show(search)}>
+                {shownName(search.clientId)} at {formatClock(search.askedAt)}
+              </LinkButton>
+              : {describeSearchOutcome(search)} {describeSearchQuality(search)}
+            </li>
+          ))}
+        </ol>
+      )}
+    </Section>
+  );
+}
+
+export default function RanksAndOptions(): ReactNode {
+  const comparison = useView((state) => state.comparison);
+  const config = useView((state) => state.config);
+  if (comparison === undefined || config === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
+  return (
+    <div className="rows gap-3 one-column pad-y-1">
+      <div className="part">
+        <SourceLine label="Preview:">each replica’s own data.</SourceLine>
+        <ResultsAnnouncer comparison={comparison} />
+        <SearchControls />
+        <SearchResults comparison={comparison} similarity={describeSimilarityMetric(config.workload)} />
+        <PairOffer comparison={comparison} />
+      </div>
+      <ClientSection cluster={config.cluster} />
+      {config.cluster.searchIndex === undefined ? null : <HnswSearchPath comparison={comparison} />}
+    </div>
+  );
+}

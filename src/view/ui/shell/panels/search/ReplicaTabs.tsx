@@ -1,0 +1,86 @@
+/** One tab for each replica, with a verdict on the replica's own answer. */
+import { Check } from "lucide-react";
+import { type ReactNode, useMemo } from "react";
+import type { ReplicaId } from "../../../../../base/ids.ts";
+import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { type AnswerVerdict, judgeAnswer } from "../../../../narration/searchSourceText.ts";
+import { buildStorefrontResults } from "../../../../store/storefrontResults.ts";
+import { moveFocus } from "../../../shared/controls/moveFocus.ts";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useIsAtRisk } from "./useIsAtRisk.ts";
+
+const TABS_PER_ROW = 5;
+/** More replicas than this are offered in a list. */
+export const MAX_TABS = 2 * TABS_PER_ROW;
+
+const DOWN: AnswerVerdict = { words: "down", tone: "down" };
+
+interface ReplicaTabsProps {
+  readonly comparison: SearchComparison;
+  /** Undefined while the results below are no single replica's own. */
+  readonly chosen: ReplicaId | undefined;
+  /** Hides the verdicts, while the results have no marks either. */
+  readonly isBare: boolean;
+  readonly panelId: string;
+  readonly onChoose: (replicaId: ReplicaId | undefined) => void;
+}
+
+function Verdict({ words, tone }: AnswerVerdict): ReactNode {
+  return tone === "correct" ? <Check size="1em" role="img" aria-label={words} /> : words;
+}
+
+export function ReplicaTabs({ comparison, chosen, isBare, panelId, onChoose }: ReplicaTabsProps): ReactNode {
+  const isAtRisk = useIsAtRisk();
+  const answers = useMemo(
+    () => comparison.answers.map((answer) => ({ ...answer, ...buildStorefrontResults(comparison, answer) })),
+    [comparison],
+  );
+  const tabs = answers.map(({ replicaId, alive, products }) => ({
+    replicaId,
+    name: shownName(replicaId),
+    verdict: isBare ? undefined : alive ? judgeAnswer(products, isAtRisk) : DOWN,
+  }));
+  if (tabs.length > MAX_TABS) {
+    const choices = tabs.map(({ name, verdict }) => ({
+      value: name,
+      label: verdict ? `${name}: ${verdict.words}` : name,
+    }));
+    return (
+      <SelectField
+        label="Replica"
+        row
+        value={chosen === undefined ? "" : shownName(chosen)}
+        choices={chosen === undefined ? [{ value: "", label: "Choose one" }, ...choices] : choices}
+        onChoose={(value) => onChoose(tabs.find(({ name }) => name === value)?.replicaId)}
+      />
+    );
+  }
+  return (
+    <div
+      className="search-tabs rows"
+      style={{ gridTemplateColumns: `repeat(${Math.min(tabs.length, TABS_PER_ROW)}, minmax(0, 1fr))` }}
+      role="tablist"
+      tabIndex={-1}
+      aria-label="Replicas"
+      onKeyDown={moveFocus}
+    >
+      {tabs.map(({ replicaId, name, verdict }) => (
+        <button
+          key={replicaId}
+          type="button"
+          role="tab"
+          className="search-tab frame"
+          data-tone={verdict?.tone}
+          aria-selected={replicaId === chosen}
+          aria-controls={panelId}
+          tabIndex={replicaId === (chosen ?? tabs[0]?.replicaId) ? 0 : -1}
+          onClick={() => onChoose(replicaId)}
+        >
+          <b className="search-tab-name bold">{name}</b>{" "}
+          <span className="search-tab-verdict row strong">{verdict && <Verdict {...verdict} />}</span>
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** The bottom of the search panel, which opens the options and sends the query as a real request. */
+import type { ReactNode } from "react";
+import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
+import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { sendSearch } from "../../../../controllers/sendSearch.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { selectSearchingClient } from "../../../../store/searchPanel.ts";
+import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { SendToPhonesButton } from "./SendToPhonesButton.tsx";
+
+export function SearchFooter({ formId }: { readonly formId: string }): ReactNode {
+  const services = useServices();
+  const { store } = services;
+  const question = useView((state) => state.question);
+  const showsRanks = useView((state) => state.showsRanks);
+  const isOfShards = useView(isShardOverview);
+  const client = useView(selectSearchingClient);
+  const isTaught = useView((state) => selectLessonProgress(state) !== undefined);
+  const presents = useView((state) => state.presents);
+  // With shards, typed text becomes the query only when its form is submitted, which also sends it.
+  const submitsForm = !isImportedDataset(useView(selectDataset)) && isOfShards;
+  if ((isTaught && presents && !showsRanks) || (question.vector === undefined && !isOfShards)) return null;
+  const canSend = (!isTaught || showsRanks || isOfShards) && (submitsForm || question.vector !== undefined);
+  return (
+    <div className="search-footer row wrap apart line-above">
+      <LinkButton isTarget onPress={() => store.setState({ showsRanks: !showsRanks })}>
+        {showsRanks ? "Back to the results" : isOfShards ? "Options" : "Ranks and options"}
+      </LinkButton>
+      <SendToPhonesButton />
+      {client === undefined || !canSend ? null : (
+        <Button
+          {...(submitsForm ? { type: "submit", form: formId } : { onClick: () => void sendSearch(services, question) })}
+        >
+          Send from {shownName(client)}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,118 @@
+/** What a client would get now, or what one replica holds. The observer answers, so the run is unaffected. */
+import { type ReactNode, useId } from "react";
+import type { ReplicaId } from "../../../../../base/ids.ts";
+import { selectAnsweringReplica } from "../../../../controllers/storefront.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { formatProductValue, getProductNote } from "../../../../narration/productNotes.ts";
+import { describePreview } from "../../../../narration/searchSourceText.ts";
+import type { StorefrontContext } from "../../../../narration/storefrontStories.ts";
+import { formatClientName } from "../../../../narration/storyPhrases.ts";
+import type { StorefrontProduct } from "../../../../store/storefrontResults.ts";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
+import { canPreviewClient, useCustomer } from "../../../shared/hooks/useCustomer.ts";
+import { useReportViewReady } from "../../../shared/hooks/useViewReady.ts";
+import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
+import { NoResults, ResultRow, SourceLine } from "./ResultRow.tsx";
+import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
+import { useIsAtRisk } from "./useIsAtRisk.ts";
+
+interface ProductProps {
+  readonly product: StorefrontProduct;
+  /** True while the answer is shown without marks. */
+  readonly isBare: boolean;
+  readonly isAtRisk: boolean;
+}
+
+function Product({ product, isBare, isAtRisk }: ProductProps): ReactNode {
+  const { store } = useServices();
+  const { item, now, isShown, mark } = product;
+  const price = isShown ? formatProductValue(item.payload) : "";
+  const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown };
+  if (isBare) return <ResultRow {...row} value={price} />;
+  const open = (): void => store.setState({ panel: "shop", shopItem: item });
+  const current = now === undefined ? "" : formatProductValue(now);
+  if (mark === "outdated" && price !== "" && current !== "" && current !== price) {
+    // Two unlabelled prices would look like a discount.
+    const prices = (
+      <>
+        <span className="flagged">sees {price}</span> now {current}
+      </>
+    );
+    return <ResultRow {...row} isWrong note={prices} onPress={open} />;
+  }
+  const note = mark === "lost" && isAtRisk ? { words: "its latest write is at risk" } : getProductNote(product);
+  const isWrong = mark !== undefined && mark !== "unconfirmed";
+  const style = !isWrong ? "quiet" : mark === "lost" && !isAtRisk ? "lost strong" : "flagged";
+  const words = note && (
+    <>
+      <span className={style}>{note.words}</span> {note.value}
+    </>
+  );
+  return <ResultRow {...row} isWrong={isWrong} value={price} note={words} onPress={open} />;
+}
+
+/** A placeholder for the product that a lesson asks about, unless the list already has a row for it. */
+function MissingLessonProduct({ products }: { readonly products: readonly StorefrontProduct[] }): ReactNode {
+  const sought = useView(({ watched }) => watched?.sought);
+  if (sought === undefined || products.some(({ item }) => item.id === sought.id)) return null;
+  const note = <span className="flagged">{sought.note}</span>;
+  return <ResultRow id={sought.id} name={sought.payload.name} payload={sought.payload} isAbsent isWrong note={note} />;
+}
+
+interface ProductsProps {
+  readonly preview: StorefrontContext;
+  /** Why the read policy gives the client no answer. */
+  readonly reason: string | undefined;
+  readonly isBare: boolean;
+}
+
+function Products({ preview: { answer, server, isInstead }, reason, isBare }: ProductsProps): ReactNode {
+  const isAtRisk = useIsAtRisk();
+  if (answer === undefined)
+    return <NoResults>{isInstead && server !== undefined ? `${shownName(server)} is down.` : reason}</NoResults>;
+  const products = answer.products.filter(({ isShown }) => isShown || !isBare);
+  if (products.length === 0) return <NoResults>Nothing found.</NoResults>;
+  return (
+    <ol className="results column" aria-label="Results">
+      {isBare ? null : <MissingLessonProduct products={products} />}
+      {products.map((product) => (
+        <Product key={product.item.id} product={product} isBare={isBare} isAtRisk={isAtRisk(product.item.id)} />
+      ))}
+    </ol>
+  );
+}
+
+export function SearchPreview(): ReactNode {
+  const services = useServices();
+  const preview = useCustomer();
+  const comparison = useView((state) => state.comparison);
+  const isBare = useView(({ watched }) => watched?.isBare === true);
+  const hasClient = useView(canPreviewClient);
+  const policy = useAnsweringReplica(preview?.shop);
+  const panelId = useId();
+  useReportViewReady(preview !== undefined);
+  if (preview === undefined || comparison === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
+  const { shop, server, isInstead, answer, merged } = preview;
+  const chosen = isInstead || (answer !== undefined && merged === undefined) ? server : undefined;
+  const choose = (replicaId: ReplicaId | undefined): void => {
+    if (replicaId !== chosen) selectAnsweringReplica(services, replicaId);
+  };
+  const role = comparison.answers.length > MAX_TABS ? "group" : "tabpanel";
+  return (
+    <>
+      <ReplicaTabs comparison={comparison} chosen={chosen} isBare={isBare} panelId={panelId} onChoose={choose} />
+      <section id={panelId} className="results column" role={role} aria-label="Preview">
+        <SourceLine label="Preview:">
+          {describePreview(preview)}{" "}
+          {isInstead && hasClient ? (
+            <LinkButton onPress={() => choose(undefined)}>View as {formatClientName(shop)}</LinkButton>
+          ) : null}
+        </SourceLine>
+        <Products preview={preview} reason={policy?.reason} isBare={isBare} />
+      </section>
+      {isBare ? null : <ResultsAnnouncer comparison={comparison} />}
+    </>
+  );
+}

@@ -1,0 +1,67 @@
+/** The outcome of a search that a client really sent. Unlike a preview, it never changes once it is complete. */
+import type { ReactNode } from "react";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import { initialItemPayload } from "../../../../../data/itemNames.ts";
+import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/receipt.ts";
+import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { selectAnsweringReplica } from "../../../../controllers/storefront.ts";
+import {
+  describeSearchOutcome,
+  describeSearchQuality,
+  describeSearchRouting,
+} from "../../../../narration/clientSearchText.ts";
+import { describeHitFault } from "../../../../narration/productNotes.ts";
+import { selectHasController } from "../../../../store/clusterKind.ts";
+import { useAction } from "../../../shared/controls/ActionButton.tsx";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { ResultRow, SourceLine } from "./ResultRow.tsx";
+import { useIsAtRisk } from "./useIsAtRisk.ts";
+
+function Hit({ hit, isAbsent }: { readonly hit: UserSearchHit; readonly isAbsent: boolean }): ReactNode {
+  const { id, name, fault, isLost } = hit;
+  const payload = initialItemPayload(useView(selectDataset), id);
+  const isAtRisk = useIsAtRisk()(id) && isLost === true;
+  const isWrong = fault !== undefined && fault !== "unconfirmed";
+  const style = !isWrong ? "quiet" : isLost && !isAtRisk ? "lost strong" : "flagged";
+  const note = fault && <span className={style}>{isAtRisk ? "at risk" : describeHitFault(hit)}</span>;
+  return <ResultRow id={id} name={name} payload={payload} isAbsent={isAbsent} isWrong={isWrong} note={note} />;
+}
+
+export function SentSearch({ search }: { readonly search: UserSearch }): ReactNode {
+  const services = useServices();
+  const { neighbours, missing, askedAt, outcome } = search;
+  const hasController = useView(selectHasController);
+  const isHeld = useView(({ playing }) => !playing && outcome === "pending");
+  const isEarlier = useView(({ watched }) => watched?.sent?.isEarlier === true);
+  const { perform: play } = useAction("playPause");
+  return (
+    <>
+      <div role="status">
+        <SourceLine label={`${outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(askedAt)}:`}>
+          {describeSearchOutcome(search)} {isEarlier ? "Its query may differ from the one above." : ""}
+        </SourceLine>
+      </div>
+      <p className="row wrap apart">
+        <LinkButton isTarget onPress={() => selectAnsweringReplica(services, undefined)}>
+          Back to the preview
+        </LinkButton>
+        {isHeld ? (
+          <LinkButton isTarget onPress={play}>
+            Play to get the answer
+          </LinkButton>
+        ) : null}
+      </p>
+      {neighbours.length + missing.length === 0 ? null : (
+        <ol className="results column" aria-label="Results">
+          {[...neighbours, ...missing].map((hit, at) => (
+            <Hit key={`${hit.id} ${hit.fault}`} hit={hit} isAbsent={at >= neighbours.length} />
+          ))}
+        </ol>
+      )}
+      <p className="note pad-y-1">
+        {describeSearchQuality(search)} {describeSearchRouting(search, hasController)}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,46 @@
+/** The ways to continue from a product's page: a search for similar items, its history, and why a replica is wrong. */
+import type { ReactNode } from "react";
+import type { ReplicaId } from "../../../../../base/ids.ts";
+import type { Item } from "../../../../../model/protocol/item.ts";
+import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
+import { selectSupports } from "../../../../store/featureSupport.ts";
+import { isLessonOpen } from "../../../../store/lessonProgress.ts";
+import { withViews } from "../../../../store/openViews.ts";
+import { buildSearchTable } from "../../../../store/searchTable.ts";
+import { findWhyQuestion } from "../../../../store/searchWhy.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { MARK_NAMES } from "../../../views/parts/search/SearchLegend.tsx";
+
+interface ProductActionsProps {
+  readonly item: Item;
+  /** The results of a search with the item's own vector. */
+  readonly comparison: SearchComparison;
+  readonly replicaId: ReplicaId | undefined;
+}
+
+export function ProductActions({ item, comparison, replicaId }: ProductActionsProps): ReactNode {
+  const { store } = useServices();
+  const hasHistory = useView((state) => !isLessonOpen(state) && selectSupports(state, "history"));
+  const { rows, strangers } = buildSearchTable(comparison);
+  const cell = [...rows, ...strangers]
+    .find((row) => row.item.id === item.id)
+    ?.cells.find((one) => one.replicaId === replicaId);
+  const why = useEqualView(({ feed }) => cell && findWhyQuestion(comparison, cell, item.id, feed));
+  const { ask, setPanel, askWhy } = store.getState();
+  const findSimilar = (): void => {
+    ask(createSimilarItemsQuery(item));
+    setPanel("search");
+  };
+  const showHistory = (): void => store.setState({ historyItem: item.id, sheetOpen: false, ...withViews(["history"]) });
+  return (
+    <div className="buttons">
+      <Button onClick={findSimilar}>Find similar</Button>
+      {hasHistory ? <Button onClick={showHistory}>History</Button> : null}
+      {why === undefined || cell?.mark === undefined ? null : (
+        <Button onClick={() => askWhy(why)}>Why {MARK_NAMES[cell.mark]}?</Button>
+      )}
+    </div>
+  );
+}
