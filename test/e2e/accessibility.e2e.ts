@@ -94,7 +94,7 @@ test.describe("on a phone", () => {
     await page.goBack();
     await expect(page.getByRole("menu")).toHaveCount(0);
     await page.getByRole("button", { name: "Search" }).tap();
-    const shop = page.getByRole("region", { name: /’s customer$/ });
+    const shop = page.getByRole("region", { name: "Search panel" });
     await expect(shop).toBeVisible();
     await page.getByRole("button", { name: "Menu" }).tap();
     for (const name of [/^Run$/, /^Share/]) await page.getByRole("menuitem", { name }).tap();

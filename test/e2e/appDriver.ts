@@ -387,7 +387,12 @@ export async function search(page: Page, words: string): Promise<Locator> {
   const field = panel.getByRole("textbox", { name: /^Search/ });
   await field.fill(words);
   await field.press("Enter");
-  const toggle = panel.getByRole("button", { name: /^(Ranks and options|Back to the results)$/ });
+  return await openRanks(page);
+}
+
+/** Shows the table of ranks for the query in the open search panel. */
+export async function openRanks(page: Page): Promise<Locator> {
+  const toggle = page.getByRole("button", { name: /^(Ranks and options|Back to the results)$/ });
   if ((await toggle.innerText()) === "Ranks and options") await toggle.click();
   await expect(answers(page)).toBeVisible();
   return answers(page);

@@ -88,7 +88,7 @@ test("phones vote twice, and no answer is lost to sleep, a missing network or a 
     ).toBeVisible();
     await expect(sleeper.getByText("r3 still answers, using the data it had before the partition")).toBeVisible();
     await expect(patient.getByText("You were right.")).toBeVisible();
-    // The shop window and two rounds of votes fill the projector, so the summary is in the lecturer's notes.
+    // The search panel and two rounds of votes fill the projector, so the summary is in the lecturer's notes.
     const opening = page.context().waitForEvent("page");
     await show(page).getByRole("button", { name: "Open the lecturer’s window" }).click();
     await expect(

@@ -15,6 +15,7 @@ import {
   openApp,
   openPanel,
   openPaused,
+  openRanks,
   openSettings,
   readCardValue,
   readSettledState,
@@ -63,9 +64,7 @@ async function searchLike(page: Page, words: string): Promise<Locator> {
   const panel = await openPanel(page, "Search");
   await panel.getByRole("textbox", { name: "Search by item" }).fill(words);
   await panel.getByRole("list", { name: "Matching items" }).getByRole("button").first().click();
-  const table = panel.getByRole("table");
-  await expect(table).toBeVisible();
-  return table;
+  return await openRanks(page);
 }
 
 async function share(page: Page): Promise<{ readonly address: string; readonly hash: string }> {
@@ -84,6 +83,7 @@ test("a JSON Lines file loads on every replica, can be searched by item, and res
   await load(page, jsonLines);
   for (const name of ["r1", "r2", "r3"])
     await expect.poll(() => readCardValue(replica(page, name), "vectors")).toBeGreaterThan(80);
+  await expect(page.getByText(/the model that produced these vectors/)).toBeVisible();
   const table = await searchLike(page, "東京 2");
   await expect(table.getByRole("row", { name: /東京 2 / })).toBeVisible();
   await expect(table.getByRole("columnheader", { name: /^r[123]$/ })).toHaveCount(3);
@@ -94,8 +94,6 @@ test("a JSON Lines file loads on every replica, can be searched by item, and res
     .nth(1)
     .click();
   await expect(page.getByText(/^similar to 東京 \d+$/)).toBeVisible();
-  await page.getByRole("button", { name: "Try another search" }).click();
-  await expect(page.getByText(/the model that produced these vectors/)).toBeVisible();
   const { hash } = await readSettledState(page);
   await seekAndWait(page, 5.5);
   await expect.poll(() => runHash(page)).not.toBe(hash);

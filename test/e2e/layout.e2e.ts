@@ -31,8 +31,11 @@ async function expectNoPageScroll(page: Page): Promise<void> {
 /** The fraction of the viewport that the cluster drawing occupies. */
 const shareOfStage = (page: Page) => shareOf(page, page.getByRole("region", { name: "Stage" }));
 
-/** The fraction that the stage occupies together with its story, counters and legend. */
-const shareOfMainArea = (page: Page) => shareOf(page, page.getByRole("main"));
+/** The fraction that the stage occupies together with its story, counters and legend, but without the side panel. */
+async function shareOfMainArea(page: Page): Promise<number> {
+  const panel = page.getByRole("region", { name: / panel$/ });
+  return (await shareOf(page, page.getByRole("main"))) - ((await panel.isVisible()) ? await shareOf(page, panel) : 0);
+}
 
 async function shareOf(page: Page, part: Locator): Promise<number> {
   const box = await part.boundingBox();
@@ -108,10 +111,10 @@ test.describe("1024x768", () => {
   test("the panel is a sheet that opens and closes; nothing scrolls", { tag: "@long" }, async ({ page }) => {
     await page.goto("./");
     await expectNoPageScroll(page);
-    await expect(page.getByRole("tablist", { name: "Panel" })).toBeHidden();
-    await test.step("the storefront opens beside the stage on the first screen", async () => {
+    await expect(page.getByRole("region", { name: "Search panel" })).toBeHidden();
+    await test.step("the search opens beside the stage on the first screen", async () => {
       await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
-      const shop = page.getByRole("region", { name: /’s customer$/ });
+      const shop = page.getByRole("region", { name: "Search panel" });
       await expect(shop.getByRole("listitem").first()).toBeVisible();
       await expectNoPageScroll(page);
       await expectNoOverlap(page, [shop, ...(await glyphs(page).all())]);
@@ -119,19 +122,19 @@ test.describe("1024x768", () => {
       await page.keyboard.press("i");
     });
     await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
-    await expect(page.getByRole("tablist", { name: "Panel" })).toBeVisible();
+    await expect(page.getByRole("region", { name: "Search panel" })).toBeVisible();
     await search(page, "tent for two");
     await expectAccessible(page, "sheet with results");
     await expectNoPageScroll(page);
     await page.getByRole("button", { name: "Close the panel" }).click();
-    await expect(page.getByRole("tablist", { name: "Panel" })).toBeHidden();
+    await expect(page.getByRole("region", { name: "Search panel" })).toBeHidden();
     await page.keyboard.press("/");
     await expect(page.getByRole("textbox", { name: "Search products" })).toBeFocused();
 
     await test.step("the panel opens beside the stage, and a quorum warning does not shift the layout", async () => {
       await search(page, "tent for two");
       await page.getByRole("heading", { name: "Replicascope" }).click();
-      const panel = page.getByRole("tablist", { name: "Panel" });
+      const panel = page.getByRole("region", { name: "Search panel" });
       await expectNoOverlap(page, [headline(page), counters(page), panel, ...(await glyphs(page).all())]);
       const stage = page.getByRole("region", { name: "Stage" });
       const before = await boxOf(stage);
@@ -167,7 +170,7 @@ test.describe("390x844, a phone", () => {
 
     await page.keyboard.press("r");
     await expect(replica(page, "r1", "leader, term 1")).toBeVisible();
-    await test.step("the mode picker, search and expanded panel work by touch", () => modeAndSearch(page));
+    await test.step("the mode picker and search work by touch", () => modeAndSearch(page));
   });
 });
 
@@ -182,8 +185,7 @@ async function modeAndSearch(page: Page): Promise<void> {
   await expect(page.getByRole("button", { name: "Synchronous", exact: true })).toBeVisible();
   await expect(headline(page)).toContainText("all three replicas");
   await search(page, "coffee grinder");
-  // The panel expands for results, and the shrunken stage still shows the cluster.
-  await expect(page.getByRole("button", { name: "Expand the panel" })).toHaveAttribute("aria-pressed", "true");
+  // The shrunken stage still shows the cluster.
   expect(await shareOfStage(page)).toBeGreaterThanOrEqual(0.3);
   await expect(answers(page).getByRole("row").nth(1)).toBeInViewport();
   // The query stays visible when the panel scrolls to the results.

@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 
 /** The stage as a whole, and the parts of the page around it. */
 const PAGE_REGIONS = [
-  ".app-stage > :is(.stage, .shards, .spacetime, .map, .rules, .customer, .shards-customer)",
+  ".app-stage > :is(.stage, .shards, .spacetime, .map, .rules, .app-side)",
   ".lesson",
   ".present",
   ".headline-sentence",

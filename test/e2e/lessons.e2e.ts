@@ -123,7 +123,7 @@ for (const [width, height] of [
   [1024, 768],
   [390, 844],
 ] as const) {
-  test(`the storefront fits beside the stage while experimenting, ${width}x${height}`, { tag: "@long" }, async ({
+  test(`the search panel fits beside the stage while experimenting, ${width}x${height}`, { tag: "@long" }, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -133,10 +133,10 @@ for (const [width, height] of [
     const free = page.getByRole("region", { name: "What if" });
     await expect(free).toBeVisible();
     await page.keyboard.press("/");
-    const shop = page.getByRole("region", { name: /’s customer$/ });
+    const shop = page.getByRole("region", { name: "Search panel" });
     await expect(shop.getByRole("listitem").first()).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole("region", { name: "Stage" })).toBeInViewport({ ratio: 1 });
-    await shop.getByRole("button", { name: "Close the window" }).press("Enter");
+    await shop.getByRole("button", { name: "Close the panel" }).press("Enter");
     await expect(free).toBeVisible();
   });
 }

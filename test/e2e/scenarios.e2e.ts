@@ -12,6 +12,7 @@ import {
   events,
   healPartitionButton,
   leader,
+  openPanel,
   replica,
   replicas,
   seekAndWait,
@@ -53,8 +54,7 @@ test("computing a week-long run shows progress, keeps the page responsive and ca
   await page.getByRole("button", { name: "Start: Electing a stale replica" }).click();
   const card = page.getByRole("region", { name: "Computing a run" });
   await expect(card).toContainText(/of 167:59 h/);
-  await page.getByRole("tab", { name: "Settings" }).click();
-  await expect(page.getByRole("tabpanel", { name: "Settings" })).toBeVisible();
+  await expect(await openPanel(page, "Settings")).toBeVisible();
   await card.getByRole("button", { name: "Cancel" }).click();
   await expect(card).toHaveCount(0);
   await expect.poll(() => virtualNow(page)).toBeGreaterThan(before);

@@ -2,12 +2,12 @@
 
 import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
 import {
-  answers,
   chooseReplicaAction,
   clock,
   openApp,
   openPanel,
   openPaused,
+  openRanks,
   replica,
   search,
   seekAndWait,
@@ -29,44 +29,43 @@ function findTextUnderCounters(): readonly string[] {
   return words.filter(isUnder).map(({ textContent }) => textContent ?? "");
 }
 
-test("the storefront shows a customer's results, and flags them as wrong once the replica is isolated", {
+test("the search panel shows a customer's results, and flags them as wrong once the replica is isolated", {
   tag: "@long",
 }, async ({ page }) => {
   await page.goto("./");
   await page.getByRole("button", { name: /^client c2/ }).click();
-  const shop = page.getByRole("region", { name: "Client c2’s customer" });
+  const shop = page.getByRole("region", { name: "Search panel" });
   await expect(shop.getByRole("listitem")).toHaveCount(5);
   const words = page.getByRole("region", { name: "What happens" });
   await words.getByRole("button", { name: "Isolate r2" }).click();
   await words.getByRole("button", { name: "Search for the new write" }).click();
   await expect(words.getByRole("heading", { name: /r2 is missing \d+ writes?/ })).toBeVisible();
-  await expect(page.getByText("wrong result", { exact: true })).toBeVisible();
-  await expectAccessible(page, "a window with a wrong answer");
+  await expect(shop.getByRole("tab", { name: /^r2.*\d+ stale/ })).toBeVisible();
+  await expectAccessible(page, "a preview with a wrong answer");
   // With this counter, all counters are visible.
   await expect(page.getByRole("button", { name: /^\d+ stale results?$/ })).toBeVisible();
   expect(await page.evaluate(findTextUnderCounters)).toEqual([]);
-  await words.getByRole("button", { name: "Ask r1 instead" }).click();
+  await shop.getByRole("tab", { name: /^r1/ }).click();
   await expect(words.getByRole("heading", { name: "r1’s results for this search are up to date." })).toBeVisible();
-  // A notice above the window closes first.
+  // A notice closes first.
   await expect(async () => {
     await page.keyboard.press("Escape");
     await expect(shop).toHaveCount(0, SINGLE_ATTEMPT);
   }).toPass();
 });
 
-test("returns from the storefront to the main story after the partition heals", { tag: "@long" }, async ({ page }) => {
+test("returns from the search panel to the main story after the partition heals", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("./");
   await page.getByRole("button", { name: /^client c2/ }).click();
   const words = page.getByRole("region", { name: "What happens" });
-  const presses = [
-    "Isolate r2",
-    "Search for the new write",
-    "Ask r1 instead",
-    "Heal the network",
-    "Ask the client’s own replica",
-  ];
-  for (const name of [...presses, "Back to the tour"]) await words.getByRole("button", { name }).click();
-  await expect(page.getByRole("region", { name: "Client c2’s customer" })).toHaveCount(0);
+  for (const name of ["Isolate r2", "Search for the new write"]) await words.getByRole("button", { name }).click();
+  await page.getByRole("tab", { name: /^r1/ }).click();
+  await words.getByRole("button", { name: "Heal the network" }).click();
+  await page.getByRole("button", { name: /^View as .*c2/ }).click();
+  await words.getByRole("button", { name: "Back to the tour" }).click();
+  await expect(page.getByRole("region", { name: "Search panel" })).toHaveCount(0);
   await expect(words.getByRole("heading", { name: "The partition has healed. Nothing was lost." })).toBeVisible();
 });
 
@@ -77,7 +76,7 @@ test("shows one column per replica for a text query, and searches for similar it
   await page.keyboard.press("/");
   await expect(page.getByRole("textbox", { name: "Search products" })).toBeFocused();
   await page.keyboard.type("warm jacket for rain");
-  const table = answers(page);
+  const table = await openRanks(page);
   await expect(table.getByRole("columnheader")).toHaveText(["correct top 5", "r1", "r2", "r3"]);
   const first = table.getByRole("row", { name: /^1 / });
   await expect(first).toContainText(/jacket/i);
@@ -86,9 +85,11 @@ test("shows one column per replica for a text query, and searches for similar it
   const item = first.getByRole("button", { name: /find similar/ });
   const name = (await item.innerText()).split("\n")[0]?.replace(/:.*/, "").trim() ?? "";
   await item.click();
-  await expect(page.getByText(`similar to ${name}`, { exact: true })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Search panel" }).getByRole("textbox")).toHaveValue(
+    `similar to ${name}`,
+  );
   await expect(table.getByRole("row", { name: new RegExp(`^1 ${name}`) })).toBeVisible();
-  await page.getByRole("button", { name: "Try another search" }).click();
+  await page.getByRole("textbox", { name: "Search products" }).clear();
   await expect(table).toHaveCount(0);
 });
 

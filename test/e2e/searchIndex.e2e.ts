@@ -1,7 +1,7 @@
 // The HNSW index: enabling it, lowering its recall, viewing its search path and undoing the change.
 
 import type { Page } from "@playwright/test";
-import { openApp, openPaused, openSettings, seekAndWait } from "./appDriver.ts";
+import { openApp, openPaused, openSettings, search, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -42,8 +42,7 @@ test("a lower ef reduces recall and makes replicas disagree, and exact search re
   await expect.poll(() => leastRecall(page)).toBeLessThan(1);
   await expect(section(page).getByText(/hold the same items but return different results for \d+ of 32/)).toBeVisible();
 
-  await page.getByRole("tab", { name: "Search" }).click();
-  await page.getByRole("textbox", { name: "Search products" }).fill("waterproof shoe");
+  await search(page, "waterproof shoe");
   const way = page.getByRole("region", { name: "Search path" });
   await expect(
     way.getByRole("img", { name: /^Visited \d+ of \d+ nodes, starting from p-\d+ in layer \d/ }),
@@ -51,10 +50,10 @@ test("a lower ef reduces recall and makes replicas disagree, and exact search re
   await way.getByText("Step by step").click();
   await expect(way.getByRole("listitem").first()).toContainText(/^Layer \d: p-\d+ /);
 
-  await expectAccessible(page, "the way of a search on the map", { within: ".panel" });
+  await expectAccessible(page, "the way of a search on the map", { within: ".app-side" });
   await openSettings(page, "Search index");
   await expect(section(page).getByRole("table")).toBeVisible();
-  await expectAccessible(page, "the settings of the index", { within: ".panel" });
+  await expectAccessible(page, "the settings of the index", { within: ".app-side" });
   await section(page).getByRole("button", { name: "Exact" }).click();
   await expect(section(page).getByText("Exact search scans every item.")).toBeVisible();
   await expect(section(page).getByRole("table")).toHaveCount(0);

@@ -2,7 +2,6 @@
 
 import type { Page } from "@playwright/test";
 import {
-  answers,
   chooseView,
   clock,
   expectWorkerCount,
@@ -92,13 +91,12 @@ test("a panel whose script fails to load shows an error, then appears once the s
 }, async ({ page, mishaps }) => {
   const letThrough = await blockLazyChunks(page);
   await openApp(page);
-  await page.getByRole("tab", { name: "Settings" }).click();
-  const panel = page.getByRole("tabpanel", { name: "Settings" });
-  await expect(panel.getByRole("alert")).toContainText("The settings panel could not be loaded.");
+  await page.keyboard.press("/");
+  const panel = page.getByRole("region", { name: "Search panel" });
+  await expect(panel.getByRole("alert")).toContainText("The search could not be loaded.");
   await expectRunning(page);
   await letThrough();
-  await panel.getByRole("button", { name: /^Run seed/ }).click();
-  await expect(panel.getByRole("combobox", { name: "Dataset" })).toBeVisible();
+  await expect(panel.getByRole("textbox", { name: "Search products" })).toBeVisible();
   mishaps.length = 0;
 });
 
@@ -131,7 +129,7 @@ test("a search whose script fails to load shows an error, then its results once 
   await expect(problem).toBeVisible();
   await expectRunning(page);
   await letThrough();
-  await expect(answers(page)).toBeVisible();
+  await expect(panel.getByRole("list", { name: "Results" })).toBeVisible();
   await expect(problem).toHaveCount(0);
   mishaps.length = 0;
 });

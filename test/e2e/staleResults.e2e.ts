@@ -21,11 +21,12 @@ import {
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
+/** Opens the product page of the example query's first result. */
 async function openShop(page: Page): Promise<Locator> {
-  // On a phone the panel is closed at first.
-  await openPanel(page, "Search");
-  await page.getByRole("tab", { name: "Shop" }).click();
-  return page.getByRole("tabpanel", { name: "Shop" });
+  await page.keyboard.press("/");
+  const panel = page.getByRole("region", { name: "Search panel" });
+  await panel.getByRole("list", { name: "Results" }).getByRole("button").first().click();
+  return panel;
 }
 
 /** Isolates the leader and its client in asynchronous mode, so that no other replica gets their writes. */
@@ -66,11 +67,7 @@ test("a write to an isolated leader lowers the other replicas' recall, including
   await page.getByRole("checkbox", { name: "differences only" }).check();
   await expect(table.getByText(/rows? (is|are) not shown: the running replicas agree on (it|them)\./)).toBeVisible();
   await expect(row).toBeVisible();
-  await page.getByRole("button", { name: "Show the results at full width" }).click();
-  const dialog = page.getByRole("dialog", { name: /^Results from every replica/ });
-  await expect(dialog.getByRole("row", { name: /^1 Lighthouse umbrella/ })).toBeVisible();
-  await expectAccessible(page, "wide answers", { within: "[role=dialog]" });
-  await page.keyboard.press("Escape");
+  await expectAccessible(page, "the table of ranks", { within: ".app-side" });
 
   // Before the write nobody missed it; back at the end the table is as it was.
   await page.getByRole("spinbutton", { name: /Number of results/ }).fill("5");
@@ -90,13 +87,12 @@ test("a real client search under the quorum policy lists the replicas that took 
   const settings = await openSettings(page, "Reads and searches");
   await settings.getByRole("combobox", { name: "Read policy" }).selectOption("quorum");
   await search(page, "sharp kitchen knife");
-  const customer = page.getByRole("region", { name: "What a customer sees" });
+  const customer = page.getByRole("region", { name: "Search panel" });
   await expect(customer.getByText(/all replicas are asked, and the most up-to-date of the first R/)).toBeVisible();
-  await customer.getByRole("button", { name: "Send a search from c1" }).click();
-  const answer = customer.getByRole("list", { name: "Client searches, newest first" }).getByRole("listitem").first();
-  await expect(answer).toContainText(/r\d answered with 5 neighbours after \d+ ms/);
-  await expect(answer).toContainText(/r\d asked all replicas; the first 2 to reply were r\d and r\d\./);
-  await expect(answer).toContainText(/recall \d+%/);
+  await customer.getByRole("button", { name: "Send from c1" }).click();
+  await expect(customer).toContainText(/r\d answered with 5 neighbours after \d+ ms/);
+  await expect(customer).toContainText(/r\d asked all replicas; the first 2 to reply were r\d and r\d\./);
+  await expect(customer).toContainText(/recall \d+%/);
 });
 
 test("a stale replica still recommends a deleted product", { tag: "@long" }, async ({ still: page }) => {
@@ -118,14 +114,14 @@ test("a stale replica still recommends a deleted product", { tag: "@long" }, asy
   await expect(receipt(page, "c1 deletes")).toContainText("acknowledged");
 
   await openShop(page);
-  await shop.getByRole("combobox", { name: "From" }).selectOption("r2 only");
+  await shop.getByRole("combobox", { name: "Preview from" }).selectOption("r2 only");
   await expect(shelf.getByRole("listitem").filter({ hasText: first })).toContainText("deleted");
   await expect(shop.getByRole("status")).toContainText("Wrong.");
   await expect(shop.getByText(/still recommends/)).toBeVisible();
   await expectAccessible(page, "shop");
 
   await page.keyboard.press("k");
-  await shop.getByRole("combobox", { name: "From" }).selectOption("r1 only");
+  await shop.getByRole("combobox", { name: "Preview from" }).selectOption("r1 only");
   await expect(shop.getByText("Empty. r1 is down, so there are no recommendations.")).toBeVisible();
   await expectAccessible(page, "a shop whose replica is down");
 });
@@ -152,7 +148,7 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
   await expect(map.getByText(/^Zoomed in 2.* times$/)).toBeAttached();
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("tabpanel", { name: "Search" }).getByText(/^similar to /)).toBeVisible();
+  await expect(page.getByRole("region", { name: "Search panel" }).getByRole("textbox")).toHaveValue(/^similar to /);
   await page.keyboard.press("0");
   await expect(map.getByText(/^Zoomed in /)).toHaveCount(0);
 
@@ -161,7 +157,9 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
   const item = list.getByRole("listitem").first().getByRole("button");
   const name = (await item.locator(".map-item-name").innerText()).trim();
   await item.click();
-  await expect(page.getByText(`similar to ${name}`, { exact: true })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Search panel" }).getByRole("textbox")).toHaveValue(
+    `similar to ${name}`,
+  );
   await expectAccessible(page, "map");
 
   await page.reload();
@@ -171,7 +169,7 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
 test.describe("390x844", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test("the embedding map and shop panel fit on a phone", { tag: "@long" }, async ({ page }) => {
+  test("the embedding map and product page fit on a phone", { tag: "@long" }, async ({ page }) => {
     await openApp(page);
     await chooseView(page, "Embedding map");
     const map = page.getByRole("region", { name: "Embedding map" });

@@ -58,7 +58,8 @@ test("no text is clipped and nothing overlaps at any viewport size", async ({ st
       await setWriteQuorumToOne(page);
       const bar = await page.getByRole("banner").boundingBox();
       expect.soft(bar?.height, `${width}x${height}: the bar is one line`).toBeLessThan(60);
-      await page.keyboard.press("Escape");
+      // Without the list of modes, Escape would close the side panel.
+      if (await page.getByRole("dialog").isVisible()) await page.keyboard.press("Escape");
       for (const open of [replica(page, "r2"), page.getByRole("button", { name: "Menu", exact: true })]) {
         await open.click();
         const items = page.getByRole("menu").getByRole("menuitem");
@@ -195,7 +196,7 @@ for (const replicas of [3, 5, 9]) {
   }
 }
 
-test("a notification does not move the stage, and the storefront fits beside it", { tag: "@long" }, async ({
+test("a notification does not move the stage, and the search panel fits beside it", { tag: "@long" }, async ({
   page,
 }) => {
   await page.goto("./");
@@ -211,29 +212,16 @@ test("a notification does not move the stage, and the storefront fits beside it"
   await inspect("notice");
   await page.keyboard.press("Enter");
   await page.keyboard.press("/");
-  await expect(
-    page
-      .getByRole("region", { name: /’s customer$/ })
-      .getByRole("listitem")
-      .first(),
-  ).toBeVisible();
-  await createLayoutChecker(page)("shop");
+  await expect(page.getByRole("list", { name: "Results" }).getByRole("listitem").first()).toBeVisible();
+  await createLayoutChecker(page)("search");
 });
 
-test("the counters, card and story button fit with the side panel or storefront open", {
+test("the counters, card and story button fit with the search panel open", {
   tag: "@long",
 }, async ({ page }) => {
   await page.route("**/states.json", (route) => route.fulfill({ json: createAllStatesScenario(5, "async") }));
-  for (const [show, opened] of [
-    ["&show=all", page.getByRole("tab", { name: "Search" })],
-    [
-      "",
-      page
-        .getByRole("region", { name: /’s customer$/ })
-        .getByRole("listitem")
-        .first(),
-    ],
-  ] as const) {
+  const opened = page.getByRole("list", { name: "Results" }).getByRole("listitem").first();
+  for (const show of ["&show=all", ""]) {
     await openScenario(page, `states.json${show}`);
     await seekByKeyboard(page, "5.000 s");
     await resize(page, 901, 700);
@@ -293,7 +281,7 @@ test("the random faults badge overlaps nothing, even beside the side panel in a 
   await resize(page, 844, 390);
   expect.soft(await findLayoutProblems(page), "844x390").toEqual([]);
   await page.keyboard.press("/");
-  await expect(page.getByRole("tab", { name: "Search" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Search panel" })).toBeVisible();
   // Wait for the stage to adapt to its new size.
   await resize(page, 844, 390);
   expect.soft(await findLayoutProblems(page), "844x390, beside the panel").toEqual([]);

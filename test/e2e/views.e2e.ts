@@ -13,6 +13,7 @@ import {
   clock,
   createPausedLink,
   dismiss,
+  openPanel,
   openPaused,
   seekAndWait,
   viewEntry,
@@ -202,7 +203,7 @@ for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shar
     await page.goForward();
     await expect(shardSwitcher(page)).toHaveText("Shard B");
     await page.keyboard.press("i");
-    await page.getByRole("tab", { name: "Events" }).click();
+    await openPanel(page, "Events");
     await page
       .getByRole("button", { name: /^Why\? .*\bm\d/ })
       .first()

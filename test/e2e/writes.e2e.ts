@@ -9,6 +9,7 @@ import {
   headline,
   openPanel,
   openPaused,
+  openRanks,
   receipt,
   replica,
   SAMPLE_PRODUCT,
@@ -52,7 +53,7 @@ test("a new product is acknowledged, replicated, found, updated and deleted", { 
   await panel.getByRole("button", { name: "Delete item" }).click();
   await expect(await receiptAt(page, "c1 deletes my-1", 6.5)).toContainText("acknowledged");
   await openPanel(page, "Search");
-  await expect(answers(page)).toBeVisible();
+  await openRanks(page);
   await expect(answers(page).getByRole("row", { name: /Lighthouse/ })).toHaveCount(0);
 });
 
