@@ -126,9 +126,9 @@ describe("the first screen", () => {
 
   it("toggles all controls with I, and remembers the choice", async () => {
     const { user } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    expect(screen.queryByRole("tablist", { name: "Panel" })).toBeNull();
+    expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
     await user.keyboard("i");
-    expect(screen.getByRole("tablist", { name: "Panel" })).toBeVisible();
+    expect(screen.getByRole("region", { name: "Search panel" })).toBeVisible();
     expect(localStorage.getItem("replicascope-opened")).toContain("all");
     await user.keyboard("i");
     expect(localStorage.getItem("replicascope-opened")).not.toContain("all");

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { logIndex, term } from "../../../../src/base/ids.ts";
 import type { Item } from "../../../../src/model/protocol/item.ts";
 import { aFrame, healthyTrio } from "../../../support/frames.ts";
+import { chooseMenuItem } from "../../../support/menus.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 
 const larch: Item = {
@@ -41,7 +42,8 @@ describe("a session error", () => {
 
   it("is shown when a write fails, and the form keeps its input", async () => {
     const { user, session } = await renderApp({ frame: healthyTrio, items: [larch] });
-    await user.click(screen.getByRole("tab", { name: "Write" }));
+    await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+    await chooseMenuItem(user, "Write");
     await user.type(await screen.findByRole("textbox", { name: "Name" }), "Fern rain hat");
     session.command = broke;
     await user.selectOptions(screen.getByRole("combobox", { name: "Category" }), "Shoes");
@@ -54,7 +56,8 @@ describe("a session error", () => {
   it("is shown beside the item list when that fails to load", async () => {
     const { user, session } = await renderApp({ frame: aFrame() });
     session.answers.items = broke;
-    await user.click(screen.getByRole("tab", { name: "Write" }));
+    await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+    await chooseMenuItem(user, "Write");
     const list = await screen.findByRole("combobox", { name: "Item" });
     expect(await screen.findByText("Could not list the items: the loop broke")).toBeVisible();
     expect(list).toHaveAccessibleDescription("Could not list the items: the loop broke");

@@ -55,7 +55,7 @@ const CONTROLS = {
 /** The released menu entries. */
 const MENU = {
   Cluster: ["Add a replica", "Rolling restart", "Equivalent database settings…"],
-  Data: ["Search products", "Compare replicas’ results…", "Import vectors…"],
+  Data: ["Search products", "Compare replicas’ results", "Import vectors…"],
   Display: ["Details"],
   Run: [
     ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…", "Share…"],
@@ -70,14 +70,12 @@ it("keeps every shortcut's action", () => {
   expect(now).toMatchObject(KEYS);
 });
 
-it("shows every control and panel tab, initially or after pressing I", async () => {
+it("shows every control, initially or after pressing I", async () => {
   const { user } = await renderApp({ frame: healthyTrio, shows: "plain" });
   for (const [press, names] of Object.entries(CONTROLS)) {
     if (press !== "") await user.keyboard(press);
     for (const name of names) expect(screen.getAllByRole("button", { name })[0], String(name)).toBeVisible();
   }
-  for (const name of ["Search", "Shop", "Write", "Events", "Settings"])
-    expect(screen.getByRole("tab", { name })).toBeVisible();
   for (const name of ["Speed", "Playhead"]) expect(screen.getByRole("slider", { name })).toBeVisible();
   expect(screen.getByRole("button", { name: "N, replicas: 3" })).toBeVisible();
 });
@@ -87,6 +85,15 @@ it("keeps every released view in the View switcher", async () => {
   await user.click(screen.getByRole("button", { name: "View: Cluster" }));
   for (const name of [/^Space-time diagram/, /^Embedding map/, /^Compare modes/, /^Conflict resolution/, /^History of/])
     expect(await screen.findByRole("menuitemradio", { name })).toBeVisible();
+});
+
+it("opens every released panel from the View switcher", async () => {
+  const { user } = await renderApp({ frame: healthyTrio, shows: "plain" });
+  for (const name of ["Search", "Write", "Events", "Settings"]) {
+    await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+    await chooseMenuItem(user, name);
+    expect(await screen.findByRole("region", { name: `${name} panel` })).toBeVisible();
+  }
 });
 
 async function expectMenuItems(names: readonly string[]): Promise<void> {

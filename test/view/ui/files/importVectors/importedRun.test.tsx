@@ -1,5 +1,5 @@
 // Tests the side panel in a run with imported vectors.
-import { screen, waitFor, within } from "@testing-library/react";
+import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
@@ -9,6 +9,7 @@ import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
 import "../../../../../src/view/ui/files/importVectors/SearchByItem.tsx";
 import { submitReplicaCount } from "../../../../support/clusterForm.ts";
 import { aConfig, aFrame, healthyTrio } from "../../../../support/frames.ts";
+import { chooseMenuItem } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import { readVectorTable, sampleJsonLines } from "../../../../support/sampleVectorFiles.ts";
 import { openSettings } from "../../../../support/settings.ts";
@@ -48,7 +49,7 @@ describe("a run with imported vectors", () => {
     expect(field).toHaveFocus();
     await user.type(field, "plain 47{Enter}");
     expect(await screen.findByText("Could not query the replicas: no answer")).toBeVisible();
-    expect(screen.queryByText(/Querying all replicas/)).toBeNull();
+    expect(screen.queryByText(/searching…/)).toBeNull();
   });
 
   it("picks the best match with Enter, and moves through suggestions with the arrow keys", async () => {
@@ -72,7 +73,8 @@ describe("a run with imported vectors", () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
     const { user, session } = await renderApp({ frame: { ...frameOf(table.data), clients: healthyTrio.clients } });
-    await user.click(screen.getByRole("tab", { name: "Write" }));
+    await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+    await chooseMenuItem(user, "Write");
     await user.type(await screen.findByRole("textbox", { name: "Create an item or update an existing one" }), "row-12");
     await user.click(await screen.findByRole("button", { name: /row-12/ }));
     const text = screen.getByRole("textbox", { name: "Text" });
@@ -112,12 +114,12 @@ describe("a run with imported vectors", () => {
     expect(await screen.findByRole("dialog", { name: "Import vectors" })).toBeVisible();
   });
 
-  it("finds the Shop tab's product by text or id", async () => {
+  it("finds the product page's item by text or id", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
     const comparison = { at: seconds(5), k: 5, truth: [], answers: [], standing: [] };
-    const { user, session } = await renderApp({ frame: frameOf(table.data), comparison });
-    await user.click(screen.getByRole("tab", { name: "Shop" }));
+    const { user, session, store } = await renderApp({ frame: frameOf(table.data), comparison });
+    act(() => store.getState().setPanel("shop"));
     expect(await screen.findByRole("article", { name: "größe 0" })).toBeVisible();
     await user.type(screen.getByRole("textbox", { name: "Product" }), "row-41");
     await user.click(await screen.findByRole("button", { name: /row-41/ }));

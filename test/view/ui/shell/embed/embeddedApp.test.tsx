@@ -25,7 +25,7 @@ describe("the embedded app", () => {
     expect(session.frame.playing).toBe(false);
     expect(screen.getByRole("region", { name: "Stage" })).toBeVisible();
     expect(screen.getAllByRole("heading", { level: 2 })).toHaveLength(1);
-    expect(screen.queryByRole("tab")).toBeNull();
+    expect(screen.queryByRole("region", { name: / panel$/ })).toBeNull();
     const whole = screen.getByRole("link", { name: /^Open full page/ });
     expect(whole.getAttribute("href")).toMatch(/\?scenario=two-am&seed=7#run=1\.abc$/);
     expect(whole.getAttribute("target")).toBe("_blank");

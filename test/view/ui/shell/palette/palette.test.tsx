@@ -34,7 +34,7 @@ describe("the command palette", () => {
 
   it("opens from a text field, and returns the focus there", async () => {
     const { user } = await renderApp();
-    const field = screen.getByRole("textbox", { name: /^Search/ });
+    const field = await screen.findByRole("textbox", { name: /^Search/ });
     await user.type(field, CTRL_K);
     await waitFor(() => expect(screen.getByRole("combobox", { name: /^Search actions/ })).toHaveFocus());
     await user.keyboard("x{Escape}");
@@ -163,11 +163,11 @@ describe("the palette's search", () => {
     await emit({ config: aConfig(3, cluster) });
     act(() => store.getState().setPanel("settings"));
     await screen.findByLabelText("Seed");
-    const tab = screen.getByRole("tab", { name: "Settings" });
+    const switcher = screen.getByRole("button", { name: "Settings: switch panel" });
     for (const { title, unavailable, perform } of buildSettingItems(store.getState())) {
-      tab.focus();
+      switcher.focus();
       await act(async () => perform(services));
-      expect.soft(document.activeElement !== tab, title).toBe(unavailable === undefined);
+      expect.soft(document.activeElement !== switcher, title).toBe(unavailable === undefined);
     }
   });
 });

@@ -1,4 +1,4 @@
-// Tests the side panel's tabs. Invalid input must show an error beside the field and leave the run unchanged.
+// Tests the side panels. Invalid input must show an error beside the field and leave the run unchanged.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
@@ -44,10 +44,11 @@ function aComparison(): SearchComparison {
   };
 }
 
-describe("the search tab", () => {
+describe("the search panel", () => {
   it("queries every replica and marks missing results", async () => {
     const { user, session } = await renderApp({ comparison: aComparison() });
-    await user.type(screen.getByRole("textbox", { name: "Search products" }), "trail shoe{Enter}");
+    await user.type(await screen.findByRole("textbox", { name: "Search products" }), "trail shoe{Enter}");
+    await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     const table = within(await screen.findByRole("table", { name: /Rank of each item/ }));
     expect(session.searches[0]).toHaveLength(256);
     const row = table.getByRole("row", { name: /Larch trail shoe/ });
@@ -63,15 +64,24 @@ describe("the search tab", () => {
 
   it("searches for items similar to a clicked result", async () => {
     const { user, session } = await renderApp({ comparison: aComparison() });
-    await user.click(screen.getByRole("button", { name: "sharp kitchen knife" }));
+    await user.click(await screen.findByRole("button", { name: "sharp kitchen knife" }));
     await user.click(await screen.findByRole("button", { name: /Larch trail shoe/ }));
-    expect(await screen.findByText("similar to Larch trail shoe")).toBeVisible();
+    await user.click(await screen.findByRole("button", { name: "Find similar" }));
+    expect(await screen.findByDisplayValue("similar to Larch trail shoe")).toBeVisible();
+    await waitFor(() => expect(session.searches.at(-1)).toEqual(larch.embedding.values));
+  });
+
+  it("searches for items similar to a row of the rank table", async () => {
+    const { user, session } = await renderApp({ comparison: aComparison() });
+    await user.keyboard("u");
+    await user.click(await screen.findByRole("button", { name: /Larch trail shoe.*find similar/ }));
+    expect(await screen.findByDisplayValue("similar to Larch trail shoe")).toBeVisible();
     await waitFor(() => expect(session.searches.at(-1)).toEqual(larch.embedding.values));
   });
 
   it("shows an error for an invalid query", async () => {
     const { user, session } = await renderApp();
-    const field = screen.getByRole("textbox", { name: "Search products" });
+    const field = await screen.findByRole("textbox", { name: "Search products" });
     await user.type(field, "!!!{Enter}");
     expect(field).toBeInvalid();
     expect(field).toHaveAccessibleDescription(/./);
@@ -80,16 +90,16 @@ describe("the search tab", () => {
 
   it("suggests a name for a colour that does not exist", async () => {
     const { user } = await renderApp({ frame: aFrame({ config: colourConfig }) });
-    const field = screen.getByRole("textbox", { name: "Search for a colour" });
+    const field = await screen.findByRole("textbox", { name: "Search for a colour" });
     await user.type(field, "tomatto{Enter}");
     expect(field).toHaveAccessibleDescription(/No CSS colour is called "tomatto"\. Did you mean tomato/);
   });
 });
 
-describe("the write tab", () => {
+describe("the write panel", () => {
   async function opened(parts: Parameters<typeof renderApp>[0] = {}) {
     const app = await renderPanel({ frame: healthyTrio, items: [larch], ...parts });
-    await app.user.click(screen.getByRole("tab", { name: "Write" }));
+    act(() => app.store.getState().setPanel("write"));
     await screen.findByRole("heading", { name: "Receipts" });
     return app;
   }
@@ -197,10 +207,15 @@ describe("the write tab", () => {
   });
 });
 
-describe("the events tab", () => {
+describe("the events panel", () => {
+  async function renderEvents(): ReturnType<typeof renderPanel> {
+    const app = await renderPanel();
+    act(() => app.store.getState().setPanel("events"));
+    return app;
+  }
+
   it("hides routine events by default, and counts omitted events", async () => {
-    const { user, emit } = await renderPanel();
-    await user.click(screen.getByRole("tab", { name: "Events" }));
+    const { user, emit } = await renderEvents();
     await emit({ events: [done({ kind: "crash", replicaId: r1 }), acknowledged(1, 42)], eventsOmitted: 12 });
     const list = within(await screen.findByRole("list", { name: "Events, newest first" }));
     expect(list.getAllByRole("listitem").map(({ textContent }) => textContent)).toEqual([
@@ -212,14 +227,15 @@ describe("the events tab", () => {
   });
 
   it("marks the playhead and scrolls to it after a seek, without taking focus", async () => {
-    const { user, emit } = await renderPanel();
-    const tab = screen.getByRole("tab", { name: "Events" });
-    await user.click(tab);
+    const { emit } = await renderEvents();
+    const title = screen.getByRole("button", { name: "Events: switch panel" });
+    act(() => title.focus());
     const crashes = [6, 7, 8].map((at) => done({ kind: "crash", replicaId: r1 }, seconds(at)));
     await emit({ events: crashes, virtualNow: seconds(9), travelled: { end: seconds(9), fact: 0, branch: 0 } });
     const list = within(await screen.findByRole("list", { name: "Events, newest first" }));
     expect(list.queryByText(/You are here/)).toBeNull();
-    const body = screen.getByRole("tabpanel");
+    const body = screen.getByRole("region", { name: "Events panel" }).querySelector(".panel-body");
+    if (body === null) throw new Error("The panel has no body.");
     Object.defineProperty(body, "clientHeight", { value: 100 });
     body.scrollTop = 300;
     const fact = crashes[0]?.sequence ?? 0;
@@ -237,15 +253,14 @@ describe("the events tab", () => {
       "You are here, at 6.500 s",
       expect.stringMatching(/^6.000 s/),
     ]);
-    expect(tab).toHaveFocus();
+    expect(title).toHaveFocus();
     await emit({ virtualNow: seconds(9), travelled: { end: seconds(9), fact: 0, branch: 0 } });
     expect(list.queryByText(/You are here/)).toBeNull();
     expect(body.scrollTop).toBe(0);
   });
 
   it("groups simultaneous lost writes into a row that opens their list", async () => {
-    const { user, emit, store } = await renderPanel();
-    await user.click(screen.getByRole("tab", { name: "Events" }));
+    const { user, emit, store } = await renderEvents();
     const losses = Array.from({ length: 172 }, (_, n) => lost(1, 31 + n, seconds(62), n === 0 ? "p-001" : "my-1"));
     await emit({ events: [...losses, rolledBack(r1, 31, 202, seconds(62))] });
     const list = within(await screen.findByRole("list", { name: "Events, newest first" }));
@@ -258,8 +273,7 @@ describe("the events tab", () => {
   });
 
   it("groups a replica's failed elections into a row that expands by keyboard", async () => {
-    const { user, emit } = await renderPanel();
-    await user.click(screen.getByRole("tab", { name: "Events" }));
+    const { user, emit } = await renderEvents();
     const stands = (inTerm: number) =>
       replicaEvent(r3, { kind: "electionStarted", term: term(inTerm), preVote: false }, millis(6_000 + 200 * inTerm));
     await emit({ events: Array.from({ length: 41 }, (_, n) => stands(4 + n)) });
@@ -279,7 +293,7 @@ describe("the events tab", () => {
   });
 });
 
-describe("the settings tab", () => {
+describe("the settings panel", () => {
   async function opened(parts: Parameters<typeof renderApp>[0] = {}) {
     const app = await renderPanel(parts);
     await openSettings(app, "Network latency", "Link settings", "Elections", "Reads and searches");

@@ -141,7 +141,7 @@ describe("the search index", () => {
 });
 
 describe("a query on which identical replicas disagree", () => {
-  it("opens in the Search tab with the report's k", async () => {
+  it("opens in the search panel with the report's k", async () => {
     const { app, section } = await settingsOf(indexed());
     await app.user.click(await section.findByText(/different results for 2 of 32/));
     const questions = within(section.getByRole("list", { name: "Queries with different results" }));
@@ -208,6 +208,7 @@ describe("the search path", () => {
         .getState()
         .ask({ text: "shoe", label: "shoe", vector: new Float32Array([1]), itemId: undefined, problem: undefined }),
     );
+    await app.user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     const way = within(await screen.findByRole("region", { name: "Search path" }));
     const sentence = "Visited 57 of 240 nodes, starting from p-294 in layer 2, kept the best 64 and returned 2.";
     expect(await way.findByRole("img", { name: sentence })).toBeVisible();
@@ -240,6 +241,7 @@ describe("the search path", () => {
         .getState()
         .ask({ text: "shoe", label: "shoe", vector: new Float32Array([1]), itemId: undefined, problem: undefined }),
     );
+    await app.user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     return within(await screen.findByRole("region", { name: "Search path" }));
   }
 

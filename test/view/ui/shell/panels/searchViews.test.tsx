@@ -1,4 +1,4 @@
-// Tests the views that show how replication affects search: the results table, the Shop tab and the embedding map.
+// Tests the views that show how replication affects search: the results table, the product page and the embedding map.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../../../src/base/ids.ts";
@@ -90,7 +90,8 @@ const split = someHoldings({
 
 async function searched() {
   const app = await renderApp({ comparison: aComparison(), items });
-  await app.user.click(screen.getByRole("button", { name: "sharp kitchen knife" }));
+  await app.user.click(await screen.findByRole("button", { name: "sharp kitchen knife" }));
+  await app.user.click(await screen.findByRole("button", { name: "Ranks and options" }));
   await screen.findByRole("table", { name: /Rank of each item/ });
   return app;
 }
@@ -133,32 +134,34 @@ describe("search all replicas", () => {
     expect(store.getState().searchK).toBe(50);
   });
 
-  it("opens the table in a full-width dialog", async () => {
-    const { user } = await searched();
-    await user.click(screen.getByRole("button", { name: "Show the results at full width" }));
-    const dialog = await screen.findByRole("dialog", { name: /Results from every replica: sharp kitchen knife/ });
-    expect(within(dialog).getByRole("row", { name: /recall@3/ })).toBeVisible();
+  it("opens the table with U, and returns to the results", async () => {
+    const { user } = await renderApp({ comparison: aComparison(), items, shows: "plain" });
+    await user.keyboard("u");
+    const panel = within(await screen.findByRole("region", { name: "Search panel" }));
+    expect(await panel.findByRole("row", { name: /recall@3/ })).toBeVisible();
+    await user.click(panel.getByRole("button", { name: "Back to the results" }));
+    expect(panel.getByRole("list", { name: "Results" })).toBeVisible();
   });
 });
 
 describe("asking why", () => {
   it("closes any dialog that would cover the explanation", async () => {
     const { store } = await renderApp({ comparison: aComparison(), items });
-    act(() => store.getState().openDialog({ kind: "answers" }));
+    act(() => store.getState().openDialog({ kind: "partition" }));
     act(() => store.getState().askWhy({ kind: "unapplied", at: seconds(5), replicaId: r2, version, id: "p-2" }));
     expect(store.getState()).toMatchObject({ dialog: undefined, picture: "both" });
-    act(() => store.getState().openDialog({ kind: "answers" }));
+    act(() => store.getState().openDialog({ kind: "partition" }));
     act(() => store.getState().askWhy(undefined));
-    expect(store.getState().dialog).toEqual({ kind: "answers" });
+    expect(store.getState().dialog).toEqual({ kind: "partition" });
   });
 });
 
 describe("searching as a client", () => {
   it("sends a search command and shows its result", async () => {
     const { user, session, emit } = await searched();
-    const customer = within(await screen.findByRole("region", { name: "What a customer sees" }));
+    const customer = within(await screen.findByRole("region", { name: "Search panel" }));
     expect(customer.getByText(/any replica may answer/, { selector: ".note" })).toBeVisible();
-    await user.click(customer.getByRole("button", { name: "Send a search from c1" }));
+    await user.click(customer.getByRole("button", { name: "Send from c1" }));
     expect(session.commands.at(-1)).toMatchObject({ kind: "search", client: c1, k: 5 });
     await emit({
       searches: [
@@ -184,20 +187,25 @@ describe("searching as a client", () => {
         },
       ],
     });
-    const answer = within(customer.getByRole("list", { name: "Client searches, newest first" }));
-    expect(answer.getByText(/r3 answered with 1 neighbour after 31 ms/)).toBeVisible();
-    expect(answer.getByText(/the first 2 to reply were r1 and r3/)).toBeVisible();
-    expect(answer.getByText("Tin cup")).toHaveTextContent("deleted");
+    expect(customer.getByText("Sent at 5.000 s:")).toBeVisible();
+    expect(customer.getByText(/r3 answered with 1 neighbour after 31 ms/)).toBeVisible();
+    expect(customer.getByText(/the first 2 to reply were r1 and r3/)).toBeVisible();
+    expect(customer.getByRole("list", { name: "Results" })).toHaveTextContent(/Tin cup.*deleted/);
+    await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
+    expect(customer.getByRole("list", { name: "Client searches, newest first" })).toHaveTextContent(
+      /c1 at 5.000 s: .*r3 answered/,
+    );
   });
 });
 
-describe("the Shop tab", () => {
+describe("the product page", () => {
   it("shows recommendations under the read policy or from one stale replica", async () => {
     const { user } = await renderApp({ comparison: aComparison(), items });
-    await user.click(screen.getByRole("tab", { name: "Shop" }));
-    const panel = screen.getByRole("tabpanel", { name: "Shop" });
+    await user.keyboard("/");
+    await user.click(await screen.findByRole("button", { name: /^Larch trail shoe/ }));
+    const panel = screen.getByRole("region", { name: "Search panel" });
     expect(await within(panel).findByText(/recommends the correct products/)).toBeVisible();
-    await user.selectOptions(within(panel).getByRole("combobox", { name: "From" }), "r2 only");
+    await user.selectOptions(within(panel).getByRole("combobox", { name: "Preview from" }), "r2 only");
     expect(within(panel).getByRole("status")).toHaveTextContent(/^Wrong\.$/);
     expect(within(panel).getByText(/r2 .*it still recommends Tin cup, which was deleted\./)).toBeVisible();
     const shelf = within(within(panel).getByRole("list", { name: "You might also like" }));
@@ -218,8 +226,8 @@ describe("the Shop tab", () => {
       asked.items += 1;
       return listed();
     };
-    await app.user.click(screen.getByRole("tab", { name: "Shop" }));
-    const panel = within(screen.getByRole("tabpanel", { name: "Shop" }));
+    act(() => app.store.getState().setPanel("shop"));
+    const panel = within(screen.getByRole("region", { name: "Search panel" }));
     await panel.findByRole("article");
     return { ...app, panel, asked };
   }
@@ -228,7 +236,7 @@ describe("the Shop tab", () => {
     const { user, session, panel } = await openedShop();
     // The list comes from the ground truth, so it omits deleted items.
     session.itemsNow = items.slice(0, 3);
-    await user.selectOptions(panel.getByRole("combobox", { name: "From" }), "r2 only");
+    await user.selectOptions(panel.getByRole("combobox", { name: "Preview from" }), "r2 only");
     await user.click(panel.getByRole("button", { name: /Tin cup/ }));
     expect(await panel.findByRole("article", { name: "Tin cup" })).toHaveTextContent("This product was deleted.");
     expect(session.searches.at(-1)).toEqual(Float32Array.from([0, 0.1, 1]));
@@ -242,7 +250,7 @@ describe("the Shop tab", () => {
         neighbours: [{ id: fresh.id, score: 1, version, item: fresh }, ...answer.neighbours],
       })),
     };
-    await user.selectOptions(panel.getByRole("combobox", { name: "From" }), "r1 only");
+    await user.selectOptions(panel.getByRole("combobox", { name: "Preview from" }), "r1 only");
     await user.click(panel.getByRole("combobox", { name: "Product" }));
     await user.selectOptions(panel.getByRole("combobox", { name: "Product" }), "Larch trail shoe");
     await user.click(await panel.findByRole("button", { name: /Lighthouse umbrella/ }));
@@ -270,7 +278,7 @@ describe("the Shop tab", () => {
     const clients = healthyTrio.clients.map((client) => ({ ...client, lastWrite }));
     const { user, emit, panel } = await openedShop({ config, clients });
     // c2 reads from r2, which still has the deleted item and lacks c2's last write.
-    await user.selectOptions(panel.getByRole("combobox", { name: "From" }), "c2 (read policy)");
+    await user.selectOptions(panel.getByRole("combobox", { name: "Preview from" }), "c2 (read policy)");
     expect(panel.getByRole("status")).toHaveTextContent(/^Must wait\.$/);
     expect(panel.getByText(/r2 has not applied c2’s own last write yet, so c2 waits/)).toBeVisible();
     expect(panel.queryByText("Tin cup", { selector: ".shop-card .strong" })).toBeNull();
