@@ -2,10 +2,18 @@
  * Measures the built app in Chromium: time to the first leader, and frame rate with nine
  * replicas and about 200 messages in flight. The run is configured through the UI.
  */
+
 import type { Browser, Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, measureRepeatedly, quantile } from "./measure.ts";
-import { LEADER_SELECTOR, measureFrameIntervals, openAllSettings, toFullUiUrl, withPage } from "./pageHelpers.ts";
+import {
+  LEADER_SELECTOR,
+  measureFrameIntervals,
+  openAllSettings,
+  openEmptySearch,
+  toFullUiUrl,
+  withPage,
+} from "./pageHelpers.ts";
 import { buildAndServeApp } from "./servers.ts";
 
 const RUNS = 5;
@@ -48,7 +56,7 @@ async function setUpNine(page: Page): Promise<void> {
     await settings.getByRole("textbox", { name }).first().fill(value);
     await page.waitForTimeout(SETTLE_MS);
   }
-  await page.getByRole("tab", { name: "Search" }).click();
+  await openEmptySearch(page);
 }
 
 /** Virtual seconds on the clock of the page. */

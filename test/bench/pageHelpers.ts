@@ -14,10 +14,30 @@ export function toFullUiUrl(address: string): string {
   return `${address}?show=all`;
 }
 
+/** Older builds have a tab for each panel. */
+async function openPanel(page: Page, name: string): Promise<Locator> {
+  const views = page.getByRole("button", { name: /^View: / });
+  const tab = page.getByRole("tab", { name });
+  await page.getByRole("button", { name: "Close the panel" }).waitFor();
+  if (await tab.isVisible()) await tab.click();
+  else {
+    await views.click();
+    await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
+  }
+  return page.locator("#side");
+}
+
+/** Clears the example query, so that every build is measured without a search. */
+export async function openEmptySearch(page: Page): Promise<void> {
+  const field = (await openPanel(page, "Search")).getByRole("textbox", { name: /^Search/ });
+  await field.fill(" ");
+  await field.press("Enter");
+  await field.blur();
+}
+
 /** Opens the Settings panel and unfolds every section. Older builds have nothing to unfold. */
 export async function openAllSettings(page: Page): Promise<Locator> {
-  await page.getByRole("tab", { name: "Settings" }).click();
-  const settings = page.getByRole("tabpanel", { name: "Settings" });
+  const settings = await openPanel(page, "Settings");
   const headings = settings.getByRole("heading", { level: 3 });
   await headings.first().waitFor();
   const folded = headings.getByRole("button", { expanded: false });

@@ -3,10 +3,11 @@
  * playhead, in one ten-minute run (5 replicas, quorum, 10 writes/s, 5 searches/s). Uses real input events and the
  * page's clock.
  */
+
 import type { Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, quantile } from "./measure.ts";
-import { openAllSettings, toFullUiUrl, withPage } from "./pageHelpers.ts";
+import { openAllSettings, openEmptySearch, toFullUiUrl, withPage } from "./pageHelpers.ts";
 import { buildAndServeApp } from "./servers.ts";
 
 /** Each round visits every view, so that background load affects them equally. */
@@ -34,7 +35,7 @@ async function setUp(page: Page, address: string): Promise<void> {
     await settings.getByRole("textbox", { name }).first().fill(value);
     await page.waitForTimeout(SETTLE_MS);
   }
-  await page.getByRole("tab", { name: "Search" }).click();
+  await openEmptySearch(page);
   await page.getByRole("button", { name: "Jump to a time" }).click();
   const field = page.getByRole("textbox", { name: "Jump to time" });
   await field.fill("10 min");

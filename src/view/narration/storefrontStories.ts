@@ -105,12 +105,13 @@ function describeMissingWrites(context: StoryContext, server: ReplicaSummary, be
   return PROPAGATION[kindOfCluster(context.config)].notYet(who, behind);
 }
 
-/** After a wrong or missing answer, suggests fixing the fault. A tab with the correct answer is suggestion enough. */
+/** After a wrong or missing answer, suggests fixing the fault or looking at an up-to-date replica. */
 function suggestRepair(context: StoryContext, { better }: StorefrontContext, server?: ReplicaSummary): StorySuggestion {
   if (server?.alive === false) return { step: createRestartButton(server.replicaId) };
   if (server?.conditions.paused === true) return { step: createResumeButton(server.replicaId) };
-  if (context.facts.cuts.length > 0) return better === undefined ? { step: createHealButton() } : {};
-  return context.facts.playing ? {} : { step: PLAY_BUTTON };
+  if (better !== undefined) return { note: `${nameOf(better)}’s tab has the correct results.` };
+  if (context.facts.cuts.length > 0) return { step: createHealButton() };
+  return context.facts.playing ? { note: "Choose a tab to see that replica’s own data." } : { step: PLAY_BUTTON };
 }
 
 /** Says why the replica cannot answer the client, or returns undefined if it can. */

@@ -260,6 +260,8 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     pointedItem: undefined,
     shopItem: undefined,
     writeTarget: undefined,
+    // The replica that the search panel showed has no counterpart in a sharded cluster.
+    ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
     ...closeUnavailableViews(before, frame, shard),
     shard,
     ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),

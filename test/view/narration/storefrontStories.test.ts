@@ -117,8 +117,20 @@ function claimsAbout(
       /^The replicas it asks cannot answer right now$/,
       (t) => t.unled || !t.linked(shop, asked(t)) || !t.canVote(asked(t)),
     ],
-    [/^What (if r\d is isolated|has changed since then|does r\d answer)$|^Which guarantees still hold$/, () => true],
+    [/^What (if r\d is isolated|has changed since then)$|^Which guarantees still hold$/, () => true],
     [/^What happens when the partition heals$/, (t) => t.hasCut],
+    [
+      /^(r\d)’s tab has the correct results$/,
+      (t, [, who = ""]) => {
+        const id = parseFirstReplicaId(who);
+        const other = answers.find(({ replicaId }) => replicaId === id);
+        const isCurrent = (item: JudgedNeighbour) =>
+          other?.unconfirmed?.includes(item.id) ||
+          other?.neighbours.some((found) => found.id === item.id && compareVersions(found.version, item.version) >= 0);
+        return t.isAlive(id) && truth.every(isCurrent);
+      },
+    ],
+    [/^Choose a tab to see that replica’s own data$/, () => true],
     [/^What will r\d miss$/, () => true],
     [/^Wait until the other side adds or updates a product$/, (t) => server !== undefined && isSavedBeyond(t, server)],
   ];

@@ -108,7 +108,7 @@ describe("applying frames", () => {
     expect(state.selection).toBeUndefined();
   });
 
-  it("closes the storefront only when switching from an unsharded to a sharded run", () => {
+  it("forgets whose search is shown only when switching from an unsharded to a sharded run", () => {
     const { store, fold } = aFold();
     const shards = captureShardedFrame(createMonitoredShardedRun(shardedTestConfig(1), tinyDataset));
     fold(healthyTrio);

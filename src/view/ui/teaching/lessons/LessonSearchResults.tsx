@@ -42,7 +42,7 @@ interface Row {
   readonly wrong: string;
 }
 
-/** Lists the products that a replica returned or missed, with the same notes as the shop window. */
+/** Lists the products that a replica returned or missed, with the same notes as the search panel. */
 function buildResultRows(comparison: SearchComparison, state: ViewState, server: ReplicaId): readonly Row[] {
   const { config } = state;
   const answer = config && getAnswerViaReplica(comparison, { ...state, config }, server);
@@ -59,7 +59,7 @@ const DEFAULT_ROWS = 2;
 const MAX_ROWS = 4;
 const MAX_NOWRAP_CHARS = 20;
 
-/** Renders nothing if the map or the shop window already shows the results. */
+/** Renders nothing if the map or the search panel already shows the results. */
 export function LessonSearchResults() {
   const isMap = useView(isSceneOnMap);
   const isPreview = useView(({ preview }) => preview !== undefined);

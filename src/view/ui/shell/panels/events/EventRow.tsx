@@ -1,4 +1,4 @@
-/** One row of the Events tab: a timestamp, a sentence and a button that explains why the event happened. */
+/** One row of the Events panel: a timestamp, a sentence and a button that explains why the event happened. */
 import { TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";

@@ -1,4 +1,4 @@
-/** The Events tab: lists the run's events, newest first. Routine events are hidden by default. */
+/** The Events panel: lists the run's events, newest first. Routine events are hidden by default. */
 import { Fragment, useRef } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import { getEventImportance, type NarrationContext } from "../../../../narration/eventText.ts";

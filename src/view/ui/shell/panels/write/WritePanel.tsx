@@ -1,4 +1,4 @@
-/** The Write tab: adds, updates or deletes an item through a chosen client, and tracks the outcome. */
+/** The Write panel: adds, updates or deletes an item through a chosen client, and tracks the outcome. */
 
 import { useMemo, useState } from "react";
 import type { ClientId } from "../../../../../base/ids.ts";

@@ -1,4 +1,4 @@
-/** Loads the items for the dropdowns in the Write and Shop tabs. */
+/** Loads the items for the dropdowns in the Write panel and the product page. */
 import { useCallback, useEffect, useState } from "react";
 import { errorMessage } from "../../../../../base/formatText.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";

@@ -126,7 +126,7 @@ export function Stage() {
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
       </section>
-      {presents ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsAll} /> : null}
+      {presents && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsAll} /> : null}
       {showsAll && !presents ? <Legend tooQuick={tooQuick} /> : null}
     </>
   );
