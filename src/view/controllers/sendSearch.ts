@@ -1,7 +1,6 @@
 /** Sends the user's search from a simulated client, so it is part of the run, takes virtual time and can fail. */
 import { searchTextField } from "../../model/protocol/commands.ts";
-import { selectSearchingClient } from "../store/searchPanel.ts";
-import { isShardOverview } from "../store/shardSelection.ts";
+import { selectSearchingClient, withSearchSource } from "../store/searchPanel.ts";
 import type { SearchQuery } from "../store/uiState.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
@@ -19,8 +18,11 @@ export async function sendSearch(services: AppServices, { vector, text, label }:
     const outcome = await tryCommand(services, { kind: "search", client, values: vector, k, ...searchTextField(text) });
     if (!outcome.taken) return notify(outcome.problem.message);
     const { at } = outcome;
-    if (!isShardOverview(state)) return store.setState({ watched: { shop: client, sent: { at } }, showsRanks: false });
-    store.setState({ storeSearch: { client, at, label }, showsRanks: false });
+    if (state.sharded === undefined)
+      return store.setState((now) => ({ ...withSearchSource(now, { shop: client, sent: { at } }), showsRanks: false }));
+    // One shard has only a part of the answer.
+    state.showShard(undefined);
+    store.setState({ watched: { shop: client }, storeSearch: { client, at, label }, showsRanks: false });
     if (!playing) await session.play();
   });
 }

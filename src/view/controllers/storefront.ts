@@ -10,7 +10,7 @@ import { createStoryContext } from "../narration/storyContext.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
 import { isLessonOpen } from "../store/lessonProgress.ts";
 import { predictRead } from "../store/readPrediction.ts";
-import { areResultsWithheld, isSearchOpen } from "../store/searchPanel.ts";
+import { areResultsWithheld, isSearchOpen, withSearchSource } from "../store/searchPanel.ts";
 import type { StorefrontState } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { createVectorQuery, embedTextQuery, getExampleQueries } from "./searchQueries.ts";
@@ -61,15 +61,13 @@ export async function setDefaultQuery({ store }: AppServices): Promise<void> {
   if (words !== undefined) await embedTextQuery(config.workload, words, (usual) => ask({ ...usual, isUsual: true }));
 }
 
-function showResults({ store }: AppServices, watched: StorefrontState | undefined): void {
-  // A lesson's own search keeps its marks hidden until the lesson reveals them.
-  const { isBare } = store.getState().watched ?? {};
-  store.setState({
+function showResults({ store }: AppServices, source: StorefrontState): void {
+  store.setState((state) => ({
     panel: "search",
     sheetOpen: true,
     showsRanks: false,
-    watched: isBare === undefined ? watched : { ...watched, isBare },
-  });
+    ...withSearchSource(state, source),
+  }));
 }
 
 /** Previews the search of the client `shop`. */

@@ -260,6 +260,7 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     pointedItem: undefined,
     shopItem: undefined,
     writeTarget: undefined,
+    watched: before.watched?.sent === undefined ? before.watched : { ...before.watched, sent: undefined },
     // The replica that the search panel showed has no counterpart in a sharded cluster.
     ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
     ...closeUnavailableViews(before, frame, shard),

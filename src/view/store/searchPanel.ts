@@ -3,7 +3,7 @@ import type { ClientId } from "../../base/ids.ts";
 import type { UserSearch } from "../../model/protocol/receipt.ts";
 import { hasOpenQuestion, selectLessonProgress } from "./lessonProgress.ts";
 import { isShardOverview } from "./shardSelection.ts";
-import type { PanelName } from "./uiState.ts";
+import type { PanelName, StorefrontState } from "./uiState.ts";
 import type { ViewState } from "./viewStore.ts";
 
 /** The shard overview has only the search, because the other panels belong to one shard. */
@@ -19,6 +19,14 @@ export function isSearchOpen(state: ViewState): boolean {
 /** The chosen client, or else the first one. The choice may refer to a client of an earlier run. */
 export function selectSearchingClient({ clients, watched }: ViewState): ClientId | undefined {
   return (clients.find(({ clientId }) => clientId === watched?.shop) ?? clients[0])?.clientId;
+}
+
+/** Changes whose search is shown. A lesson keeps control of the marks, and its product while the client stays. */
+export function withSearchSource({ watched }: ViewState, next: StorefrontState): Pick<ViewState, "watched"> {
+  if (watched?.isBare === undefined) return { watched: next };
+  return {
+    watched: { ...next, isBare: watched.isBare, sought: next.shop === watched.shop ? watched.sought : undefined },
+  };
 }
 
 /** The request that the panel shows instead of a preview. Undefined while the playhead is before it. */

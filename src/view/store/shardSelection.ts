@@ -71,6 +71,7 @@ export const NO_SELECTION = {
   selection: undefined,
   comparison: undefined,
   watched: undefined,
+  showsRanks: false,
   historyItem: undefined,
 };
 

@@ -114,7 +114,8 @@ export function useLessonLayout(): void {
       const staysOpen =
         isPageView(now.picture) || (keepsViews && !hasOwnViews(now)) || (!hadLesson.current && hasDiagramStory(now));
       // A presentation of the user's own run shares the search panel with the page.
-      const isPanelOpen = keepsViews && !hasOwnViews(now) && now.panel === "search" ? now.sheetOpen : sheetOpen;
+      const isPanelOpen =
+        keepsViews && !hasOwnViews(now) && ["search", "shop"].includes(now.panel) ? now.sheetOpen : sheetOpen;
       store.setState({ showsAll, sheetOpen: isPanelOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);

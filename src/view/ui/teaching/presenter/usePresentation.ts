@@ -85,7 +85,7 @@ function onOtherKey(services: AppServices, key: string): boolean {
   else if (key === "v") toggleSecondVote(services);
   else if (handleSandboxKey(services, key) || handleKeyWithoutLesson(services, key)) return true;
   else if (kept !== undefined) void performAction(kept, services);
-  // All other keys are ignored, because the panels that they would open are hidden.
+  // All other keys are ignored, because they would open controls that the class should not see.
   return key.length === 1 || key === "Escape";
 }
 

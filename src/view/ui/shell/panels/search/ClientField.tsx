@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { clientIds } from "../../../../../base/ids.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { selectSearchingClient } from "../../../../store/searchPanel.ts";
+import { selectSearchingClient, withSearchSource } from "../../../../store/searchPanel.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
@@ -12,7 +12,7 @@ export function ClientField(): ReactNode {
   const client = useView(selectSearchingClient);
   if (client === undefined) return null;
   const choose = (name: string): void =>
-    store.setState({ watched: { shop: clients.find((one) => shownName(one) === name) } });
+    store.setState((state) => withSearchSource(state, { shop: clients.find((one) => shownName(one) === name) }));
   return (
     <SelectField
       label="Searching client"

@@ -7,7 +7,7 @@ import { describeSimilarityMetric } from "../../../../controllers/searchQueries.
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/clientSearchText.ts";
 import { describeReadPath } from "../../../../store/readPrediction.ts";
-import { selectSearchingClient } from "../../../../store/searchPanel.ts";
+import { selectSearchingClient, withSearchSource } from "../../../../store/searchPanel.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { Section } from "../../../shared/controls/Section.tsx";
@@ -29,7 +29,10 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
   const policy = useAnsweringReplica(useView(selectSearchingClient));
   if (policy === undefined) return null;
   const show = ({ clientId, askedAt }: UserSearch): void =>
-    store.setState({ watched: { shop: clientId, sent: { at: askedAt, isEarlier: true } }, showsRanks: false });
+    store.setState((state) => ({
+      ...withSearchSource(state, { shop: clientId, sent: { at: askedAt, isEarlier: true } }),
+      showsRanks: false,
+    }));
   return (
     <Section title="Client">
       <ClientField />
@@ -53,6 +56,7 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
 
 export default function RanksAndOptions(): ReactNode {
   const comparison = useView((state) => state.comparison);
+  const setPanel = useView((state) => state.setPanel);
   const config = useView((state) => state.config);
   if (comparison === undefined || config === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
   return (
@@ -66,6 +70,9 @@ export default function RanksAndOptions(): ReactNode {
       </div>
       <ClientSection cluster={config.cluster} />
       {config.cluster.searchIndex === undefined ? null : <HnswSearchPath comparison={comparison} />}
+      <LinkButton isTarget onPress={() => setPanel("shop")}>
+        Product page and search counts
+      </LinkButton>
     </div>
   );
 }

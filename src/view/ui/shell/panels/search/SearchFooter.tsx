@@ -16,7 +16,7 @@ export function SearchFooter({ formId }: { readonly formId: string }): ReactNode
   const services = useServices();
   const { store } = services;
   const question = useView((state) => state.question);
-  const showsRanks = useView((state) => state.showsRanks);
+  const showsRanks = useView((state) => state.showsRanks && state.watched?.isBare !== true);
   const isOfShards = useView(isShardOverview);
   const client = useView(selectSearchingClient);
   const isTaught = useView((state) => selectLessonProgress(state) !== undefined);

@@ -1,11 +1,14 @@
 /** The search panel: the query, and below it a preview, a sent request, the ranks or a product's page. */
-import { ArrowLeft } from "lucide-react";
+
+import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { getExampleQueries, selectDataset, setTextQuery } from "../../../../controllers/searchQueries.ts";
 import { areResultsWithheld, selectPanel, selectSentSearch } from "../../../../store/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { EMPTY_QUERY } from "../../../../store/uiState.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
+import { IconButton } from "../../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
@@ -56,7 +59,14 @@ function ItemQuery(): ReactNode {
   const label = useView((state) =>
     isImportedDataset(selectDataset(state)) ? (state.comparison ? state.answeredQuestion : state.question).label : "",
   );
-  return label === "" ? null : <p className="strong breaks pad-y-1">{label}</p>;
+  const ask = useView((state) => state.ask);
+  if (label === "") return null;
+  return (
+    <p className="row apart strong breaks">
+      <span>{label}</span>
+      <IconButton name="Try another search" Icon={X} onClick={() => ask(EMPTY_QUERY)} />
+    </p>
+  );
 }
 
 function ProductPage(): ReactNode {

@@ -1,4 +1,4 @@
-/** The outcome of a search that a client really sent. Unlike a preview, it never changes once it is complete. */
+/** The outcome of a search that a client really sent. Unlike a preview, its results never change once they have arrived. */
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import { initialItemPayload } from "../../../../../data/itemNames.ts";

@@ -96,9 +96,11 @@ function Answer(): ReactNode {
       <div role="status">{isOwn ? source : null}</div>
       {isOwn ? null : (
         <>
-          <SourceLine label="Not sent yet.">
-            {source === undefined ? `A client will query ${asked}.` : "Below is another search of this run."}
-          </SourceLine>
+          {source === undefined ? (
+            <SourceLine label="Not sent yet.">A client will query {asked}.</SourceLine>
+          ) : (
+            <SourceLine label="A client’s search.">Its query may differ from yours.</SourceLine>
+          )}
           {source}
         </>
       )}
