@@ -104,12 +104,14 @@ export function SearchPreview(): ReactNode {
     <>
       <ReplicaTabs comparison={comparison} chosen={chosen} isBare={isBare} panelId={panelId} onChoose={choose} />
       <section id={panelId} className="results column" role={role} aria-label="Preview">
-        <SourceLine label="Preview:">
-          {describePreview(preview)}{" "}
-          {isInstead && hasClient ? (
-            <LinkButton onPress={() => choose(undefined)}>View as {formatClientName(shop)}</LinkButton>
-          ) : null}
-        </SourceLine>
+        <div aria-live="polite">
+          <SourceLine label="Preview:">
+            {describePreview(preview)}{" "}
+            {isInstead && hasClient ? (
+              <LinkButton onPress={() => choose(undefined)}>View as {formatClientName(shop)}</LinkButton>
+            ) : null}
+          </SourceLine>
+        </div>
         <Products preview={preview} reason={policy?.reason} isBare={isBare} />
       </section>
       {isBare ? null : <ResultsAnnouncer comparison={comparison} />}
