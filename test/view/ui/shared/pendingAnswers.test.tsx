@@ -16,7 +16,7 @@ async function renderInPage<Result>(useResult: () => Result) {
   const page = await createHeadlessPage();
   await vi.waitFor(() => expect(page.store.getState().config).toBeDefined());
   await setTextQuery(page, "tent");
-  page.store.setState({ panel: "search" });
+  page.store.setState({ panel: "search", sheetOpen: true });
   const { question, ask } = page.store.getState();
   const askOther = () =>
     act(() => ask({ ...question, label: "other", vector: present(question.vector, "a vector").toReversed() }));

@@ -36,7 +36,7 @@ it("lists the results that the client got with the dragged quorums", async () =>
     await run.session.preparePreview(quorums.join(), inputs, seconds(3));
     await run.session.showPreview(quorums.join());
     const { preview, searches } = await run.session.pull();
-    // A preview with a span is drawn as a message diagram, which replaces the shop window.
+    // A preview with a span is drawn as a message diagram, which replaces the search panel.
     const outcomes = {
       [quorums.join()]: { at: seconds(3), values: [], span: { from: seconds(2), to: seconds(3), limit: 1 } },
     };

@@ -1,7 +1,9 @@
-// Checks that a lesson waits for the shop window's results before it shows the answer or advances.
+// Checks that a lesson waits for the search panel's results before it shows the answer or advances.
 import { act, screen, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import type { QueryRun } from "../../../../../src/model/protocol/session.ts";
+import { setTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
+import { openSearch } from "../../../../../src/view/controllers/storefront.ts";
 import { selectLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
 import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { goToNextLessonStep } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
@@ -9,7 +11,7 @@ import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 
-it("shows the answer once the results have loaded, then strikes out the missing product", async () => {
+it("shows the answer once the results have loaded, then marks the missing product", async () => {
   mockDesktopViewport();
   const lesson = lessonNamed("just-saved");
   const run = await lessonStops(lesson);
@@ -28,12 +30,13 @@ it("shows the answer once the results have loaded, then strikes out the missing 
   expect(selectLessonProgress(store.getState())).toBe(course);
   answer();
   expect(await band.findByText(/^No\. It returns/)).toBeVisible();
-  const shop = within(screen.getByRole("region", { name: "Client c3’s customer" }));
+  const shop = within(screen.getByRole("region", { name: "Search panel" }));
   expect(shop.getByText("Bramble trail running shoe")).toBeVisible();
-  expect((await shop.findByText("Red trail shoe")).tagName).toBe("DEL");
+  expect((await shop.findByText("Red trail shoe")).closest(".result")).toHaveAttribute("data-absent");
+  expect(shop.getByText(/^client c3 would get this/)).toBeVisible();
 });
 
-it("lists the results beside a cluster with regions, which the shop window would rearrange", async () => {
+it("lists the results beside a cluster with regions, which the search panel would rearrange", async () => {
   mockDesktopViewport();
   const lesson = lessonNamed("one-shoe-twice");
   const run = await lessonStops(lesson);
@@ -44,5 +47,25 @@ it("lists the results beside a cluster with regions, which the shop window would
   act(() => store.setState({ lesson, course }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Snowdrift winter boot")).toBeVisible();
-  expect(screen.queryByRole("region", { name: /customer$/ })).toBeNull();
+  expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
+});
+
+it("withholds the results of the user's own search before the guess", async () => {
+  mockDesktopViewport();
+  const lesson = lessonNamed("just-saved");
+  const run = await lessonStops(lesson);
+  const { course, frame } = await run.stopAt(1, "asking");
+  const { store, session, services } = await renderApp({ frame, shows: "plain" });
+  const ask: QueryRun = (kind, ...asked) => run.session.ask(kind, ...asked);
+  vi.spyOn(session, "ask").mockImplementation(ask);
+  act(() => store.setState({ lesson, course }));
+  await screen.findByRole("region", { name: "Lesson" });
+  await act(() => openSearch(services));
+  await act(() => setTextQuery(services, "red shoe for trail running"));
+  const panel = within(screen.getByRole("region", { name: "Search panel" }));
+  expect(await panel.findByText(/^Results could give away an answer/)).toBeVisible();
+  for (const role of ["tab", "listitem"]) expect(panel.queryByRole(role)).toBeNull();
+  expect(panel.queryByRole("button", { name: /^(Ranks|Send)/ })).toBeNull();
+  act(() => store.setState({ course: { ...course, step: "answered" } }));
+  expect(await panel.findByRole("list", { name: "Results" })).toBeVisible();
 });

@@ -122,7 +122,12 @@ it("does not reveal the answer while the QR code covers the screen", () => {
 });
 
 const twoRounds = { first: [], second: [], talkingSince: 0, phones };
-const withShopWindow = { ...inShop("answered", twoRounds), presents: true, watched: { shop: clientId(3) } };
+const withSearchPanel = {
+  ...inShop("answered", twoRounds),
+  presents: true,
+  sheetOpen: true,
+  watched: { shop: clientId(3), isBare: true },
+};
 
 it("keeps the premise and the question on the projector and the phones during the second vote", () => {
   const state = inShop("asking", twoRounds);
@@ -134,10 +139,10 @@ it("keeps the premise and the question on the projector and the phones during th
   });
 });
 
-it("moves the summary to the lecturer's notes when two votes share the projector with the shop window", () => {
-  const { more } = buildLectureView({ ...withShopWindow, watched: undefined }) ?? {};
+it("moves the summary to the lecturer's notes when two votes share the projector with the search panel", () => {
+  const { more } = buildLectureView({ ...withSearchPanel, sheetOpen: false }) ?? {};
   expect(more).toMatch(/got it right/);
-  expect(buildLectureView(withShopWindow)).toMatchObject({
+  expect(buildLectureView(withSearchPanel)).toMatchObject({
     more: "",
     coming: expect.stringMatching(/^1 said/),
     notes: expect.stringContaining(`${more}`),
@@ -147,9 +152,9 @@ it("moves the summary to the lecturer's notes when two votes share the projector
 it("lets the lecturer mark stale results, but only if phones have joined", () => {
   const isMarked = (here: number, toldIn?: string) =>
     hasLecturerMarkedResults({
-      ...withShopWindow,
+      ...withSearchPanel,
       presenting: { ...presenting, classSession: { ...classSession, here, toldIn } },
     });
-  expect([isMarked(0), isMarked(3), isMarked(3, questionKey(withShopWindow))]).toEqual([undefined, false, true]);
-  expect(buildLectureView(withShopWindow)?.room?.tell).toBe("Mark stale results");
+  expect([isMarked(0), isMarked(3), isMarked(3, questionKey(withSearchPanel))]).toEqual([undefined, false, true]);
+  expect(buildLectureView(withSearchPanel)?.room?.tell).toBe("Mark stale results");
 });

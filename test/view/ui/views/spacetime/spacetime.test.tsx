@@ -116,7 +116,8 @@ describe("the space-time diagram", () => {
     };
     const { user, session } = await renderApp({ comparison });
     session.explanationNow = explanation;
-    await user.type(screen.getByRole("textbox", { name: "Search products" }), "trail shoe{Enter}");
+    await user.type(await screen.findByRole("textbox", { name: "Search products" }), "trail shoe{Enter}");
+    await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     await user.click(await screen.findByRole("button", { name: "Why? The item is missing on r3" }));
     expect(await screen.findByRole("region", { name: "Why" })).toBeVisible();
     expect(session.whyAsked).toEqual([{ kind: "unapplied", at: seconds(5), replicaId: r3, version, id: "p-001" }]);
@@ -142,7 +143,8 @@ describe("the space-time diagram", () => {
     session.explanationNow = explanation;
     const loss = lost(1, 9, seconds(4), "p-001");
     await emit({ events: [lost(1, 8, seconds(3), "p-001"), loss] });
-    await user.type(screen.getByRole("textbox", { name: "Search products" }), "rust{Enter}");
+    await user.type(await screen.findByRole("textbox", { name: "Search products" }), "rust{Enter}");
+    await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     const [why, ...more] = await screen.findAllByRole("button", { name: "Why? The item is lost on r1" });
     expect(more).toEqual([]);
     await user.click(present(why, "the cell of the loss that is known"));
@@ -166,7 +168,8 @@ describe("the space-time diagram", () => {
       standing: [{ id: "c-1", version, deleted: false, lost: false }],
     };
     const { user } = await renderApp({ comparison });
-    await user.type(screen.getByRole("textbox", { name: "Search products" }), "rust{Enter}");
+    await user.type(await screen.findByRole("textbox", { name: "Search products" }), "rust{Enter}");
+    await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     const marks = await screen.findByRole("list", { name: "Results legend" });
     expect(marks).toHaveTextContent("missed by the search");
     expect(screen.queryByRole("button", { name: /^Why\?.* on r2/ })).not.toBeInTheDocument();

@@ -16,7 +16,6 @@ import {
   shardedTestConfig,
 } from "../../../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../../../support/tinyDataset.ts";
-import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/shell/panels/shop/ShardShop.tsx";
@@ -102,7 +101,7 @@ it("targets machines and narrates the whole cluster during free exploration", as
   expect(describeSandbox(store.getState()).title).toMatch(/replicas move to m7/);
 });
 
-it("opens the search panel instead of the customer window during free exploration", async () => {
+it("opens the search panel during free exploration", async () => {
   const { play, store, user } = await withSeventh();
   await grid();
   play("one-dead-machine", 0, "said");

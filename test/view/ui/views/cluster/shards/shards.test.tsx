@@ -33,7 +33,6 @@ import { tinyDataset } from "../../../../../support/tinyDataset.ts";
 import { done } from "../../../../store/eventFixtures.ts";
 import "../../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
 import "../../../../../../src/view/ui/shell/dialogs/ShardedPartitionDialog.tsx";
-import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/shell/panels/shop/ShardShop.tsx";
@@ -323,17 +322,19 @@ describe("a sharded cluster", () => {
     expect(head).not.toHaveTextContent("busy");
     await emit(captureShardedFrame(busy));
     await waitFor(() => expect(head).toHaveTextContent(/(^|\s)[1-9]\d?% busy/));
-    await user.click(await screen.findByRole("tab", { name: "Search" }));
+    await user.keyboard("/");
+    await user.click(await screen.findByRole("button", { name: "Options" }));
     const choice = await screen.findByRole("combobox", { name: "Route searches to" });
     expect(choice).toHaveValue("nearest");
     await user.selectOptions(choice, "a random replica");
     await waitFor(() => expect(session.commands).toEqual([{ kind: "setRouting", routing: "random" }]));
   });
 
-  it("shows search totals in the Shop tab, and displays a selected recent search", async () => {
+  it("shows search totals under Options, and displays a selected recent search", async () => {
     const frame = captureShardedFrame(shardedRunWith(4));
     const { user, store } = await renderApp({ frame });
-    await user.click(await screen.findByRole("tab", { name: "Shop" }));
+    await user.keyboard("/");
+    await user.click(await screen.findByRole("button", { name: "Options" }));
     const { served, answers } = frame.sharded ?? {};
     const right = (await screen.findByText("correct", { selector: "dt" })).parentElement;
     expect(right).toHaveTextContent(`correct${served?.right}`);
@@ -343,7 +344,7 @@ describe("a sharded cluster", () => {
     expect((await grid()).textContent).toContain(`“Client c`);
   });
 
-  it("opens the customer window and searches on /, and closes it on Escape", async () => {
+  it("opens the search panel on / without sending, sends on Enter, and closes it on Escape", async () => {
     const run = shardedRunWith(4);
     run.command({ kind: "crash", replicaId: replicaId(5) });
     run.command({ kind: "crash", replicaId: replicaId(6) });
@@ -351,19 +352,21 @@ describe("a sharded cluster", () => {
     const { user, session, store } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
     await grid();
     await user.keyboard("/");
-    const customer = within(await screen.findByRole("region", { name: "What a customer sees" }));
-    await waitFor(() => expect(session.commands).toMatchObject([{ kind: "search" }]));
-    expect(customer.getByRole("textbox", { name: "Search products" })).toHaveFocus();
-    expect(store.getState().undoRuns, "the page has asked this by itself").toEqual([]);
+    const panel = within(await screen.findByRole("region", { name: "Search panel" }));
+    await waitFor(() => expect(store.getState().question.vector).toBeDefined());
+    expect(await panel.findByText("Not sent yet.")).toBeVisible();
+    expect(session.commands).toEqual([]);
+    expect(panel.getByRole("textbox", { name: "Search products" })).toHaveFocus();
+    expect(store.getState().undoRuns).toEqual([]);
     await user.keyboard("boots{Enter}");
     await waitFor(() => expect(store.getState().undoRuns).toHaveLength(1));
-    expect(session.commands.at(-1)).toMatchObject({ kind: "search", text: "boots" });
+    expect(session.commands).toMatchObject([{ kind: "search", text: "boots" }]);
     await user.keyboard("{Escape}");
-    expect(screen.queryByRole("region", { name: "What a customer sees" })).toBeNull();
+    expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
     expect(screen.getByRole("heading", { name: /./, level: 1 })).toBeVisible();
   });
 
-  it("strikes out missing products, and names the shard that did not answer", async () => {
+  it("lists missing products, and names the shard that did not answer", async () => {
     const run = shardedRunWith(4);
     for (const dead of [5, 6]) run.command({ kind: "crash", replicaId: replicaId(dead) });
     run.runUntil(seconds(6));
@@ -372,13 +375,13 @@ describe("a sharded cluster", () => {
     const { user, store } = await renderApp({ frame, shows: "plain" });
     await grid();
     await user.keyboard("/");
-    const customer = within(await screen.findByRole("region", { name: "What a customer sees" }));
+    const panel = within(await screen.findByRole("region", { name: "Search panel" }));
     if (answer === undefined) throw new Error("Nothing was missing in any answer.");
     const { client, askedAt } = answer;
     await act(async () => store.setState({ storeSearch: { client, at: askedAt, label: "boots", answer } }));
-    expect(customer.getByText(/no reply from (.* )?D\b/)).toBeVisible();
-    const missing = customer.getAllByText("missing: its shard did not respond (D)");
-    expect(missing[0]?.closest("li")?.querySelector("del")).not.toBeNull();
+    expect(panel.getByText(/heard from [1-5] of 6 shards/)).toBeVisible();
+    const missing = within(panel.getByRole("list", { name: "Never received, because shard D did not reply" }));
+    expect(missing.getAllByText("missing")[0]?.closest(".result")).toHaveAttribute("data-absent");
   });
 
   it("never reports a search as correct if no shard answered", async () => {
@@ -387,17 +390,17 @@ describe("a sharded cluster", () => {
     const { user, store } = await renderApp({ frame: { ...frame, playing: false }, shows: "plain" });
     await grid();
     await user.keyboard("/");
-    const customer = within(await screen.findByRole("region", { name: "What a customer sees" }));
+    const panel = within(await screen.findByRole("region", { name: "Search panel" }));
     const { client, askedAt: at } = answer;
     const show = (shown: typeof answer) =>
       act(async () =>
         store.setState({ storeSearch: { client, at, label: store.getState().question.label, answer: shown } }),
       );
     await show({ ...answer, outcome: "whole", missing: [] });
-    expect(customer.getByRole("status")).toHaveTextContent(/All results are correct\.$/);
+    expect(panel.getByRole("status")).toHaveTextContent(/heard from 6 of 6 shards\.$/);
     const parts = answer.parts.map((part) => ({ ...part, outcome: "silent" as const }));
     await show({ ...answer, outcome: "none", neighbours: [], missing: [], parts });
-    expect(customer.getByRole("status")).toHaveTextContent(/Failed: no reply from [^.]*\.$/);
+    expect(panel.getByRole("status")).toHaveTextContent(/heard from 0 of 6 shards, so the search failed\.$/);
   });
 
   it("says whose search is shown, and announces only the user's", async () => {
@@ -405,10 +408,10 @@ describe("a sharded cluster", () => {
     const { user, session, store } = await renderApp({ frame, shows: "plain" });
     await grid();
     await user.keyboard("/");
-    const customer = within(await screen.findByRole("region", { name: "What a customer sees" }));
-    expect(customer.getByText(/^A customer of client c\d searched for something else:$/)).toBeVisible();
-    expect(customer.getByText(/^Searched at /)).toBeVisible();
-    expect(customer.getByRole("status")).toBeEmptyDOMElement();
+    const panel = within(await screen.findByRole("region", { name: "Search panel" }));
+    expect(panel.getByText("Below is another search of this run.")).toBeVisible();
+    expect(panel.getByText(/^Sent at /).parentElement).toHaveTextContent(/c\d heard from/);
+    expect(panel.getByRole("status")).toBeEmptyDOMElement();
     // The result is held long enough to read.
     await waitFor(() => expect(store.getState().heldAnswer).toBeDefined());
     expect(session.commands).toEqual([]);
@@ -508,13 +511,13 @@ describe("a sharded cluster", () => {
     await waitFor(() => expect(store.getState().heldAnswer?.number).toBeGreaterThan(held.number));
   });
 
-  it("opens the customer window in presenter mode", async () => {
+  it("opens the search panel in presenter mode", async () => {
     const { user } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     await user.keyboard("f");
     await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
     await user.keyboard("/");
-    expect(await screen.findByRole("region", { name: "What a customer sees" })).toBeVisible();
+    expect(await screen.findByRole("region", { name: "Search panel" })).toBeVisible();
   });
 
   it("is narrated in presenter mode", async () => {

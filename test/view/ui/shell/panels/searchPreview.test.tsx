@@ -1,12 +1,13 @@
-// Tests the customer window, with its notes, narration and counters.
+// Tests the search panel's preview, with its source line, tabs, notes and narration.
 
 import { act, screen, waitFor, within } from "@testing-library/react";
-import { beforeEach, describe, expect, it } from "vitest";
-import { logIndex, term } from "../../../../../../src/base/ids.ts";
-import { seconds } from "../../../../../../src/base/units.ts";
-import type { Item } from "../../../../../../src/model/protocol/item.ts";
-import type { JudgedNeighbour, SearchComparison } from "../../../../../../src/model/protocol/searchComparison.ts";
-import { EMPTY_QUERY } from "../../../../../../src/view/store/uiState.ts";
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { logIndex, term } from "../../../../../src/base/ids.ts";
+import { seconds } from "../../../../../src/base/units.ts";
+import type { Item } from "../../../../../src/model/protocol/item.ts";
+import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/searchComparison.ts";
+import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
+import { compileInputs } from "../../../../support/compileInputs.ts";
 import {
   aClient,
   aConfig,
@@ -21,9 +22,10 @@ import {
   r1,
   r2,
   r3,
-} from "../../../../../support/frames.ts";
-import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
-import { renderApp } from "../../../../../support/renderApp.tsx";
+} from "../../../../support/frames.ts";
+import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+import { openPausedSession } from "../../../../support/runRoundTrip.ts";
 
 beforeEach(mockDesktopViewport);
 
@@ -66,24 +68,31 @@ const usual = {
 };
 
 const words = () => within(screen.getByRole("region", { name: "What happens" }));
-const shopWindow = () => within(screen.getByRole("region", { name: "Client c2’s customer" }));
+const getPanel = () => within(screen.getByRole("region", { name: "Search panel" }));
+const getSourceLine = () => getPanel().getByText(/^(Preview|Sent at .*):$/).parentElement;
 
 async function opened() {
   const page = await renderApp({ frame: healthyTrio, shows: "plain", comparison: twoOnTheirWay() });
   await page.user.keyboard("/");
-  await waitFor(() => expect(shopWindow().getAllByRole("listitem")).toHaveLength(4));
+  await waitFor(() => expect(getPanel().getAllByRole("listitem")).toHaveLength(4));
   return page;
 }
 
-describe("the customer window", () => {
+async function openRun(cluster: object, ...actions: readonly object[]) {
+  const run = await openPausedSession(compileInputs({ cluster, workload: {}, actions }), seconds(2));
+  onTestFinished(() => run.close());
+  return run;
+}
+
+describe("the search preview", () => {
   it("opens on / with an example query, and closes on Escape", async () => {
     const { user, session, store } = await opened();
-    const field = shopWindow().getByRole("textbox", { name: "Search products" });
+    const field = getPanel().getByRole("textbox", { name: "Search products" });
     await waitFor(() => expect(field).toHaveFocus());
     expect(field).toHaveValue("warm jacket for rain");
     expect(session.searches).toHaveLength(1);
     await user.keyboard("{Escape}");
-    expect(screen.queryByRole("region", { name: "Client c2’s customer" })).toBeNull();
+    expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
     expect(store.getState().sheetOpen).toBe(false);
     expect(session.commands, "a look at a client is no part of the run").toEqual([]);
   });
@@ -94,7 +103,7 @@ describe("the customer window", () => {
     act(() => store.getState().ask(EMPTY_QUERY));
     act(() => store.getState().ask(example));
     await user.keyboard("tent");
-    expect(shopWindow().getByRole("textbox")).toHaveValue("tent");
+    expect(getPanel().getByRole("textbox")).toHaveValue("tent");
     await waitFor(() => expect(store.getState().question.text).toBe("tent"));
   });
 
@@ -107,7 +116,7 @@ describe("the customer window", () => {
     const { user, session } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
     expect(words().getByText(/r1/, { selector: ".steps-sentence" })).toBeVisible();
     await user.keyboard("/");
-    expect(await screen.findByRole("region", { name: "Client c1’s customer" })).toBeVisible();
+    await waitFor(() => expect(getSourceLine()).toHaveTextContent("client c1 would get this from r1."));
     expect(await words().findByText("What happens to the next write?")).toBeVisible();
     await user.click(words().getByRole("button", { name: "Continue at real speed" }));
     await waitFor(async () => expect((await session.pull()).playbackRate).toBe(1));
@@ -116,43 +125,71 @@ describe("the customer window", () => {
   it("annotates stale and missing products", async () => {
     await opened();
     expect(
-      shopWindow()
+      getPanel()
         .getAllByRole("listitem")
-        .map(({ textContent }) =>
-          textContent
-            ?.replace(/\. Search.*/, "")
-            .replace(/\s+/g, " ")
-            .trim(),
-        ),
+        .map(({ textContent }) => textContent?.replace(/\s+/g, " ").trim()),
     ).toEqual([
       "Hearth jacket €199.00",
       "Downpour jacket not here yet",
-      "Cloudburst jacket sees €229.00 now costs €205.90",
-      "Ember jacket €139.90 instead of the Downpour jacket",
+      "Cloudburst jacket sees €229.00 now €205.90",
+      "Ember jacket instead of the Downpour jacket €139.90",
     ]);
     expect(words().getByRole("heading", { name: "2 writes are still on their way to r2." })).toBeVisible();
     expect(words().getByText("The customer sees stale results.")).toBeVisible();
   });
 
-  it("says “nothing lost” only while the customer sees a right answer", async () => {
-    const { user } = await opened();
-    const counters = within(screen.getByRole("region", { name: "Acknowledged and lost writes" }));
-    expect(counters.getByText("wrong result")).toBeVisible();
-    expect(counters.queryByText("nothing lost")).toBeNull();
-    await user.click(words().getByRole("button", { name: "Ask r1 instead" }));
+  it("says whether it shows a client's answer or a replica's own data", async () => {
+    const { user, session } = await opened();
+    expect(getSourceLine()).toHaveTextContent("Preview: client c2 would get this from r2.");
+    await user.click(getPanel().getByRole("tab", { name: /^r1/ }));
+    expect(getSourceLine()).toHaveTextContent("Preview: r1’s own data.");
     expect(words().getByRole("heading", { name: "r1’s results for this search are up to date." })).toBeVisible();
-    expect(counters.queryByText("wrong result")).toBeNull();
-    expect(counters.getByText("nothing lost")).toBeVisible();
+    await user.click(getPanel().getByRole("button", { name: "View as client c2" }));
+    expect(getSourceLine()).toHaveTextContent("Preview: client c2 would get this from r2.");
+    expect(session.commands).toEqual([]);
   });
 
-  it("reports when the alternative replica is down", async () => {
+  it("selects no tab for an answer that a leaderless coordinator merges", async () => {
+    const run = await openRun({ mode: "leaderless", readQuorum: 2 });
+    const { user } = await renderApp({ frame: await run.pull(), shows: "plain", comparison: twoOnTheirWay() });
+    await user.keyboard("/");
+    expect(await screen.findAllByRole("tab", { name: /^r\d/, selected: false })).toHaveLength(3);
+    expect(getSourceLine()).toHaveTextContent("Preview: client c1 would get this from r1, which merges 2 answers.");
+  });
+
+  it("shows a sent search with its time and without tabs", async () => {
+    const run = await openRun({ leader: "r1" }, { at: "1s", do: "search", client: "c2", text: "warm jacket" });
+    const { searches } = await run.pull();
+    const { user, session, emit } = await opened();
+    await emit({ virtualNow: seconds(1) });
+    await user.click(getPanel().getByRole("button", { name: "Send from c2" }));
+    await waitFor(() => expect(session.commands).toMatchObject([{ kind: "search", client: c2 }]));
+    await emit({ virtualNow: seconds(2), searches });
+    expect(getSourceLine()).toHaveTextContent(/^Sent at 1\.000 s: .*r2/);
+    expect(getPanel().getByRole("list", { name: "Results" })).toBeVisible();
+    expect(getPanel().queryByRole("tab")).toBeNull();
+    await user.click(getPanel().getByRole("button", { name: "Back to the preview" }));
+    expect(getPanel().getAllByRole("tab")).toHaveLength(3);
+  });
+
+  it("gives each tab a verdict, except while a lesson hides the marks", async () => {
+    const { store } = await opened();
+    for (const name of ["r1 correct", "r2 2 stale", "r3 correct"])
+      expect(getPanel().getByRole("tab", { name })).toBeVisible();
+    act(() => store.setState({ watched: { shop: c2, isBare: true } }));
+    for (const name of ["r1", "r2", "r3"]) expect(getPanel().getByRole("tab", { name })).toBeVisible();
+    expect(getPanel().queryByText(/Downpour|sees/)).toBeNull();
+  });
+
+  it("reports when the chosen replica is down", async () => {
     const { user, store } = await opened();
-    await user.click(words().getByRole("button", { name: "Ask r1 instead" }));
+    await user.click(getPanel().getByRole("tab", { name: /^r1/ }));
     const now = twoOnTheirWay();
     const answers = now.answers.map((answer) => (answer.replicaId === r1 ? { ...answer, alive: false } : answer));
     act(() => store.setState({ comparison: { ...now, answers } }));
     expect(words().getByRole("heading", { name: "r1 is down." })).toBeVisible();
-    expect(words().getByRole("button", { name: "Ask r3 instead" })).toBeVisible();
+    expect(getPanel().getByRole("tab", { name: "r1 down", selected: true })).toBeVisible();
+    expect(getPanel().getByRole("tab", { name: "r3 correct" })).toBeVisible();
   });
 
   it("offers one link to the full table when no replica is correct", async () => {
@@ -161,10 +198,8 @@ describe("the customer window", () => {
     const comparison = { ...now, answers: now.answers.map((one) => ({ ...one, neighbours })) };
     const { user } = await renderApp({ frame: { ...healthyTrio, playing: true }, shows: "plain", comparison });
     await user.keyboard("/");
-    const buttons = await words().findAllByRole("button", { name: /compare replicas’ results/i });
-    expect(buttons.map(({ textContent }) => textContent)).toEqual(["Compare replicas’ results"]);
-    for (const button of buttons) await user.click(button);
-    expect(await screen.findByRole("dialog", { name: /^Results from every replica/ })).toBeVisible();
+    await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
+    expect(await getPanel().findByRole("table")).toBeVisible();
   });
 
   it("announces that the customer is waiting", async () => {
@@ -174,15 +209,17 @@ describe("the customer window", () => {
       clients: [aClient(c1, r1), aClient(c2, r2, { lastWrite })],
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
-    await act(async () => store.setState({ watched: { shop: c2 } }));
+    await act(async () => store.setState({ panel: "search", sheetOpen: true, watched: { shop: c2 } }));
     await act(async () => store.getState().ask(usual));
-    expect(await shopWindow().findByText("Waiting for r2…")).toBeVisible();
-    expect(shopWindow().getByRole("status")).toHaveTextContent(/^Waiting for r2\.$/);
+    const line = await getPanel().findByText("client c2 would wait for r2.");
+    expect(line).toBeVisible();
+    expect(line.parentElement).toHaveAttribute("aria-live", "polite");
+    expect(getPanel().queryByRole("list", { name: "Results" })).toBeNull();
   });
 
   it("keeps typed text when the example query arrives late", async () => {
     const { user, store } = await opened();
-    const field = shopWindow().getByRole("textbox");
+    const field = getPanel().getByRole("textbox");
     await user.clear(field);
     await user.type(field, "red");
     act(() => store.getState().ask(usual));
@@ -190,37 +227,37 @@ describe("the customer window", () => {
     await waitFor(() => expect(store.getState().question.text).toBe("red"));
   });
 
-  it("searches for similar items when a product is clicked", async () => {
+  it("searches for similar items from a product's page", async () => {
     const { user, session } = await opened();
-    await user.click(shopWindow().getByRole("button", { name: /^Ember jacket/ }));
-    expect(shopWindow().getByRole("textbox")).toHaveValue("similar to Ember jacket");
+    await user.click(getPanel().getByRole("button", { name: /^Ember jacket/ }));
+    await user.click(await getPanel().findByRole("button", { name: "Find similar" }));
+    expect(getPanel().getByRole("textbox")).toHaveValue("similar to Ember jacket");
     await waitFor(() => expect(session.searches.at(-1)).toEqual(new Float32Array([1, 0])));
   });
 
   it("opens when a client is clicked, without focusing the field", async () => {
     const { user } = await renderApp({ frame: healthyTrio, shows: "plain", comparison: twoOnTheirWay() });
     await user.click(screen.getByRole("button", { name: /^client c3/ }));
-    const shop = within(await screen.findByRole("region", { name: "Client c3’s customer" }));
-    expect(shop.getByRole("textbox")).not.toHaveFocus();
+    await waitFor(() => expect(getSourceLine()).toHaveTextContent("client c3 would get this from r3."));
+    expect(getPanel().getByRole("textbox")).not.toHaveFocus();
     expect(screen.queryByRole("menu")).toBeNull();
   });
 
   it("opens the table of all replicas with U", async () => {
     const { user } = await opened();
     await user.keyboard("{Escape}u");
-    const dialog = within(await screen.findByRole("dialog", { name: /^Results from every replica/ }));
-    expect(await dialog.findByRole("table")).toBeVisible();
+    expect(await getPanel().findByRole("table")).toBeVisible();
   });
 
-  it("suggests another replica when the client gets no answer", async () => {
+  it("shows which replica is correct when the client gets no answer", async () => {
     const frame = aFrame({
       replicas: [aReplica(r1, { status: leading([r2, r3]) }), aReplica(r2, { alive: false }), aReplica(r3)],
       clients: [aClient(c1, r1), aClient(c2, r2)],
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
-    await act(async () => store.setState({ watched: { shop: c2 } }));
+    await act(async () => store.setState({ panel: "search", sheetOpen: true, watched: { shop: c2 } }));
     await act(async () => store.getState().ask({ ...store.getState().question, vector: new Float32Array([1, 0]) }));
     expect(await words().findByRole("heading", { name: "No replica is answering client c2." })).toBeVisible();
-    expect(words().getByRole("button", { name: "Ask r1 instead" })).toBeVisible();
+    expect(getPanel().getByRole("tab", { name: "r1 correct" })).toBeVisible();
   });
 });
