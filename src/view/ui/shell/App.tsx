@@ -6,7 +6,7 @@ import { isDiagramName } from "../../../model/protocol/diagrams.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isPreviewShown } from "../../store/searchPanel.ts";
-import { isPageView } from "../../store/views.ts";
+import { getViewName, isPageView } from "../../store/views.ts";
 import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "../shared/hooks/appContext.ts";
 import { Diagram } from "../views/Diagram.tsx";
 import "./app.css";
@@ -25,7 +25,7 @@ import { isPreviewPending } from "../../store/whatIfState.ts";
 import { useKeyboardShortcuts } from "../shared/actions/keyboard.ts";
 import { usePaletteShortcut } from "../shared/actions/paletteShortcut.ts";
 import { listenForBackButton } from "../shared/browser/backButton.ts";
-import { CRAMPED_VIEWPORT, LARGE_VIEWPORT } from "../shared/browser/breakpoints.ts";
+import { CRAMPED_VIEWPORT, LARGE_VIEWPORT, PHONE_VIEWPORT } from "../shared/browser/breakpoints.ts";
 import { listenForTooltipDismissal } from "../shared/browser/dismissTooltips.ts";
 import { isEmbedded } from "../shared/browser/embedUrl.ts";
 import { syncPanelPreferences } from "../shared/browser/panelPreferences.ts";
@@ -231,7 +231,9 @@ function Page({ services }: { readonly services: AppServices }) {
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
   const isPage = useView(fillsPage);
   const isDrillRun = useView(isWatchingDrillRun);
-  const hasPanel = useView((state) => state.sheetOpen) && !isPage;
+  // On a phone, the space-time diagram takes the place of the side panel.
+  const isPanelCovered = useMediaQuery(PHONE_VIEWPORT) && getViewName(picture) === "spacetime";
+  const hasPanel = useView((state) => state.sheetOpen) && !isPage && !isPanelCovered;
   const isPuzzle = useView(isPuzzleOpen);
   // A presented puzzle or diagram story keeps its own panel and the normal shortcuts.
   const isPresented = useView((state) => state.presents && !hasDiagramStory(state)) && !isPuzzle;

@@ -46,10 +46,17 @@ export function createFaultBadge(parent: Element): FaultBadge {
     writeStyle(element, "--shift", `${clampBetween(EDGE_MARGIN, left, limit) - left}px`);
   };
 
+  const setExpanded = (isExpanded: boolean): void => {
+    if (space.hasAttribute("data-expanded") === isExpanded) return;
+    space.toggleAttribute("data-expanded", isExpanded);
+    const figure = parent.closest(".stage-figure");
+    figure?.toggleAttribute("data-fault-expanded", figure.querySelector(".stage-fault-space[data-expanded]") !== null);
+  };
+
   const draw = (faults: readonly MachineFault[], isOpen: boolean): void => {
     const [first] = faults;
     setVisible(element, first !== undefined);
-    if (first === undefined) writeAttribute(space, "data-expanded", undefined);
+    if (first === undefined) setExpanded(false);
     if (first === undefined || box === undefined) return;
     const wordings = listWordings(faults);
     // Measuring forces a layout, so it happens only after a change.
@@ -58,7 +65,7 @@ export function createFaultBadge(parent: Element): FaultBadge {
     drawnKey = key;
     const { x, width } = box;
     writeAttribute(icon, "d", FAULT_ICONS[first.kind]);
-    writeAttribute(space, "data-expanded", undefined);
+    setExpanded(false);
     setVisible(label, true);
     for (const wording of wordings) {
       writeText(label, wording);
@@ -66,7 +73,7 @@ export function createFaultBadge(parent: Element): FaultBadge {
     }
     keepOnStage(x + element.offsetLeft);
     setVisible(label, isOpen);
-    writeAttribute(space, "data-expanded", isOpen ? "" : undefined);
+    setExpanded(isOpen);
   };
 
   return { place, draw };
