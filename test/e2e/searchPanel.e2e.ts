@@ -17,7 +17,7 @@ import { expect, test } from "./fixtures.ts";
 
 const LINK = createPausedLink(
   compileInputs({
-    cluster: { replicas: 5, mode: "asynchronous", leader: "r1" },
+    cluster: { replicas: 5, mode: "async", leader: "r1" },
     actions: [
       {
         at: "5s",

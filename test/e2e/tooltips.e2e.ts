@@ -66,8 +66,6 @@ test("Escape hides the rest of a hovered replica's card", async ({ page }) => {
 test("Escape hides a tooltip before it ends the presentation", async ({ page }) => {
   await disableFullscreen(page);
   await openPaused(page);
-  // A presentation hides the counters while a panel is open.
-  await page.getByRole("button", { name: "Close the panel" }).click();
   await page.keyboard.press("f");
   await expect(page.getByRole("banner")).toBeHidden();
   await page.locator(".counters-name .tip-anchor:visible").first().hover();

@@ -102,9 +102,10 @@ export function useLessonLayout(): void {
       (picture) => !isPageView(picture),
     );
     const keepsViews = !hasOwnViews(store.getState());
+    const keepsSearch = keepsViews && isSearchOpen(store.getState()) && store.getState().question.vector !== undefined;
     store.setState({
       showsAll: false,
-      sheetOpen: keepsViews && isSearchOpen(store.getState()),
+      sheetOpen: keepsSearch,
       footOpen: false,
       ...(keepsViews ? {} : { ...withViews([]), watched: undefined }),
     });
@@ -114,8 +115,7 @@ export function useLessonLayout(): void {
       const staysOpen =
         isPageView(now.picture) || (keepsViews && !hasOwnViews(now)) || (!hadLesson.current && hasDiagramStory(now));
       // A presentation of the user's own run shares the search panel with the page.
-      const isPanelOpen =
-        keepsViews && !hasOwnViews(now) && ["search", "shop"].includes(now.panel) ? now.sheetOpen : sheetOpen;
+      const isPanelOpen = (keepsViews && !hasOwnViews(now) && now.sheetOpen) || (sheetOpen && !keepsSearch);
       store.setState({ showsAll, sheetOpen: isPanelOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
