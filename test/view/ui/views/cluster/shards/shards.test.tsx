@@ -354,7 +354,7 @@ describe("a sharded cluster", () => {
     await user.keyboard("/");
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
     await waitFor(() => expect(store.getState().question.vector).toBeDefined());
-    expect(await panel.findByText("Not sent yet.")).toBeVisible();
+    expect(await panel.findByText("A client’s search.")).toBeVisible();
     expect(session.commands).toEqual([]);
     expect(panel.getByRole("textbox", { name: "Search products" })).toHaveFocus();
     expect(store.getState().undoRuns).toEqual([]);
@@ -409,7 +409,7 @@ describe("a sharded cluster", () => {
     await grid();
     await user.keyboard("/");
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
-    expect(panel.getByText("Below is another search of this run.")).toBeVisible();
+    expect(panel.getByText("Its query may differ from yours.")).toBeVisible();
     expect(panel.getByText(/^Sent at /).parentElement).toHaveTextContent(/c\d heard from/);
     expect(panel.getByRole("status")).toBeEmptyDOMElement();
     // The result is held long enough to read.
