@@ -21,11 +21,11 @@ import {
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
-/** Opens the product page of the example query's first result. */
+/** Opens the product page from the search's options. */
 async function openShop(page: Page): Promise<Locator> {
-  await page.keyboard.press("/");
+  await page.keyboard.press("u");
   const panel = page.getByRole("region", { name: "Search panel" });
-  await panel.getByRole("list", { name: "Results" }).getByRole("button").first().click();
+  await panel.getByRole("button", { name: "Product page and search counts" }).click();
   return panel;
 }
 
@@ -89,6 +89,7 @@ test("a real client search under the quorum policy lists the replicas that took 
   await search(page, "sharp kitchen knife");
   const customer = page.getByRole("region", { name: "Search panel" });
   await expect(customer.getByText(/all replicas are asked, and the most up-to-date of the first R/)).toBeVisible();
+  await customer.getByRole("combobox", { name: "Searching client" }).selectOption("c1");
   await customer.getByRole("button", { name: "Send from c1" }).click();
   await expect(customer).toContainText(/r\d answered with 5 neighbours after \d+ ms/);
   await expect(customer).toContainText(/r\d asked all replicas; the first 2 to reply were r\d and r\d\./);

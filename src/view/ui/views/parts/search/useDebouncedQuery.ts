@@ -28,7 +28,9 @@ export function useDebouncedQuery(needsEnter: boolean) {
   useEffect(() => {
     const { config, question: asked, ask } = store.getState();
     if (typed === undefined || config === undefined) return undefined;
-    if (!typed.isSent && (needsEnter || typed.text === asked.text)) return undefined;
+    // A search for similar items has no text either, but emptying the field must clear it.
+    const isUnchanged = typed.text === asked.text && asked.itemId === undefined;
+    if (!typed.isSent && (needsEnter || isUnchanged)) return undefined;
     let isNewest = true;
     const search = () => embedTextQuery(config.workload, typed.text, (next) => (isNewest ? ask(next) : undefined));
     const timer = setTimeout(() => void search(), typed.isSent ? 0 : DEBOUNCE_MS);
