@@ -67,7 +67,7 @@ interface RenderAppOptions
     Partial<
       Pick<AppServices, "openComparison" | "openTrialPool" | "planScenes" | "measureStores" | "readFileInWorker">
     > {
-  /** "all" shows every control, as pressing I does. "plain" shows the first-visit view. */
+  /** "all" opens what `?show=all` opens. "plain" shows the first-visit view. */
   readonly shows?: "all" | "plain";
   /** Renders only this component. The stage alone is five times faster than the whole page. */
   readonly only?: ReactNode;
@@ -118,7 +118,8 @@ export async function renderApp(parts: RenderAppOptions = {}) {
   render(
     parts.only === undefined ? <App services={services} /> : <AppContext value={services}>{parts.only}</AppContext>,
   );
-  if (parts.shows !== "plain") act(() => services.store.getState().showAll(true));
+  if (parts.shows !== "plain")
+    act(() => services.store.setState({ showsMarks: true, sheetOpen: true, footOpen: true }));
   await emit();
   return { user, session, store: services.store, services, emit };
 }

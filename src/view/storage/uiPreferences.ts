@@ -4,7 +4,7 @@ import { tryLocalStorage, trySetLocalItem } from "./safeLocalStorage.ts";
 const KEY = "replicascope-opened";
 
 /**
- * `all`: every panel is shown. `panel`: the side panel is open. `foot`: the timeline is open. `keys`: single-letter
+ * `all`: protocol marks are drawn. `panel`: the side panel is open. `foot`: the timeline is open. `keys`: single-letter
  * shortcuts are enabled.
  */
 export interface UiPreferences {
@@ -22,12 +22,6 @@ export function loadUiPreferences(): UiPreferences {
   if (text === undefined) return DEFAULT_PREFERENCES;
   const on = new Set(text.split(" "));
   return { all: on.has("all"), panel: on.has("panel"), foot: on.has("foot"), keys: on.has("keys") };
-}
-
-/** Also true when storage is unavailable, because otherwise every visit would look like the first. */
-export function hasVisitedBefore(): boolean {
-  const storage = tryLocalStorage();
-  return storage === undefined || storage.getItem(KEY) !== null;
 }
 
 /** Stores which parts of the page are open. If the browser refuses, the next visit looks like the first one. */

@@ -19,7 +19,7 @@ export interface ToolbarMetricVisibility {
 /** The shortest lag that a customer could notice, in microseconds. */
 const MIN_NOTICEABLE_LAG: number = seconds(1);
 
-type VisibilityInputs = Pick<ViewState, "showsAll" | "feed" | "furthest" | "config">;
+type VisibilityInputs = Pick<ViewState, "showsMarks" | "feed" | "furthest" | "config">;
 
 const REPLICATION_COMMANDS: ReadonlySet<string> = new Set(["setMode", "setQuorum"]);
 
@@ -28,14 +28,19 @@ function isDefaultCluster({ mode, writeQuorum, replicaCount }: ClusterConfig): b
   return mode === usual && writeQuorum === copies && replicaCount === servers;
 }
 
-export function selectVisibleMetrics({ showsAll, feed, furthest, config }: VisibilityInputs): ToolbarMetricVisibility {
+export function selectVisibleMetrics({
+  showsMarks,
+  feed,
+  furthest,
+  config,
+}: VisibilityInputs): ToolbarMetricVisibility {
   const wasChanged = feed.some(
     ({ fact }) => fact.kind === "commandDone" && REPLICATION_COMMANDS.has(fact.command.kind),
   );
   return {
-    quorums: showsAll || wasChanged || (config !== undefined && !isDefaultCluster(config.cluster)),
-    outdated: showsAll || furthest.stale > 0,
-    empty: showsAll || furthest.empty > 0,
-    lag: showsAll || furthest.lag >= MIN_NOTICEABLE_LAG,
+    quorums: showsMarks || wasChanged || (config !== undefined && !isDefaultCluster(config.cluster)),
+    outdated: showsMarks || furthest.stale > 0,
+    empty: showsMarks || furthest.empty > 0,
+    lag: showsMarks || furthest.lag >= MIN_NOTICEABLE_LAG,
   };
 }

@@ -230,16 +230,14 @@ export interface UiState extends OpenViews {
   readonly sheetOpen: boolean;
   /** True while the timeline is expanded to show lanes, speeds and branches. */
   readonly footOpen: boolean;
-  /** True if all controls and metrics are shown, rather than only those relevant to the run. */
-  readonly showsAll: boolean;
+  /** True if the drawing includes protocol marks, such as commit positions and election timers. */
+  readonly showsMarks: boolean;
   /** True once the user has dismissed the suggested next steps. The story then only narrates. */
   readonly endsSteps: boolean;
   /** The visible story, for screen readers and exported images. */
   readonly shownStory: ShownStory | undefined;
   /** The heal time of the last conflict whose outcome the user has viewed. The story then moves on. */
   readonly seenConflict: Micros | undefined;
-  /** True while returning users are told that some controls are hidden by default. */
-  readonly saysLess: boolean;
   /** True when single letters work as keyboard shortcuts. Otherwise only combinations with Ctrl or Cmd work. */
   readonly singleKeys: boolean;
   readonly theme: ThemeChoice;
@@ -332,11 +330,10 @@ export const INITIAL_UI_STATE: UiState = {
   overlays: [],
   sheetOpen: false,
   footOpen: false,
-  showsAll: false,
+  showsMarks: false,
   endsSteps: false,
   shownStory: undefined,
   seenConflict: undefined,
-  saysLess: false,
   singleKeys: true,
   theme: "system",
   appliedTheme: "light",

@@ -44,8 +44,6 @@ interface ViewActions {
   /** Opens a side panel. */
   readonly setPanel: (panel: PanelName) => void;
   readonly closePanel: () => void;
-  /** Shows all parts of the page, or only those that the run needs. The panel opens if the window has room for it. */
-  readonly showAll: (all: boolean, isNarrow?: boolean) => void;
   /** Opens a view above the others. If the run does not support it, a notice says why. */
   readonly showPicture: (picture: MainViewName) => void;
   /** Closes the view that is shown, and uncovers the previous view. */
@@ -173,8 +171,6 @@ function createActions(set: SetState): ViewActions {
           },
         ),
       ),
-    showAll: (showsAll, isNarrow = false) =>
-      set(({ sheetOpen }) => ({ showsAll, sheetOpen: showsAll && (sheetOpen || !isNarrow), footOpen: showsAll })),
     ask: (question) =>
       set(({ comparison, watched }) => ({
         question,

@@ -45,6 +45,6 @@ const services = {
   readFileInWorker,
 };
 services.store.setState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
-services.store.getState().showAll(query.get("show") === "all", true);
+if (query.get("show") === "all") services.store.setState({ showsMarks: true, footOpen: true });
 startFrameLoop(services);
 createRoot(present(document.getElementById("root"), "the root element")).render(<App services={services} />);

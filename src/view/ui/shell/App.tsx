@@ -170,7 +170,7 @@ function MainView() {
 /** Narrates the run or the previewed search. Lessons and presentations supply their own text. */
 function StageNarration() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
-  const isOfSearch = useView((state) => isPreviewShown(state) && !state.showsAll && state.picture === "stage");
+  const isOfSearch = useView((state) => isPreviewShown(state) && state.picture === "stage");
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
   if (isTaught) return null;
@@ -202,12 +202,12 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useView((state) => {
-    const { presents, picture, showsAll } = state;
+    const { presents, picture } = state;
     if (hasDiagramStory(state) || fillsPage(state)) return "none";
     if (presents && !isPuzzleOpen(state)) return "class";
     if (hasLessonText(state)) return "lesson";
     if (isStandaloneView(picture) || (picture !== "stage" && !isLarge)) return "none";
-    return showsAll || picture !== "stage" || (isShardOverview(state) && isCramped) ? "small" : "large";
+    return picture !== "stage" || (isShardOverview(state) && isCramped) ? "small" : "large";
   });
 }
 
@@ -246,12 +246,7 @@ function Page({ services }: { readonly services: AppServices }) {
     if (queryParams.has("present")) services.store.setState({ presents: true });
   }, [services]);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
-  const hasNoRoom = useMediaQuery(CRAMPED_VIEWPORT);
   useEffect(() => syncPanelPreferences(services.store, location), [services]);
-  // With Details on, the side panel is open whenever it fits beside the stage.
-  useEffect(() => {
-    if (services.store.getState().showsAll) services.store.setState({ sheetOpen: !hasNoRoom });
-  }, [services, hasNoRoom]);
   useEffect(() => listenForBackButton(services), [services]);
   usePaletteShortcut(services);
   useTheme();

@@ -94,10 +94,10 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   note.setAttribute("role", "status");
   const time = createElement("div", "app-time", ...(isFootOpen ? [] : [createElement("div", "foot")]));
   const page = createElement("main", "app", createElement("div", "app-bar", note), stage, time);
-  Object.assign(page.dataset, { words: all ? "small" : "large", boot: "picture" });
+  Object.assign(page.dataset, { words: "large", boot: "picture" });
   root.replaceChildren(page);
   if (panel) {
-    page.dataset.panel = all ? "own" : "shared";
+    page.dataset.panel = "shared";
     cells.append(createElement("div", "app-side"));
   }
   if (isFootOpen) {

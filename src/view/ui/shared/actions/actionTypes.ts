@@ -14,7 +14,7 @@ export const ACTION_IDS = [
   "gameDay",
   "kind",
   "settings",
-  "showAll",
+  "protocolMarks",
   "lessons",
   "present",
   "search",

@@ -76,11 +76,7 @@ const ORDERED_LAYERS: readonly Layer[] = [
     },
   },
   { isOpen: ({ sheetOpen }) => sheetOpen, close: ({ store }) => store.getState().closePanel() },
-  // With Details on, the timeline stays open.
-  {
-    isOpen: ({ footOpen, showsAll }) => footOpen && !showsAll,
-    close: ({ store }) => store.setState({ footOpen: false }),
-  },
+  { isOpen: ({ footOpen }) => footOpen, close: ({ store }) => store.setState({ footOpen: false }) },
   { isOpen: ({ lookBack }) => lookBack !== undefined, close: returnToLive },
   { isOpen: ({ presents }) => presents, close: stopPresenting },
   { isOpen: isWatchingDrillRun, close: showDrill },

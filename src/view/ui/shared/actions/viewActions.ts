@@ -11,7 +11,6 @@ import { isShardOverview } from "../../../store/shardSelection.ts";
 import type { PanelName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/whatIfState.ts";
-import { isViewportCramped } from "../browser/panelPreferences.ts";
 import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
 import type { Action, ActionId, ActionRecord, ActionRecords } from "./actionTypes.ts";
 import { closeTopmostLayer } from "./dismissibleLayers.ts";
@@ -44,21 +43,18 @@ function stepsWhatIf(key: keyof typeof WHAT_IF_SHORTCUTS): ActionBehaviour {
 }
 
 export const VIEW_ACTIONS = {
-  showAll: {
-    name: "Details",
+  protocolMarks: {
+    name: "Protocol marks",
     key: "i",
     group: "View",
     help: {
-      description: "Show or hide queues, lag and commit positions",
-      synonyms: ["show everything", "advanced", "legend"],
+      description: "Show or hide commit positions, election timers and the legend",
+      synonyms: ["details", "show everything", "advanced", "legend"],
     },
     isAllowed: always,
     keepsPreview: true,
     whenPresenting: "unavailable",
-    perform: ({ store }) => {
-      const { showsAll, showAll } = store.getState();
-      showAll(!showsAll, isViewportCramped());
-    },
+    perform: ({ store }) => store.setState(({ showsMarks }) => ({ showsMarks: !showsMarks })),
   },
   present: {
     name: "Present",

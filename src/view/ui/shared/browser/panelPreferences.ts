@@ -1,12 +1,6 @@
 /** Remembers which panels the user has opened. Lessons, presentations, iframes and shared links are excluded. */
 
-import type { RunStorage } from "../../../storage/runStorage.ts";
-import {
-  hasVisitedBefore,
-  loadUiPreferences,
-  saveUiPreferences,
-  type UiPreferences,
-} from "../../../storage/uiPreferences.ts";
+import { loadUiPreferences, saveUiPreferences, type UiPreferences } from "../../../storage/uiPreferences.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT } from "./breakpoints.ts";
 import { isEmbedded } from "./embedUrl.ts";
@@ -20,27 +14,22 @@ function isPlainVisit({ search, hash }: Pick<Location, "search" | "hash">): bool
   return hash.length <= 1 && !isEmbedded(search) && CONTENT_PARAMS.every((name) => !query.has(name));
 }
 
-/** True if the side panel does not fit beside the stage. It then stays closed even in "show everything" mode. */
-export function isViewportCramped(): boolean {
-  return matchMedia(CRAMPED_VIEWPORT).matches;
-}
-
 /** Returns the panels to open when the app starts at this URL. */
 export function getInitialPanels(address: Pick<Location, "search" | "hash">): UiPreferences {
   const here = loadUiPreferences();
   if (new URLSearchParams(address.search).get("show") === "all")
-    return { ...here, all: true, panel: !isViewportCramped(), foot: true };
+    return { ...here, all: true, panel: !matchMedia(CRAMPED_VIEWPORT).matches, foot: true };
   return isPlainVisit(address) ? here : { ...here, all: false, panel: false, foot: false };
 }
 
-function selectPanels({ showsAll, sheetOpen, footOpen, singleKeys }: ViewState): UiPreferences {
-  return { all: showsAll, panel: sheetOpen, foot: footOpen, keys: singleKeys };
+function selectPanels({ showsMarks, sheetOpen, footOpen, singleKeys }: ViewState): UiPreferences {
+  return { all: showsMarks, panel: sheetOpen, foot: footOpen, keys: singleKeys };
 }
 
 /** Opens the initial panels and saves later changes. Returns a function that stops saving. */
 export function syncPanelPreferences(store: ViewStore, address: Pick<Location, "search" | "hash">): () => void {
   const { all, panel, foot, keys } = getInitialPanels(address);
-  store.setState({ showsAll: all, sheetOpen: panel, footOpen: foot, singleKeys: keys });
+  store.setState({ showsMarks: all, sheetOpen: panel, footOpen: foot, singleKeys: keys });
   const isKept = isPlainVisit(address);
   return store.subscribe((now, before) => {
     // The choice of single-letter shortcuts is always stored.
@@ -49,14 +38,4 @@ export function syncPanelPreferences(store: ViewStore, address: Pick<Location, "
     const [left, right] = [selectPanels(now), selectPanels(before)];
     if (left.all !== right.all || left.panel !== right.panel || left.foot !== right.foot) saveUiPreferences(left);
   });
-}
-
-/**
- * Tells users of an earlier version, once, that fewer panels are now shown by default. They are recognised by their
- * saved runs, so call this before the first autosave.
- */
-export async function announceSimplerLayout(store: ViewStore, runs: Pick<RunStorage, "list">): Promise<void> {
-  if (hasVisitedBefore()) return;
-  saveUiPreferences(loadUiPreferences());
-  if ((await runs.list()).length > 0) store.setState({ saysLess: true });
 }

@@ -17,7 +17,6 @@ import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import { checkDisplayLimits } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
-import { announceSimplerLayout } from "../../shared/browser/panelPreferences.ts";
 import { listParamsExceptView } from "../../shared/browser/viewAddress.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import type { LoadedLesson } from "../../teaching/lessons/builtInLessons.ts";
@@ -276,6 +275,5 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
     if (saver !== undefined && getHistoryAutosaveId() !== undefined) next(() => returnToEntry(services, saver));
   });
   if (saver === undefined) return;
-  await notifyOnError(services, () => announceSimplerLayout(services.store, saver.runs));
   saver.start();
 }

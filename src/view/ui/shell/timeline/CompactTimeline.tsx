@@ -62,7 +62,7 @@ const COLLAPSE_STEP = { noClock: 1, shortWords: 2, stacked: 3 };
 export function CompactTimeline({ axis }: { readonly axis: AxisStore }) {
   const isLow = useMediaQuery(SHORT_VIEWPORT);
   const isPast = useView((state) => state.virtualNow < state.travelled.end && !isLessonOpen(state));
-  const showsAll = useView((state) => state.showsAll);
+  const showsMarks = useView((state) => state.showsMarks);
   const row = useRef<HTMLDivElement>(null);
   const crowding = useCollapseLevel(
     row,
@@ -93,7 +93,7 @@ export function CompactTimeline({ axis }: { readonly axis: AxisStore }) {
         <TimeAxis axis={axis} isBrief scale={isStacked ? "none" : isLow ? "ruler" : "lag"} />
         {isPast ? <NowButton axis={axis} /> : null}
       </div>
-      {isStacked && !showsAll ? null : <TimelineToggle />}
+      {isStacked && !showsMarks ? null : <TimelineToggle />}
     </div>
   );
 }

@@ -85,7 +85,7 @@ export default function MenuPopup(props: PopupProps) {
         <ActionItems ids={["search", "answers", "load"]} />
       </Submenu>
       <Submenu name="Display">
-        <ActionItems ids={["showAll"]} />
+        <ActionItems ids={["protocolMarks"]} />
         <Separator />
         <ThemeItems />
       </Submenu>

@@ -51,7 +51,7 @@ interface ModeButtonProps {
 }
 
 export function ModeButton({ cluster, isNarrow, hasWords }: ModeButtonProps) {
-  const hasNumbers = useView((state) => selectVisibleMetrics(state).quorums && !state.showsAll) && !isNarrow;
+  const hasNumbers = useView((state) => selectVisibleMetrics(state).quorums && !state.showsMarks) && !isNarrow;
   const title = useMatchingPreset()?.shortTitle ?? MODE_TITLES[cluster.mode];
   const shards = useView((state) => state.sharded?.config.count);
   return (

@@ -85,8 +85,8 @@ function ClusterControls({ cluster, hasSelector }: { readonly cluster: ClusterCo
 
 /** Shows or hides commit positions, quorum controls, the legend, the side panel and the full timeline. */
 function DetailsSwitch() {
-  const { name, perform } = useAction("showAll");
-  const isOn = useView((state) => state.showsAll);
+  const { name, perform } = useAction("protocolMarks");
+  const isOn = useView((state) => state.showsMarks);
   return (
     <button
       type="button"
@@ -131,15 +131,15 @@ export function Toolbar() {
   const cluster = useView((state) => state.config?.cluster);
   const picture = useView((state) => state.picture);
   const isPage = isPageView(picture);
-  const showsAll = useView((state) => state.showsAll) && !isPage;
+  const showsMarks = useView((state) => state.showsMarks) && !isPage;
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const bar = useRef<HTMLElement>(null);
   const hasShard = useView(({ shard }) => shard !== undefined);
-  const crowding = useCollapseLevel(bar, COLLAPSE_LEVEL.noSwitch, `${showsAll} ${picture} ${hasShard}`);
+  const crowding = useCollapseLevel(bar, COLLAPSE_LEVEL.noSwitch, `${showsMarks} ${picture} ${hasShard}`);
   const isNarrow = crowding >= COLLAPSE_LEVEL.fewButtons;
   const isBare = crowding >= COLLAPSE_LEVEL.bare;
   // Only a large viewport has space below the toolbar for the quorum warnings.
-  const isFull = showsAll && isLarge && crowding < COLLAPSE_LEVEL.kindButton;
+  const isFull = showsMarks && isLarge && crowding < COLLAPSE_LEVEL.kindButton;
   const hasWords = crowding < (isFull ? COLLAPSE_LEVEL.noWords : COLLAPSE_LEVEL.iconsOnly);
   const isTight = isNarrow || (isFull && crowding >= COLLAPSE_LEVEL.tight);
   // Beside the full controls, the buttons' names move below their icons before they disappear.
@@ -165,7 +165,7 @@ export function Toolbar() {
         <ModeButton cluster={cluster} isNarrow={isNarrow} hasWords={crowding < COLLAPSE_LEVEL.noWords} />
       )}
       <div className="row gap-1 last">
-        {(showsAll || !isLarge) && !isPage ? (
+        {(showsMarks || !isLarge) && !isPage ? (
           <VerdictChip isShort={!isLarge || crowding >= COLLAPSE_LEVEL.shortVerdict} />
         ) : null}
         {isNarrow ? null : (

@@ -97,14 +97,14 @@ export function useLessonLayout(): void {
   }, [hasLesson]);
   useLayoutEffect(() => {
     if (isEmbedded()) return undefined;
-    const { showsAll, sheetOpen, footOpen } = store.getState();
+    const { showsMarks, sheetOpen, footOpen } = store.getState();
     const views = listUserViews({ ...store.getState(), requestedViews: undefined }).filter(
       (picture) => !isPageView(picture),
     );
     const keepsViews = !hasOwnViews(store.getState());
     const keepsSearch = keepsViews && isSearchOpen(store.getState()) && store.getState().question.vector !== undefined;
     store.setState({
-      showsAll: false,
+      showsMarks: false,
       sheetOpen: keepsSearch,
       footOpen: false,
       ...(keepsViews ? {} : { ...withViews([]), watched: undefined }),
@@ -116,7 +116,7 @@ export function useLessonLayout(): void {
         isPageView(now.picture) || (keepsViews && !hasOwnViews(now)) || (!hadLesson.current && hasDiagramStory(now));
       // A presentation of the user's own run shares the search panel with the page.
       const isPanelOpen = (keepsViews && !hasOwnViews(now) && now.sheetOpen) || (sheetOpen && !keepsSearch);
-      store.setState({ showsAll, sheetOpen: isPanelOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
+      store.setState({ showsMarks, sheetOpen: isPanelOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
   useSceneView();

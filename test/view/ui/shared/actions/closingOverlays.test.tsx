@@ -1,10 +1,8 @@
 // Tests closing overlays one at a time with Escape, and turning off single-key shortcuts.
 import { act, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { ZERO } from "../../../../../src/base/units.ts";
 import type { ViewState } from "../../../../../src/view/store/viewStore.ts";
 import { closeTopmostLayer } from "../../../../../src/view/ui/shared/actions/dismissibleLayers.ts";
-import { announceSimplerLayout } from "../../../../../src/view/ui/shared/browser/panelPreferences.ts";
 import { chooseFromMainMenu } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 
@@ -18,8 +16,7 @@ function openIn({ overlays, picture, sheetOpen, footOpen }: ViewState): readonly
 }
 
 it("closes only the last thing opened on Escape, even from a text field", async () => {
-  const { user, store } = await renderApp();
-  act(() => store.getState().showAll(false));
+  const { user, store } = await renderApp({ shows: "plain" });
   act(() => store.setState({ footOpen: true, picture: "map" }));
   await user.keyboard("/");
   await waitFor(() => expect(screen.getByRole("textbox", { name: /^Search/ })).toHaveFocus());
@@ -94,30 +91,11 @@ it("toggles single-key shortcuts from the help dialog and the menu", async () =>
 });
 
 it("restores focus when the focused panel closes", async () => {
-  const { user, store } = await renderApp();
-  act(() => store.getState().showAll(false));
+  const { user } = await renderApp({ shows: "plain" });
   const menu = screen.getByRole("button", { name: "Menu" });
   act(() => menu.focus());
   await user.keyboard("/");
   await waitFor(() => expect(screen.getByRole("textbox", { name: /^Search/ })).toHaveFocus());
   await user.keyboard("{Escape}");
   expect(menu).toHaveFocus();
-});
-
-it("tells returning users once how to show the hidden controls", async () => {
-  const { user, store } = await renderApp();
-  act(() => store.getState().showAll(false));
-  localStorage.clear();
-  const run = { id: "a", kind: "auto", name: "Seed 47", savedAt: 0, seed: 47, at: ZERO, actions: 0 } as const;
-  const shelf = { list: async () => [run] };
-  await act(() => announceSimplerLayout(store, shelf));
-  const told = "Details are now hidden by default. Press I to show them.";
-  const isTold = () => screen.queryAllByText((_, element) => element?.textContent === told).length > 0;
-  expect(isTold()).toBe(true);
-  await user.click(screen.getByRole("button", { name: "I" }));
-  expect(store.getState().showsAll).toBe(true);
-  expect(isTold()).toBe(false);
-  act(() => store.setState({ saysLess: false, showsAll: false }));
-  await act(() => announceSimplerLayout(store, shelf));
-  expect(isTold()).toBe(false);
 });

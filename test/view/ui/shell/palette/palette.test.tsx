@@ -29,7 +29,7 @@ describe("the command palette", () => {
     const { user, session, store } = await renderApp({ shows: "plain" });
     await user.keyboard(`${CTRL_K}isolate r2{Enter}`);
     await waitFor(() => expect(session.commands).toEqual([{ kind: "isolate", replicaId: 2 }]));
-    expect(store.getState()).toMatchObject({ dialog: undefined, showsAll: false });
+    expect(store.getState()).toMatchObject({ dialog: undefined, showsMarks: false });
   });
 
   it("opens from a text field, and returns the focus there", async () => {

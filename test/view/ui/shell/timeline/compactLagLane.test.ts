@@ -30,7 +30,7 @@ it("reports the longest visible lag and when it began", () => {
 it("appears once lag reaches a second, without moving other rows", () => {
   const shown = (lag: number) =>
     selectVisibleMetrics({
-      showsAll: false,
+      showsMarks: false,
       feed: [],
       config: undefined,
       furthest: { stale: 0, empty: 0, failedWrites: 0, lag: seconds(lag) },

@@ -41,7 +41,7 @@ const ConflictTag = lazyComponent("The conflict marker", () => import("./Conflic
 /** Whether clicking a client previews its search. In a lesson or an embedded page, it opens a menu instead. */
 function opensSearch(state: ViewState): boolean {
   return (
-    !state.showsAll &&
+    !state.showsMarks &&
     state.picture === "stage" &&
     state.sharded === undefined &&
     selectLessonProgress(state) === undefined &&
@@ -58,7 +58,7 @@ export function Stage() {
   const goesOn = useRef(false);
   const replicaCount = useView((state) => filterVoters(state.replicas).length);
   const isCourse = useView((state) => selectLessonProgress(state) !== undefined);
-  const showsAll = useView((state) => state.showsAll);
+  const showsMarks = useView((state) => state.showsMarks);
   const presents = useView((state) => state.presents);
   const isWatched = useView(isPreviewShown);
   // The mark of a conflict opens the conflict view, so it is hidden without that view and while a question is open.
@@ -126,8 +126,8 @@ export function Stage() {
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
       </section>
-      {presents && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsAll} /> : null}
-      {showsAll && !presents ? <Legend tooQuick={tooQuick} /> : null}
+      {presents && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsMarks} /> : null}
+      {showsMarks && !presents ? <Legend tooQuick={tooQuick} /> : null}
     </>
   );
 }

@@ -34,7 +34,7 @@ import { type StageElements, StagePainter } from "./stagePainter.ts";
 const MESSAGE_HIT_RADIUS_PX = { mouse: 16, touch: 22 };
 
 /** State that must trigger a redraw even while paused. */
-const OBSERVED_STATE_KEYS = ["hovered", "hoveredMessage", "selection", "showsAll", "presents", "course"] as const;
+const OBSERVED_STATE_KEYS = ["hovered", "hoveredMessage", "selection", "showsMarks", "presents", "course"] as const;
 
 /** The code for zooming, which is not part of the page's first load. */
 const zooming = lazyModule(() => import("../gestures/stageZoom.ts"));
@@ -204,7 +204,7 @@ class StageController {
 
   #interestIn(frame: Frame): StageUiState {
     const state = this.#services.store.getState();
-    const { selection, hovered, hoveredMessage: message, showsAll } = state;
+    const { selection, hovered, hoveredMessage: message, showsMarks } = state;
     this.#stops = resolveTabStops(frame, this.#stops);
     const progress = selectLessonProgress(state);
     const story = selectStory(state);
@@ -222,8 +222,8 @@ class StageController {
         ? { database: preset.shortTitle, name: preset.controllerName }
         : undefined,
       pull: this.#pullIn?.(frame),
-      scope: showsAll ? "all" : state.presents ? "presented" : "plain",
-      readsLogs: !showsAll && progress === undefined && story?.readsLogs === true,
+      scope: showsMarks ? "all" : state.presents ? "presented" : "plain",
+      readsLogs: !showsMarks && progress === undefined && story?.readsLogs === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       trace: isTold ? story?.trace : undefined,
     };

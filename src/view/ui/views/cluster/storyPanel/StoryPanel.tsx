@@ -17,17 +17,6 @@ const StoryWhatIf = lazyComponent("The what-if control", () => import("../../../
   isQuiet: true,
 });
 
-/** Tells users of an earlier version how to bring back the panels that are now hidden. */
-function SimplerLayoutNote() {
-  const showAll = useView((state) => state.showAll);
-  return (
-    <p className="steps-note">
-      Details are now hidden by default. Press{" "}
-      <LinkButton onPress={() => showAll(true)}>{formatShortcut("i")}</LinkButton> to show them.
-    </p>
-  );
-}
-
 /** Brings back the suggested next step after the user has dismissed it with Escape. */
 export function WhatNextLink() {
   const { store } = useServices();
@@ -104,13 +93,7 @@ export function StoryLayout({ story, below, instead, isOfSearch = false }: Story
 export function StoryPanel() {
   const story = useRealRunView(selectStory);
   const isFresh = useView(({ undoRuns, lesson }) => undoRuns.length === 0 && lesson === undefined);
-  const saysLess = useView((state) => state.saysLess && !state.showsAll);
   const endsSteps = useView((state) => state.endsSteps);
-  const below = (
-    <>
-      {isFresh ? <FirstLessonLink /> : null}
-      {saysLess ? <SimplerLayoutNote /> : null}
-    </>
-  );
+  const below = isFresh ? <FirstLessonLink /> : null;
   return <StoryLayout story={story} below={below} instead={endsSteps ? <WhatNextLink /> : undefined} />;
 }

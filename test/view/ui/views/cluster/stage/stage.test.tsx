@@ -540,7 +540,7 @@ describe("the legend", () => {
 describe("a presented stage", () => {
   it("distinguishes uncommitted entries, and explains only the symbols of the simple view", async () => {
     const { services, emit } = await renderStage({ frame: electionOfFive });
-    act(() => services.store.setState({ presents: true, showsAll: false, sheetOpen: false }));
+    act(() => services.store.setState({ presents: true, showsMarks: false, sheetOpen: false }));
     await emit();
     expect(figure(/^replica r1/).querySelectorAll('[data-state="appended"]')).toHaveLength(2);
     expect([...document.querySelectorAll(".stage-log-name")].flatMap(({ textContent }) => textContent || [])).toEqual([
