@@ -29,6 +29,13 @@ it("starts folded, with summaries that follow the run", async () => {
     expect(screen.getByRole("button", { name })).toBeVisible();
 });
 
+it("shows that a folded section has a warning", async () => {
+  const app = await renderPanel();
+  await openSettings(app);
+  await app.emit({ config: aConfig(3, { heartbeatInterval: millis(200) }) });
+  expect(await screen.findByRole("button", { name: "Elections 1 warning", expanded: false })).toBeVisible();
+});
+
 it("remembers the open sections while another panel is shown", async () => {
   const app = await renderPanel();
   await openSettings(app, "Elections");

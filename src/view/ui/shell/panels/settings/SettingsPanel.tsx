@@ -45,10 +45,18 @@ function Numbers({ settings, config }: NumbersProps) {
 
 function TimingSection({ config }: { readonly config: RunConfig }) {
   const isElected = electsLeader(config.cluster);
+  const warnings = timingWarnings(config);
+  // A change in another section, such as the latency, can cause a warning while this one is folded.
+  const summary =
+    warnings.length === 0 ? (
+      summarizeTimings(config.cluster)
+    ) : (
+      <span className="warning">{plural(warnings.length, "warning")}</span>
+    );
   return (
-    <SettingsSection title={isElected ? "Elections" : "Heartbeats"} summary={summarizeTimings(config.cluster)}>
+    <SettingsSection title={isElected ? "Elections" : "Heartbeats"} summary={summary}>
       <Numbers settings={isElected ? TIMING_SETTINGS : [HEARTBEAT_SETTING]} config={config} />
-      {timingWarnings(config).map((warning) => (
+      {warnings.map((warning) => (
         <p key={warning} className="small warning" role="status">
           {warning}
         </p>

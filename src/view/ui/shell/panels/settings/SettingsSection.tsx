@@ -6,7 +6,7 @@ import { useOpenSections } from "./useOpenSections.ts";
 interface SettingsSectionProps {
   readonly title: string;
   /** The current values in a few words, shown while the section is folded. */
-  readonly summary: string;
+  readonly summary: ReactNode;
   readonly startsOpen?: boolean;
   readonly children: ReactNode;
 }
