@@ -18,7 +18,9 @@ const PAGE_REGIONS = [
   ".steps > * > *",
   ".counters-lost",
   ".random-faults",
-  ".time-transport",
+  ".foot-actions",
+  ".foot-playback",
+  ".foot-more > div",
 ].join(", ");
 
 /** Elements that must not overlap each other. */

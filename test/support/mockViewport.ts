@@ -1,9 +1,9 @@
 /** Mocks `matchMedia` to simulate a phone or desktop viewport, until mocks are restored. */
 import { vi } from "vitest";
-import { NARROW_VIEWPORT, PHONE_VIEWPORT } from "../../src/view/ui/shared/browser/breakpoints.ts";
+import { NARROW_VIEWPORT, PHONE_VIEWPORT, SINGLE_ROW_VIEWPORT } from "../../src/view/ui/shared/browser/breakpoints.ts";
 
 export function mockPhoneViewport(): void {
-  matchOnly((query) => query === PHONE_VIEWPORT || query === NARROW_VIEWPORT);
+  matchOnly((query) => [PHONE_VIEWPORT, NARROW_VIEWPORT, SINGLE_ROW_VIEWPORT].includes(query));
 }
 
 export function mockDesktopViewport(): void {

@@ -36,7 +36,6 @@ import "../../src/view/ui/views/cluster/stage/StageMenu.tsx";
 import "../../src/view/ui/views/cluster/stage/LegendPopup.tsx";
 import "../../src/view/ui/shell/notices/eventAnnouncements.ts";
 import "../../src/view/ui/shell/timeline/BranchPopup.tsx";
-import "../../src/view/ui/shell/timeline/BreakMenu.tsx";
 import "../../src/view/ui/shell/timeline/LaneMenu.tsx";
 import "../../src/view/ui/shell/timeline/RunToMenu.tsx";
 import "../../src/view/ui/shell/timeline/MetricsDialog.tsx";

@@ -1,4 +1,4 @@
-/** Vertical layout of the timeline, in CSS pixels. A short viewport shows only event markers and leaders. */
+/** Vertical layout of the timeline, in CSS pixels. */
 import type { ClusterKind } from "../../model/protocol/config.ts";
 
 /** The lanes (charts) that the user can show, from top to bottom. */
@@ -16,7 +16,7 @@ export const DEFAULT_LANES: LanesByClusterKind = {
 /** `kept` counts hinted writes, which exist only in leaderless clusters. */
 export const AVAILABLE_LANES: LanesByClusterKind = { led: LANES.filter((lane) => lane !== "kept"), leaderless: LANES };
 
-/** The lanes that are tall, and have a labelled axis. */
+/** The lanes that are tall, and label their peaks. */
 const CHART_LANES: ReadonlySet<LaneName> = new Set(["lag", "queue", "kept"]);
 
 /** Height in pixels of a lane without its values: two pixels at the top, and one for the line at the bottom. */
@@ -35,124 +35,83 @@ export interface AxisRows extends Partial<Readonly<Record<LaneName, AxisRow>>> {
   readonly outages: AxisRow;
   readonly ruler?: AxisRow;
   readonly height: number;
-  /** Width in CSS pixels to the right of the lanes, for the texts at the ends of their scales. */
-  readonly scaleWidth: number;
-  /** Distance in CSS pixels from the top of a lane to the middle of the text at the end of its scale. */
-  readonly scaleText: number;
+  /** Width in CSS pixels to the right of the lanes, for their current values. */
+  readonly valueWidth: number;
+  /** Height in CSS pixels of a label inside a lane. */
+  readonly labelHeight: number;
+  /** True if the axis has at most the lag lane, which then leaves out the lag of a healthy cluster. */
+  readonly isBrief: boolean;
 }
 
-const MARKERS_HEIGHT = 16;
-const BAND_HEIGHT = 15;
-const OUTAGES_HEIGHT = 15;
-const LANE_HEIGHT = 13;
-/** Half the height of the row of controls, which each chart gains when the controls are beside the axis. */
-const CHART_EXTRA_HEIGHT = 21;
-/** Heights of the leader band and of the lane for lag in the small time panel. */
-const BRIEF_BAND = 20;
-const BRIEF_LANE = 15;
-const RULER_HEIGHT = 17;
-const SCALE_WIDTH = 80;
-const SCALE_TEXT = 7.5;
-
 /**
- * Pixels added to a lane per unit of `growth`. Lanes grow faster than text because large screens have space to spare.
+ * The heights of the rows for each size of the axis. `lanes` is the space for the default lanes together. The footer's
+ * heights in `app.css` leave room for these.
  */
-const LANE_GROWTH = 67.5;
-const HIGHEST_LANE = 48;
+const ROW_HEIGHTS = {
+  /** Collapsed, in a single row of buttons. */
+  inline: { band: 17, outages: 6, lanes: 0, ruler: 0 },
+  /** Collapsed, beside a block of buttons. */
+  compact: { band: 24, outages: 15, lanes: 24, ruler: 17 },
+  /** Expanded, in a short viewport. */
+  low: { band: 17, outages: 6, lanes: 18, ruler: 17 },
+  /** Expanded, above the buttons. */
+  stacked: { band: 17, outages: 15, lanes: 56, ruler: 17 },
+  /** Expanded, beside a block of buttons. */
+  full: { band: 24, outages: 15, lanes: 104, ruler: 17 },
+};
 
-/** The complete axis: marks, terms, outages, the chosen lanes and the ruler. Text is `growth` times as large as usual. */
-export function fullRows(chosen: readonly LaneName[], growth = 1, isBesideControls = true): AxisRows {
-  const grown = (height: number) => Math.round(height * growth);
-  const [marks, band] = [grown(MARKERS_HEIGHT), grown(BAND_HEIGHT)];
-  const usual = Math.min(HIGHEST_LANE, Math.round(LANE_HEIGHT + (growth - 1) * LANE_GROWTH));
-  const lanes: Partial<Record<LaneName, AxisRow>> = {};
-  const outages = { top: marks + band, height: grown(OUTAGES_HEIGHT) };
+export type AxisSize = keyof typeof ROW_HEIGHTS;
+
+const MARKERS_HEIGHT = 17;
+const THIN_LANE_HEIGHT = 18;
+const VALUE_WIDTH = 68;
+const LABEL_HEIGHT = 14;
+
+/** Whether an axis of this size has space for the lanes that the user chooses. */
+export function fitsChosenLanes(size: AxisSize): boolean {
+  return size === "full" || size === "stacked";
+}
+
+/** Markers, leaders, outages, the `chosen` lanes and the ruler. Text is `growth` times as large as usual. */
+export function layoutAxisRows(size: AxisSize, chosen: readonly LaneName[], growth = 1): AxisRows {
+  const heights = ROW_HEIGHTS[size];
+  const grow = (height: number) => Math.floor(height * growth);
+  const marks = { top: 0, height: grow(MARKERS_HEIGHT) };
+  const band = { top: marks.height, height: grow(heights.band) };
+  const outages = { top: band.top + band.height, height: grow(heights.outages) };
   const top = outages.top + outages.height;
-  const shown = shownLanes(chosen);
+  const shown = heights.lanes === 0 ? [] : LANES.filter((lane) => chosen.includes(lane));
   const charts = shown.filter((lane) => CHART_LANES.has(lane)).length;
   const thin = shown.length - charts;
-  // The recall lane appears by itself during a fault. It takes its space from the charts, or else from a spare row, so
-  // the stage keeps its size.
-  const reserved = thin - Number(shown.includes("recall")) + Number(charts === 0);
-  const extra = isBesideControls ? grown(CHART_EXTRA_HEIGHT) : 0;
-  // A single chart keeps the space of two.
-  const total = (charts === 1 ? 2 : charts) * (2 * usual + extra) + reserved * usual;
+  const thinHeight = grow(THIN_LANE_HEIGHT);
+  // The recall lane appears by itself during a fault. It takes its space from the charts, so the stage keeps its size.
+  const total = grow(heights.lanes * Math.max(1, charts / 2)) + (thin - Number(shown.includes("recall"))) * thinHeight;
+  const lanes: Partial<Record<LaneName, AxisRow>> = {};
   let next = top;
   for (const lane of shown) {
-    const height = CHART_LANES.has(lane) ? Math.floor((total - thin * usual) / charts) : usual;
+    const height = CHART_LANES.has(lane) ? Math.floor((total - thin * thinHeight) / charts) : thinHeight;
     lanes[lane] = { top: next, height };
     next += height;
   }
-  const ruler = { top: top + total, height: grown(RULER_HEIGHT) };
+  const ruler = { top: top + total, height: grow(heights.ruler) };
   return {
     ...lanes,
-    marks: { top: 0, height: marks },
-    band: { top: marks, height: band },
+    ...(ruler.height > 0 && { ruler }),
+    marks,
+    band,
     outages,
-    ruler,
     height: ruler.top + ruler.height,
-    scaleWidth: grown(SCALE_WIDTH),
-    scaleText: SCALE_TEXT * growth,
+    valueWidth: size === "inline" ? 0 : grow(VALUE_WIDTH),
+    labelHeight: grow(LABEL_HEIGHT),
+    isBrief: !fitsChosenLanes(size),
   };
 }
 
-/** The chosen lanes of the timeline, from top to bottom. */
-function shownLanes(chosen: readonly LaneName[]): readonly LaneName[] {
-  return LANES.filter((lane) => chosen.includes(lane));
-}
-
-/** For phones and short viewports, which fit only markers, leaders and a thin strip of outages. */
-const COMPACT_ROWS: AxisRows = {
-  marks: { top: 0, height: 17 },
-  band: { top: 17, height: 17 },
-  outages: { top: 34, height: 6 },
-  height: 40,
-  scaleWidth: 0,
-  scaleText: 0,
-};
-
-/** Height in pixels of the bands for all shards together. With six shards there is space for their names. */
-const SHARD_BANDS = 69;
-
-/** Markers, leaders, outages and a ruler, with `gap` free pixels above the ruler. */
-function stackRows(bandHeight: number, outagesHeight: number, gap: number): AxisRows {
-  const band = { top: COMPACT_ROWS.band.top, height: bandHeight };
-  const outages = { top: band.top + band.height, height: outagesHeight };
-  const top = outages.top + outages.height + gap + 2;
-  return { ...COMPACT_ROWS, band, outages, ruler: { top, height: RULER_HEIGHT }, height: top + RULER_HEIGHT };
-}
-
-/** Rows for a sharded cluster: markers, a thin leader band per shard, outages, and a ruler if it fits. */
-export function shardRows(scale: CompactAxisDetail | "full" = "none"): AxisRows {
-  if (scale === "none" || scale === "ruler") return compactRows(scale);
-  return stackRows(scale === "full" ? SHARD_BANDS : BRIEF_BAND + BRIEF_LANE, OUTAGES_HEIGHT, 0);
-}
-
-/** The rows below marks and terms on the short axis: nothing, a ruler, or the lane for lag and a ruler. */
-export type CompactAxisDetail = "none" | "ruler" | "lag";
-
-/** The rows of the short axis. Without `hasLag` the lane for lag stays empty, so that nothing moves later. */
-export function compactRows(scale: CompactAxisDetail = "none", hasLag = false): AxisRows {
-  if (scale === "none") return COMPACT_ROWS;
-  if (scale === "ruler") return stackRows(COMPACT_ROWS.band.height, COMPACT_ROWS.outages.height, 0);
-  const rows = stackRows(BRIEF_BAND, OUTAGES_HEIGHT, BRIEF_LANE);
-  return hasLag ? { ...rows, lag: { top: rows.outages.top + rows.outages.height + 1, height: BRIEF_LANE } } : rows;
-}
-
-/** Scales compact or sharded rows for text that is `growth` times its normal size. */
-export function scaleRows(rows: AxisRows, growth: number): AxisRows {
-  const grown = ({ top, height }: AxisRow): AxisRow => {
-    const from = Math.round(top * growth);
-    return { top: from, height: Math.round((top + height) * growth) - from };
-  };
-  const { marks, band, outages, lag, ruler, height } = rows;
-  const others = { ...(lag && { lag: grown(lag) }), ...(ruler && { ruler: grown(ruler) }) };
-  return {
-    ...rows,
-    ...others,
-    marks: grown(marks),
-    band: grown(band),
-    outages: grown(outages),
-    height: Math.round(height * growth),
-  };
+/** The rows for all shards together. Their leader bands take the space of the lanes. */
+export function layoutShardRows(size: AxisSize, growth = 1): AxisRows {
+  const rows = layoutAxisRows(size, [], growth);
+  const { band, outages, ruler } = rows;
+  if (ruler === undefined) return rows;
+  const top = ruler.top - outages.height - 2;
+  return { ...rows, band: { ...band, height: top - band.top }, outages: { ...outages, top } };
 }

@@ -7,7 +7,7 @@ import { placeController } from "../../../src/view/layout/controllerPlacement.ts
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
 import type { StageInput } from "../../../src/view/layout/stageInput.ts";
 import type { StageScope, StageSize } from "../../../src/view/layout/stageSizes.ts";
-import { DEFAULT_LANES, fullRows } from "../../../src/view/layout/timelineRows.ts";
+import { DEFAULT_LANES, layoutAxisRows } from "../../../src/view/layout/timelineRows.ts";
 import { caseCount } from "../../support/cases.ts";
 import { buildLayoutInput, withPartition } from "../../support/layoutChecks.ts";
 
@@ -68,5 +68,7 @@ it.each(Object.entries(CLUSTERS))("keeps replicas and cards in place during faul
 
 it.each([1, 1.15, 1.5])("keeps the timeline's height when a fault adds the recall lane, at scale %d", (growth) => {
   for (const lanes of [DEFAULT_LANES.led, DEFAULT_LANES.leaderless, []])
-    expect(fullRows([...lanes, "recall"], growth).height).toBe(fullRows(lanes, growth).height);
+    expect(layoutAxisRows("full", [...lanes, "recall"], growth).height).toBe(
+      layoutAxisRows("full", lanes, growth).height,
+    );
 });

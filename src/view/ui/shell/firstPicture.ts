@@ -1,10 +1,7 @@
 /** The startup screen. It draws the running cluster without React while the rest of the app loads. */
-import { DEFAULT_LANES, fullRows } from "../../layout/timelineRows.ts";
 import { OPENING_STORY } from "../../narration/openingStory.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
 import { resolveTabStops } from "../drawing/figures/clusterFigure.ts";
-import { readUiScale } from "../drawing/figures/palette.ts";
-import { SPACIOUS_VIEWPORT } from "../shared/browser/breakpoints.ts";
 import { getInitialPanels } from "../shared/browser/panelPreferences.ts";
 import { FIRST_LESSON_INPUT, recordEarlyInput } from "../shared/startup/earlyInput.ts";
 import { StagePainter } from "../views/cluster/stage/stagePainter.ts";
@@ -92,17 +89,15 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   const stage = createElement("div", "app-middle", cells);
   const note = createElement("p", "first-picture-note", "The cluster is running. Loading the controls…");
   note.setAttribute("role", "status");
-  const time = createElement("div", "app-time", ...(isFootOpen ? [] : [createElement("div", "foot")]));
+  const foot = createElement("div", "foot");
+  foot.dataset.open = String(isFootOpen);
+  const time = createElement("div", "app-time", foot);
   const page = createElement("main", "app", createElement("div", "app-bar", note), stage, time);
   Object.assign(page.dataset, { words: "large", boot: "picture" });
   root.replaceChildren(page);
   if (panel) {
     page.dataset.panel = "shared";
     cells.append(createElement("div", "app-side"));
-  }
-  if (isFootOpen) {
-    const { height } = fullRows(DEFAULT_LANES.led, readUiScale(time), matchMedia(SPACIOUS_VIEWPORT).matches);
-    time.style.setProperty("--axis-height", `${height}px`);
   }
   const stopFitting = keepTextFitted(words);
   const painter = new StagePainter({

@@ -65,12 +65,19 @@ function recallsAt({ recalls, samples }: LaneSeries, at: number, lag: readonly n
   return answer.recall.map((share, slot) => (share < 1 && hasCaughtUp(slot) ? Number.NaN : share));
 }
 
+/** While nothing commits, all replicas lag equally. The replica with the longest queue holds up the others. */
+function findSlowestReplica({ lag, queue }: ReplicaRows): ReplicaId | undefined {
+  const longest = highestReplicaValue(lag)?.value;
+  const queues = queue.map((depth, slot) => (lag[slot] === longest ? depth : Number.NaN));
+  return valueIn(queues, undefined)?.replicaId;
+}
+
 /** The values of `replica`, or the worst value of each lane if `replica` is undefined. */
 function valuesOf(rows: ReplicaRows, replica: ReplicaId | undefined) {
   return {
     rows,
     highlighted: replica,
-    lag: valueIn(rows.lag, replica),
+    lag: valueIn(rows.lag, replica ?? findSlowestReplica(rows)),
     queue: valueIn(rows.queue, replica),
     kept: valueIn(rows.kept, replica),
     recall: valueIn(rows.recall, replica, lowestReplicaValue),

@@ -19,8 +19,11 @@ export const SHORT_VIEWPORT = "(max-height: 35em)";
 /** Neither a phone nor short. */
 export const LARGE_VIEWPORT = `${WIDE} and ${TALL}, ${LANDSCAPE} and ${TALL}`;
 
-/** Wide enough for the timeline's controls to be beside its charts. */
-export const SPACIOUS_VIEWPORT = `(min-width: 75em) and ${TALL}`;
+/** The footer's buttons form one row. This is the opposite of `--spacious`, where they form a block beside the axis. */
+export const SINGLE_ROW_VIEWPORT = `(max-width: 56.25em), ${SHORT_VIEWPORT}`;
+
+/** Wide enough for a small time axis in the footer's single row. */
+export const INLINE_AXIS_VIEWPORT = "(min-width: 50em)";
 
 /** The stage cannot spare the width for a second column, such as the side panel. */
 export const CRAMPED_VIEWPORT = `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}, (max-aspect-ratio: 3/2)`;
@@ -31,7 +34,7 @@ export const CUSTOM_MEDIA_QUERIES = {
   "--narrow": NARROW_VIEWPORT,
   "--low": SHORT_VIEWPORT,
   "--large": LARGE_VIEWPORT,
-  "--spacious": SPACIOUS_VIEWPORT,
+  "--spacious": `${WIDE} and ${TALL}`,
   "--not-phone": `${WIDE}, ${LANDSCAPE}`,
   "--low-and-phone": `${NARROW_VIEWPORT} and ${SHORT_VIEWPORT}, ${PORTRAIT} and ${SHORT_VIEWPORT}`,
   "--low-not-phone": `${WIDE} and ${SHORT_VIEWPORT}, ${LANDSCAPE} and ${SHORT_VIEWPORT}`,

@@ -1,21 +1,28 @@
-/** The column beside the timeline with the name of each lane. `labelColumn.ts` writes the values into it. */
+/** Each row's name, left of the axis, and its value, right of it. `labelColumn.ts` writes the values. */
 import { type AxisRows, LANES } from "../../../layout/timelineRows.ts";
 import { type AxisKind, rowName } from "../../drawing/timeAxis/axisKinds.ts";
 
-export function AxisLabels({ kind, rows }: { readonly kind: AxisKind; readonly rows: AxisRows }) {
+interface AxisLabelsProps {
+  readonly kind: AxisKind;
+  readonly rows: AxisRows;
+  readonly isOfShards: boolean;
+}
+
+export function AxisLabels({ kind, rows, isOfShards }: AxisLabelsProps) {
+  const namesOutages = (isOfShards || !rows.isBrief) && rows.outages.height >= rows.labelHeight;
   return (
-    <dl className="time-labels fixed fine">
-      {(["band", "outages", ...LANES] as const).map((row) => {
-        const height = rows[row]?.height;
-        return height === undefined ? null : (
-          <div key={row} className="time-label row gap-1 apart unbroken" data-row={row} style={{ height }}>
+    <dl className="time-labels fixed small" data-brief={rows.isBrief}>
+      {(["band", "outages", ...LANES] as const).map((row) =>
+        rows[row] === undefined || (row === "outages" && !namesOutages) ? null : (
+          // Values are written outside React, so the key discards a shard's values when the overview returns.
+          <div key={`${row} ${isOfShards}`} className="time-label row apart unbroken" data-row={row} style={rows[row]}>
             <dt className="quiet">
-              {rowName(row, kind)} <span className="faint" />
+              {isOfShards && row === "band" ? "Shards" : rowName(row, kind)} <span />
             </dt>
-            <dd className="strong">–</dd>
+            <dd className="strong" />
           </div>
-        );
-      })}
+        ),
+      )}
     </dl>
   );
 }

@@ -10,8 +10,8 @@ import { formatShortcut } from "../../shared/actions/performAction.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
-/** Number of characters up to which the clock's text has its usual size. Runs of a hundred hours have longer texts. */
-const MAX_FULL_SIZE_LENGTH = 11;
+/** Number of characters up to which the clock's text has its usual size. Runs of an hour or more have longer texts. */
+const MAX_FULL_SIZE_LENGTH = 9;
 
 function RunningClock() {
   const { frames } = useServices();

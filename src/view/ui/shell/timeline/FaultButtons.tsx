@@ -1,6 +1,6 @@
-/** The buttons that kill the leader and partition the network, in the compact and expanded timelines. */
+/** The buttons that kill the leader and partition the network. */
 import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import { isLessonOpen } from "../../../store/lessonProgress.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { isShardOverview } from "../../../store/shardSelection.ts";
 import type { ActionId } from "../../shared/actions/actionTypes.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
@@ -8,28 +8,44 @@ import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 
-/** A button that causes or ends a fault. */
-function FaultButton({ id, children }: { readonly id: ActionId; readonly children: string }) {
-  const { isAllowed, perform } = useAction(id);
-  return <Button {...ariaButtonProps(isAllowed, perform)}>{children}</Button>;
+interface FaultButtonProps {
+  readonly id: ActionId;
+  /** The accessible name, if it is longer than the label. */
+  readonly name?: string;
+  readonly children: string;
 }
 
-/** Hidden in lessons. During a partition, the partition button becomes a heal button. */
+/** A button that causes or ends a fault. It is disabled while a lesson follows its script. */
+function FaultButton({ id, name, children }: FaultButtonProps) {
+  const { isAllowed, perform } = useAction(id);
+  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  return (
+    <Button aria-label={name} {...ariaButtonProps(isAllowed && !isInLesson, perform)}>
+      {children}
+    </Button>
+  );
+}
+
+const KILL_LABELS = { leader: "Kill the leader", replica: "Kill a replica", machine: "Kill a machine" };
+
+/** During a partition, the partition button becomes a heal button. */
 export function FaultButtons({ isShort }: { readonly isShort: boolean }) {
-  const isBesideLesson = useView(isLessonOpen);
   const isCut = useView((state) => state.cuts.length > 0);
-  const kill = useAction("killLeader");
-  const isOfMachines = useView(isShardOverview);
-  const isOfLeader = useView(({ config }) => config === undefined || hasLeader(config.cluster));
-  if (isBesideLesson) return null;
-  const ofServer = isOfLeader ? (isShort ? "Kill leader" : "Kill the leader") : "Kill a replica";
+  const target = useView((state) => {
+    if (isShardOverview(state)) return "machine";
+    return state.config === undefined || hasLeader(state.config.cluster) ? "leader" : "replica";
+  });
   return (
     <>
-      <FaultButton id="killLeader">{isOfMachines ? kill.name : ofServer}</FaultButton>
+      <FaultButton id="killLeader">{isShort ? `Kill ${target}` : KILL_LABELS[target]}</FaultButton>
       {isCut ? (
-        <FaultButton id="heal">{isShort ? "Heal" : "Heal the network"}</FaultButton>
+        <FaultButton id="heal" name="Heal the network">
+          Heal
+        </FaultButton>
       ) : (
-        <FaultButton id="partition">{isShort ? "Partition" : "Partition the network"}</FaultButton>
+        <FaultButton id="partition" name="Partition the network">
+          Partition
+        </FaultButton>
       )}
     </>
   );

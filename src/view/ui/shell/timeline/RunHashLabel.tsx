@@ -11,19 +11,6 @@ function shortHash(hash: string): string {
   return `${hash.slice(0, 4)} ${hash.slice(4, 8)}`.trim();
 }
 
-/** Shows only the hash, because the seed does not fit on a phone. */
-export function PhoneRunHashLabel() {
-  const hash = useView((state) => state.runHash);
-  return (
-    <p className="small quiet unbroken">
-      <span className="only-read">Run hash {hash}</span>
-      <span aria-hidden="true">
-        run <span className="ink mono">{shortHash(hash)}</span>
-      </span>
-    </p>
-  );
-}
-
 /** Copies the run hash. If the browser does not allow copying, a notice shows the hash. */
 async function copyHash({ store }: AppServices, hash: string): Promise<void> {
   try {
@@ -41,7 +28,7 @@ export function RunHashLabel() {
   const seed = useView((state) => state.config?.seed);
   if (seed === undefined) return null;
   return (
-    <div className="small quiet fixed unbroken to-right">
+    <div className="small quiet last fixed unbroken to-right">
       <Tooltip
         text={`This hash covers every event so far: ${hash}. The same seed and commands always give the same hash. Click to copy it.`}
       >
@@ -51,7 +38,7 @@ export function RunHashLabel() {
           aria-label={`Copy run hash ${hash}, shown as run ${shortHash(hash)}`}
           onClick={() => void copyHash(services, hash)}
         >
-          run <span className="ink mono">{shortHash(hash)}</span>
+          <span className="ink mono">{shortHash(hash)}</span>
         </button>
       </Tooltip>
       <div>

@@ -43,9 +43,6 @@ function rateOfKey(key: string, rate: number): number | undefined {
   }
 }
 
-/** Labels below the slider for the powers of ten. Two are empty, so that the other ones fit below a short slider. */
-const DECADES = ["1/1000", "", "1/10", "1", "", "100×"];
-
 export function SpeedSlider() {
   const { rate, setRate } = usePlaybackRate();
   const onKeyDown = (event: KeyboardEvent) => {
@@ -57,10 +54,10 @@ export function SpeedSlider() {
     setRate(wanted);
   };
   return (
-    <div className="time-speed">
+    <div className="time-speed grow narrow">
       <input
         type="range"
-        className="wide target"
+        className="wide"
         aria-label="Speed"
         aria-valuetext={describeRate(rate)}
         min={MIN_SLIDER_POSITION}
@@ -70,17 +67,13 @@ export function SpeedSlider() {
         onChange={({ target }) => setRate(sliderPositionToRate(target.valueAsNumber))}
         onKeyDown={onKeyDown}
       />
-      <div className="line apart small quiet" aria-hidden="true">
-        {DECADES.map((label, decade) => (
-          <span key={decade}>{label}</span>
-        ))}
-      </div>
+      <SpeedDescription />
     </div>
   );
 }
 
 /** The name of a playback speed; "other" for one without a name. */
-export function speedPresetName(rate: number): "slow" | "real" | "other" {
+function speedPresetName(rate: number): "slow" | "real" | "other" {
   if (isSameRate(rate, SLOW_RATE)) return "slow";
   return isSameRate(rate, REAL_RATE) ? "real" : "other";
 }
@@ -97,14 +90,37 @@ const NAMED = [
 export function SpeedPresets() {
   const { rate, setRate } = usePlaybackRate();
   const named = speedPresetName(rate);
-  const other = { value: "other", label: formatRate(rate) } as const;
   return (
-    <SegmentedControl<"slow" | "real" | "other">
-      label="Speed presets"
+    <>
+      <span className="grow narrow small strong unbroken to-right">{named === "other" ? formatRate(rate) : null}</span>
+      <SegmentedControl<"slow" | "real" | "other">
+        label="Speed presets"
+        value={named}
+        choices={NAMED}
+        onChoose={(chosen) => setRate(chosen === "real" ? REAL_RATE : SLOW_RATE)}
+      />
+    </>
+  );
+}
+
+/** The presets as a drop-down list, for a footer with a single row. */
+export function SpeedSelect() {
+  const { rate, setRate } = usePlaybackRate();
+  const named = speedPresetName(rate);
+  return (
+    <select
+      className="foot-speed field-input strong"
+      aria-label="Speed presets"
       value={named}
-      choices={named === "other" ? [...NAMED, other] : NAMED}
-      onChoose={(chosen) => setRate(chosen === "real" ? REAL_RATE : SLOW_RATE)}
-    />
+      onChange={({ target }) => setRate(target.value === "real" ? REAL_RATE : SLOW_RATE)}
+    >
+      {NAMED.map(({ value, label }) => (
+        <option key={value} value={value}>
+          {label}
+        </option>
+      ))}
+      {named === "other" ? <option value="other">{formatRate(rate)}</option> : null}
+    </select>
   );
 }
 
@@ -112,11 +128,12 @@ export function SpeedPresets() {
  * The playback speed in words: the virtual time that passes in one real second. While the workers are too slow for the
  * chosen speed, the text names the speed that they reach.
  */
-export function SpeedDescription() {
+function SpeedDescription() {
   const { rate } = usePlaybackRate();
   const shortfall = useSpeedShortfall(rate);
   return (
-    <p className="small quiet unbroken">
+    <p className="small quiet unbroken to-middle">
+      <span aria-hidden="true">Speed: </span>
       {shortfall === undefined ? describeRateBriefly(rate) : describeRateShortfall(rate, shortfall)}
     </p>
   );

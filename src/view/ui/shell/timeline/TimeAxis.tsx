@@ -2,15 +2,13 @@
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../../base/assert.ts";
-import { type CompactAxisDetail, compactRows, fullRows, scaleRows, shardRows } from "../../../layout/timelineRows.ts";
+import { type AxisSize, fitsChosenLanes, layoutAxisRows, layoutShardRows } from "../../../layout/timelineRows.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
-import { selectVisibleMetrics } from "../../../store/toolbarMetrics.ts";
 import { readUiScale } from "../../drawing/figures/palette.ts";
 import { AXIS_KINDS } from "../../drawing/timeAxis/axisKinds.ts";
-import { SPACIOUS_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
-import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { AxisLabels } from "./AxisLabels.tsx";
+import { MIN_NOTICEABLE_LAG_MICROS } from "./areaLanes.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { AxisView, findAxisElements } from "./axisView.ts";
 import { TimeSummary } from "./TimeSummary.tsx";
@@ -30,27 +28,23 @@ function useUiScale(place: RefObject<HTMLElement | null>): number {
 
 interface TimeAxisProps {
   readonly axis: AxisStore;
-  /** True for a short axis, which has only marks and leaders. */
-  readonly isBrief: boolean;
-  /** The additional rows of a short axis: none, a ruler, or the lane of lag and a ruler. */
-  readonly scale?: CompactAxisDetail;
+  readonly size: AxisSize;
 }
 
 /** The timeline on the page. React creates its elements once, and {@link AxisView} updates them while time runs. */
-export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
+export function TimeAxis({ axis, size }: TimeAxisProps) {
   const services = useServices();
   const kind = useView(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
-  const hasLag = useView((state) => selectVisibleMetrics(state).lag);
+  const hasLag = useView((state) => state.footOpen || state.furthest.lag >= MIN_NOTICEABLE_LAG_MICROS);
   const isOfShards = useView((state) => state.allShards !== undefined);
-  const hasLabels = !isBrief && !isOfShards;
   const root = useRef<HTMLDivElement>(null);
   const growth = useUiScale(root);
-  const isSpacious = useMediaQuery(SPACIOUS_VIEWPORT);
   const rows = useMemo(() => {
-    if (isOfShards) return scaleRows(shardRows(isBrief ? scale : "full"), growth);
-    return isBrief ? scaleRows(compactRows(scale, hasLag), growth) : fullRows(lanes, growth, isSpacious);
-  }, [isBrief, isOfShards, scale, hasLag, lanes, growth, isSpacious]);
+    if (isOfShards) return layoutShardRows(size, growth);
+    if (fitsChosenLanes(size)) return layoutAxisRows(size, lanes, growth);
+    return layoutAxisRows(size, hasLag ? ["lag"] : [], growth);
+  }, [size, isOfShards, hasLag, lanes, growth]);
 
   useEffect(() => {
     const element = present(root.current, "the time axis");
@@ -58,17 +52,17 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
     const sizes = {
       height: rows.height,
       marks: rows.marks.height,
-      scale: rows.scaleWidth,
+      values: rows.valueWidth,
       ruler: rows.ruler?.height ?? 0,
     };
-    for (const [name, size] of Object.entries(sizes)) panel?.style.setProperty(`--axis-${name}`, `${size}px`);
+    for (const [name, pixels] of Object.entries(sizes)) panel?.style.setProperty(`--axis-${name}`, `${pixels}px`);
     const view = new AxisView({ services, axis, rows, elements: findAxisElements(element) });
     return () => view.destroy();
   }, [services, axis, rows]);
 
   return (
     <div className="time-axis grow narrow line gap-0 relative" ref={root}>
-      {hasLabels ? <AxisLabels kind={AXIS_KINDS[kind]} rows={rows} /> : null}
+      {rows.valueWidth > 0 ? <AxisLabels isOfShards={isOfShards} kind={AXIS_KINDS[kind]} rows={rows} /> : null}
       <div className="time-plot grow narrow relative">
         <canvas className="cover wide tall" />
         <div

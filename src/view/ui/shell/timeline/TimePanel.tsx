@@ -1,19 +1,28 @@
-/**
- * The timeline panel: playback controls and the time axis. A new control must be added to each of its four layouts:
- * `CompactTimeline`, `PlaybackBlock`, `PlaybackControls` and `PhonePlaybackControls`.
- */
-import "./time.css";
+/** The footer: fault and search buttons, playback controls and the time axis. Expanding it adds controls and lanes. */
+import "./foot.css";
+import { ChevronDown, ChevronUp } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { RecallSample } from "../../../../model/protocol/frame.ts";
+import type { AxisSize } from "../../../layout/timelineRows.ts";
 import { INITIAL_TIME_VIEW, timeViewForSpeed } from "../../../layout/timeWindow.ts";
-import { PHONE_VIEWPORT, SHORT_VIEWPORT, SPACIOUS_VIEWPORT } from "../../shared/browser/breakpoints.ts";
-import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import {
+  INLINE_AXIS_VIEWPORT,
+  NARROW_VIEWPORT,
+  SHORT_VIEWPORT,
+  SINGLE_ROW_VIEWPORT,
+} from "../../shared/browser/breakpoints.ts";
+import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { type AxisStore, createAxisStore } from "./axisStore.ts";
-import { CompactTimeline, TimelineToggle } from "./CompactTimeline.tsx";
-import { CONTROLS_COLLAPSE_STEP, PhonePlaybackControls, PlaybackBlock, PlaybackControls } from "./PlaybackControls.tsx";
+import { Clock } from "./Clock.tsx";
+import { ExpandedControls } from "./ExpandedControls.tsx";
+import { FaultButtons } from "./FaultButtons.tsx";
+import { NowButton, PlayButton, StepButtons } from "./PlaybackButtons.tsx";
+import { SearchButton } from "./SearchButton.tsx";
+import { SpeedPresets, SpeedSelect } from "./SpeedControls.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
+import { usePhoneTimeline } from "./usePhoneTimeline.ts";
 
 /** Consecutive samples below 100% that count as a drop in recall. Isolated ones occur in any run. */
 const RECALL_DROP_SAMPLES = 3;
@@ -37,38 +46,66 @@ function useRecallLane(axis: AxisStore): void {
   }, [hasFallen, axis]);
 }
 
-/** On a narrow phone, the axis goes above a reduced row of controls. There and in short viewports, it has no lanes. */
-function ExpandedTimeline({ axis }: { readonly axis: AxisStore }) {
+/** The size of the axis, or undefined if the collapsed footer has no space for it. */
+function useAxisSize(isOpen: boolean, isSpacious: boolean): AxisSize | undefined {
   const isLow = useMediaQuery(SHORT_VIEWPORT);
-  const row = useRef<HTMLDivElement>(null);
-  const crowding = useCollapseLevel(
-    row,
-    useMediaQuery(PHONE_VIEWPORT) ? CONTROLS_COLLAPSE_STEP.phone : CONTROLS_COLLAPSE_STEP.noBranches,
-  );
-  const isStacked = crowding === CONTROLS_COLLAPSE_STEP.phone;
+  const fitsInline = useMediaQuery(INLINE_AXIS_VIEWPORT);
+  if (isSpacious) return isOpen ? "full" : "compact";
+  if (isOpen) return isLow ? "low" : "stacked";
+  return fitsInline ? "inline" : undefined;
+}
+
+function TimelineToggle({ isOpen }: { readonly isOpen: boolean }) {
+  const { store } = useServices();
   return (
-    <div className={`column tall pad-x-4 ${isStacked ? "upwards pad-y-1" : ""}`}>
-      <div ref={row} className="time-transport row apart fixed" data-tight={crowding >= CONTROLS_COLLAPSE_STEP.noZoom}>
-        {isStacked ? <PhonePlaybackControls /> : <PlaybackControls axis={axis} crowding={crowding} />}
-      </div>
-      <div className="row gap-1 fixed">
-        <TimeAxis axis={axis} isBrief={isStacked || isLow} />
-        {isStacked ? <TimelineToggle /> : null}
-      </div>
+    <IconButton
+      className="foot-toggle"
+      name="Timeline"
+      Icon={isOpen ? ChevronDown : ChevronUp}
+      aria-expanded={isOpen}
+      title={isOpen ? "Collapse the timeline" : "Expand the timeline"}
+      onClick={() => store.setState({ footOpen: !isOpen })}
+    />
+  );
+}
+
+function ActionButtons({ isShort }: { readonly isShort: boolean }) {
+  return (
+    <div className="foot-actions" role="group" aria-label="Actions">
+      <FaultButtons isShort={isShort} />
+      <SearchButton hasIcon={!isShort} />
     </div>
   );
 }
 
-/** In a spacious viewport, the controls are to the left of the axis, as in the compact timeline. */
-function WideTimeline({ axis }: { readonly axis: AxisStore }) {
+function BasicControls({ isSpacious }: { readonly isSpacious: boolean }) {
   return (
-    <div className="row tall pad-x-4 relative">
-      <PlaybackBlock axis={axis} />
-      <TimeAxis axis={axis} isBrief={false} />
-      <div className="time-wide-toggle">
-        <TimelineToggle />
+    <>
+      <ActionButtons isShort={!isSpacious} />
+      <div className="foot-playback row gap-1" role="group" aria-label="Playback">
+        <PlayButton />
+        <StepButtons />
+        {isSpacious ? <SpeedPresets /> : <SpeedSelect />}
+        <Clock />
       </div>
-    </div>
+    </>
+  );
+}
+
+/** A phone's single row has no space for the clock and the steps, which appear above it when the timeline expands. */
+function PhoneControls() {
+  return (
+    <>
+      <div className="foot-clock row">
+        <Clock />
+        <StepButtons />
+      </div>
+      <div className="foot-playback row gap-1" role="group" aria-label="Playback">
+        <PlayButton />
+        <SpeedSelect />
+      </div>
+      <ActionButtons isShort />
+    </>
   );
 }
 
@@ -81,7 +118,21 @@ export function TimePanel() {
   );
   useRecallLane(axis);
   const isOpen = useView((state) => state.footOpen);
-  const isSpacious = useMediaQuery(SPACIOUS_VIEWPORT);
-  if (!isOpen) return <CompactTimeline axis={axis} />;
-  return isSpacious ? <WideTimeline axis={axis} /> : <ExpandedTimeline axis={axis} />;
+  const isSpacious = !useMediaQuery(SINGLE_ROW_VIEWPORT);
+  const isNarrow = useMediaQuery(NARROW_VIEWPORT);
+  const size = useAxisSize(isOpen, isSpacious);
+  usePhoneTimeline(isNarrow);
+  return (
+    <div className="foot" data-open={isOpen}>
+      {isOpen ? <ExpandedControls axis={axis} /> : null}
+      {isNarrow ? <PhoneControls /> : <BasicControls isSpacious={isSpacious} />}
+      {size === undefined ? null : (
+        <div className="foot-axis relative">
+          <TimeAxis axis={axis} size={size} />
+          <NowButton axis={axis} />
+        </div>
+      )}
+      {isNarrow && !isOpen ? null : <TimelineToggle isOpen={isOpen} />}
+    </div>
+  );
 }

@@ -1,5 +1,5 @@
-/** The timeline's zoom buttons, lane menu and "now" button. */
-import { ChartLine, Minus, Plus } from "lucide-react";
+/** The timeline's lane menu and zoom buttons. */
+import { Minus, Plus } from "lucide-react";
 import { useCallback } from "react";
 import { useStore } from "zustand";
 import { formatDuration } from "../../../layout/timeFormat.ts";
@@ -8,14 +8,13 @@ import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { lazyPopup, PopupButton, type PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import type { AxisStore } from "./axisStore.ts";
-import { NowButton } from "./PlayButton.tsx";
 
 const LaneMenu = lazyPopup("The lane menu", () => import("./LaneMenu.tsx"));
 
 /** Factor by which one press of a button changes the length of the visible time. */
 const ZOOM_FACTOR = 2;
 
-export function TimeRangeControls({ axis, hasZoom }: { readonly axis: AxisStore; readonly hasZoom: boolean }) {
+export function TimeRangeControls({ axis }: { readonly axis: AxisStore }) {
   const { frames } = useServices();
   const view = useStore(axis, (state) => state.view);
   const hasAll = useView(({ travelled }) => showsWholeRun(view, travelled.end));
@@ -27,28 +26,23 @@ export function TimeRangeControls({ axis, hasZoom }: { readonly axis: AxisStore;
   };
   return (
     <div className="row gap-0" role="group" aria-label="Timeline range">
-      {hasZoom ? (
-        <>
-          <TooltipButton name="Show a longer period" kind="icon" onClick={() => zoom(ZOOM_FACTOR)}>
-            <Minus size={16} aria-hidden="true" />
-          </TooltipButton>
-          <output className="time-span fine to-middle" aria-label="Visible period">
-            {hasAll ? "all" : formatDuration(view.span)}
-          </output>
-          <TooltipButton
-            name="Show a shorter period"
-            tip="Show a shorter period in more detail"
-            kind="icon"
-            onClick={() => zoom(1 / ZOOM_FACTOR)}
-          >
-            <Plus size={16} aria-hidden="true" />
-          </TooltipButton>
-        </>
-      ) : null}
-      <PopupButton kind="icon" name="Lanes and values" opens="menu" popup={Lanes}>
-        <ChartLine size={16} aria-hidden="true" />
+      <PopupButton kind="quiet" name="Lanes and values" opens="menu" popup={Lanes}>
+        Lanes
       </PopupButton>
-      <NowButton axis={axis} />
+      <TooltipButton name="Show a longer period" kind="icon" onClick={() => zoom(ZOOM_FACTOR)}>
+        <Minus size={16} aria-hidden="true" />
+      </TooltipButton>
+      <output className="time-span small unbroken to-middle" aria-label="Visible period">
+        {hasAll ? "all" : formatDuration(view.span)}
+      </output>
+      <TooltipButton
+        name="Show a shorter period"
+        tip="Show a shorter period in more detail"
+        kind="icon"
+        onClick={() => zoom(1 / ZOOM_FACTOR)}
+      >
+        <Plus size={16} aria-hidden="true" />
+      </TooltipButton>
     </div>
   );
 }

@@ -3,19 +3,25 @@
  * replica.
  */
 import { plural } from "../../../../base/formatText.ts";
+import { seconds } from "../../../../base/units.ts";
 import type { LagSample } from "../../../../model/protocol/frame.ts";
 import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/laneColumns.ts";
-import { lagAxisMax, lastIndexAt, queueAxisMax } from "../../../layout/laneScales.ts";
+import { lagAxisMax, queueAxisMax } from "../../../layout/laneScales.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
 import { type AxisRow, LANE_PADDING_PX } from "../../../layout/timelineRows.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
-import { type CachedLane, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
-import { paintChartAxis, paintPeakLabels } from "./chartFrame.ts";
-import { paintEndLabels, paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
+import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { paintPeakLabels } from "./peakLabels.ts";
+import { paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
 import { type LineShape, traceLine } from "./traceLine.ts";
+
+/** The shortest lag that a customer could notice. From then on, the collapsed timeline shows its lag lane. */
+export const MIN_NOTICEABLE_LAG_MICROS: number = seconds(1);
 
 /** A healthy cluster stays below this share of the smallest axis, so lower peaks get no label. */
 const ORDINARY_SHARE = 0.7;
+/** A peak below this share of the axis is too flat to see, so its label would seem to belong to another curve. */
+const VISIBLE_SHARE = 0.15;
 
 /** The differences between lanes: colours, scale and values. */
 interface LaneStyle {
@@ -35,13 +41,14 @@ interface LaneStyle {
 /** The lane of lag: for every replica, the age of the oldest entry that it has not applied yet. */
 export function lagLane(picture: AxisPaintData, row: AxisRow): CachedLane {
   const { amber, amberText } = picture.ink;
+  const { isBrief } = picture.rows;
   return createAreaLane(picture, row, {
     area: amber,
-    areaAlpha: 0.6,
-    line: amberText,
+    areaAlpha: 1,
+    line: isBrief ? undefined : amberText,
     hasSteps: false,
-    topOf: lagAxisMax,
-    format: (lag) => (lag === 0 ? "0" : formatDuration(lag)),
+    topOf: (highest) => Math.max(isBrief ? MIN_NOTICEABLE_LAG_MICROS : 0, lagAxisMax(highest)),
+    format: formatDuration,
     rowOf: ({ lag }) => lag,
   });
 }
@@ -56,7 +63,7 @@ function countLane(picture: AxisPaintData, row: AxisRow, unit: Unit, rowOf: Lane
     line: picture.ink.ink2,
     hasSteps: true,
     topOf: queueAxisMax,
-    format: (count) => (count === 0 ? "0" : plural(count, ...unit)),
+    format: (count) => plural(count, ...unit),
     rowOf,
   });
 }
@@ -73,16 +80,14 @@ export function hintsLane(picture: AxisPaintData, row: AxisRow): CachedLane {
 }
 
 /** A lane with a line for each replica, and a filled area below the highest of them. */
-export function createAreaLane(picture: AxisPaintData, row: AxisRow, style: LaneStyle): CachedLane {
+function createAreaLane(picture: AxisPaintData, row: AxisRow, style: LaneStyle): CachedLane {
   const { samples } = picture.lanes;
   const { window, now, width } = picture;
   const until = Math.min(now, window.start + window.span);
   const source = visibleSamples(samples, picture, until);
   const columns = downsampleToColumns(source, { rowOf: style.rowOf, keeps: "highest" }, window, width);
   const top = style.topOf(extremeValue(columns, "highest") ?? 0);
-  // The label at the top of the axis is centred on its grid line.
-  const padding = Math.max(LANE_PADDING_PX, picture.rows.scaleText + 1);
-  const heightOf = (value: number) => row.top + row.height - 1 - (value * (row.height - padding)) / top;
+  const heightOf = (value: number) => row.top + row.height - 1 - (value * (row.height - LANE_PADDING_PX)) / top;
   const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: picture.xOf(now) };
   return {
     row,
@@ -91,14 +96,9 @@ export function createAreaLane(picture: AxisPaintData, row: AxisRow, style: Lane
     paintPast: (context, left) =>
       withRowClip(context, picture, row, () => paintPast(context, picture, row, style, shape, left)),
     paintFrame: (context) => {
-      const last = samples[lastIndexAt(samples, until)];
-      // A replica without a lag or queue gets no name at the end of its line.
-      const ends = (last === undefined ? [] : style.rowOf(last)).map((value) =>
-        value > 0 ? heightOf(value) : undefined,
-      );
-      withRowClip(context, picture, row, () => paintEndLabels(context, picture, ends, row));
-      paintPeakLabels(context, picture, row, { shape, least: ORDINARY_SHARE * style.topOf(0), format: style.format });
-      paintChartAxis(context, picture, row, { top, heightOf, format: style.format });
+      paintBaseline(context, picture, row);
+      const least = Math.max(ORDINARY_SHARE * style.topOf(0), VISIBLE_SHARE * top);
+      paintPeakLabels(context, picture, row, { shape, least, format: style.format });
     },
   };
 }

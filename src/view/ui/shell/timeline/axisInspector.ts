@@ -26,7 +26,7 @@ interface AxisInspectorOptions {
   /** The element of the whole axis. It has the role of a slider. */
   readonly surface: HTMLElement;
   readonly markLabel: HTMLElement;
-  /** The element of the column of names; undefined on a phone. */
+  /** The element of the column of names; undefined for an inline axis. */
   readonly labels: HTMLElement | undefined;
   readonly axis: AxisStore;
   readonly rows: AxisRows;

@@ -31,7 +31,7 @@ import { MarkerLayer } from "./markerLayer.ts";
 import { paintAxis } from "./paintAxis.ts";
 
 /**
- * The elements of the timeline inside `root`, where `TimeAxis` has rendered them. A short axis has no column of names.
+ * The elements of the timeline inside `root`, where `TimeAxis` has rendered them. An inline axis has no column of names.
  */
 export function findAxisElements(root: HTMLElement) {
   const find = (selector: string) => present(root.querySelector<HTMLElement>(selector), selector);
@@ -46,6 +46,11 @@ export function findAxisElements(root: HTMLElement) {
     hairlineLabel: find(".time-hairline-label"),
     labels: root.querySelector<HTMLElement>(".time-labels") ?? undefined,
   };
+}
+
+/** The replica under the pointer, or else the one being inspected. A selection alone outlasts its menu. */
+function selectEmphasisedReplica({ hovered, dialog }: ViewState): ReplicaId | undefined {
+  return hovered ?? (dialog?.kind === "machine" ? dialog.replicaId : undefined);
 }
 
 interface AxisViewParts {
@@ -143,18 +148,17 @@ export class AxisView {
     );
   }
 
-  /** Width of the axis in CSS pixels, without the scale at its end. */
+  /** Width of the axis in CSS pixels, without the values at its end. */
   get #width(): number {
-    return Math.max(0, this.#plot.size.width - this.#parts.rows.scaleWidth);
+    return Math.max(0, this.#plot.size.width - this.#parts.rows.valueWidth);
   }
 
   get #place(): AxisViewport {
     return { window: this.#window, width: Math.max(1, this.#width), now: this.#now, playhead: this.#playhead };
   }
 
-  /** The replica that is highlighted because it is under the pointer or focused. A selection outlasts its menu. */
   get #emphasised(): ReplicaId | undefined {
-    return this.#state.hovered;
+    return selectEmphasisedReplica(this.#state);
   }
 
   /** The configuration of a leaderless cluster; undefined for a leader-based cluster. */
@@ -204,7 +208,7 @@ export class AxisView {
 
   /** Responds to a change of the store. New events are drawn with the next frame, a highlighted replica immediately. */
   readonly #onStoreChange = (state: ViewState, before: ViewState): void => {
-    if (state.hovered !== before.hovered || !state.playing) this.#draw();
+    if (selectEmphasisedReplica(state) !== selectEmphasisedReplica(before) || !state.playing) this.#draw();
     this.#reader.refresh();
   };
 
@@ -236,7 +240,7 @@ export class AxisView {
     const marks = selectTimelineMarks(this.#state);
     const last = allShards === undefined ? travelled.fact : marks.filter(({ at }) => at <= playhead).length - 1;
     const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
-    // In an axis without a ruler, as on a phone, marks can be touched in its whole height.
+    // In an axis without a ruler, marks can be touched in its whole height.
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
     this.#marks.draw({ marks, window, width, row: rows.marks, target, fact });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;

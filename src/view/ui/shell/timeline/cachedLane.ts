@@ -13,7 +13,7 @@ export interface CachedLane {
   readonly scale: number;
   /** Draws the past from the horizontal position `left` to the right end, and perhaps parts further to the left. */
   readonly paintPast: (context: LaneContext, left: number) => void;
-  /** Draws the parts that do not move: names at the ends of lines, the line below, and the label of the scale. */
+  /** Draws the parts that do not move: the line below the lane, and the labels of its peaks. */
   readonly paintFrame: (context: CanvasRenderingContext2D) => void;
 }
 
@@ -40,18 +40,8 @@ export function withRowClip(context: LaneContext, { width }: AxisPaintData, row:
   context.restore();
 }
 
-/** Draws the line at the bottom of a lane, and beside its top the label of its scale. */
-export function paintScale(
-  context: CanvasRenderingContext2D,
-  { width, ink, rows }: AxisPaintData,
-  row: AxisRow,
-  label: string,
-): void {
+/** Draws the line at the bottom of a lane. */
+export function paintBaseline(context: LaneContext, { width, ink }: AxisPaintData, row: AxisRow): void {
   context.fillStyle = ink.line;
   context.fillRect(0, row.top + row.height - 1, width, 1);
-  context.fillStyle = ink.lineStrong;
-  context.fillRect(width, row.top + 2, 4, 1);
-  context.fillStyle = ink.ink3;
-  context.font = ink.label;
-  context.fillText(label, width + 8, row.top + rows.scaleText);
 }

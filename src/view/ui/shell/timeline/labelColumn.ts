@@ -1,7 +1,11 @@
 /** Writes metric values into the column beside the timeline, outside React. */
+import { millis } from "../../../../base/units.ts";
 import { LANES } from "../../../layout/timelineRows.ts";
 import { writeText } from "../../drawing/figures/domUpdates.ts";
 import { formatLaneValues, type LaneText, type LaneValues } from "../../drawing/timeAxis/laneValues.ts";
+
+/** A healthy cluster stays below this lag. */
+const ORDINARY_LAG_MICROS: number = millis(100);
 
 /** Returns the update function. `texts` are for the rows above the lanes, and `isPast` underlines the values. */
 export function createLabelUpdater(root: HTMLElement) {
@@ -18,6 +22,6 @@ export function createLabelUpdater(root: HTMLElement) {
       if (owner !== null) writeText(owner, text.owner ?? "");
     }
     root.toggleAttribute("data-past", isPast);
-    root.toggleAttribute("data-lagging", (reading.lag?.value ?? 0) > 0);
+    root.toggleAttribute("data-lagging", (reading.lag?.value ?? 0) > ORDINARY_LAG_MICROS);
   };
 }

@@ -9,7 +9,6 @@ import type { MarkKind } from "../../../store/viewStore.ts";
 import { hintsLane, lagLane, queueLane } from "./areaLanes.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import type { CachedLane } from "./cachedLane.ts";
-import { compactLagLane } from "./compactLagLane.ts";
 import type { LaneCache } from "./laneCache.ts";
 import { paintCoordinatorBand } from "./paintCoordinatorBand.ts";
 import { paintLeaderBand, paintShardLeaders } from "./paintLeaderBand.ts";
@@ -22,7 +21,7 @@ import { paintAvailability, paintQuantiles, writesLane } from "./writeLanes.ts";
 export function buildCachedLanes(picture: AxisPaintData): readonly CachedLane[] {
   const { lag, queue, kept, recall, writes } = picture.rows;
   const lanes = [
-    lag && (picture.rows.scaleWidth === 0 ? compactLagLane(picture, lag) : lagLane(picture, lag)),
+    lag && lagLane(picture, lag),
     queue && queueLane(picture, queue),
     kept && hintsLane(picture, kept),
     recall && recallLane(picture, recall),
@@ -35,7 +34,7 @@ export function buildCachedLanes(picture: AxisPaintData): readonly CachedLane[] 
 export function paintAxis(context: CanvasRenderingContext2D, picture: AxisPaintData, past: LaneCache): void {
   const { width, pixelRatio, rows } = picture;
   context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
-  context.clearRect(0, 0, width + rows.scaleWidth, rows.height);
+  context.clearRect(0, 0, width + rows.valueWidth, rows.height);
   context.textBaseline = "middle";
   context.textAlign = "left";
   context.save();

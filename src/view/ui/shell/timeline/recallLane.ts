@@ -1,11 +1,11 @@
 /** The lane of search recall on the timeline: a thin line for every replica, and a thick one for the lowest recall. */
 import type { RecallSample } from "../../../../model/protocol/frame.ts";
 import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/laneColumns.ts";
-import { lastIndexAt, recallFloor } from "../../../layout/laneScales.ts";
+import { recallFloor } from "../../../layout/laneScales.ts";
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { type AxisPaintData, strokeLine } from "./axisPaintData.ts";
-import { type CachedLane, paintScale, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
-import { paintEndLabels, paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
+import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
 
 /** The lowest recall is drawn when several samples are on the same pixel. */
 const STYLE = { rowOf: ({ recall }: RecallSample) => recall, keeps: "lowest" } as const;
@@ -35,13 +35,6 @@ export function recallLane(picture: AxisPaintData, row: AxisRow): CachedLane {
         strokeLine(context, picture.ink.ink2, 1.75);
         paintHighlightedLine(context, picture, shape, first);
       }),
-    paintFrame: (context) => {
-      const last = recalls[lastIndexAt(recalls, until)];
-      // A replica that finds all neighbours gets no name at the end of its line.
-      const ends = (last?.recall ?? []).map((share) => (share < 1 ? heightOf(share) : undefined));
-      withRowClip(context, picture, row, () => paintEndLabels(context, picture, ends, row));
-      // The label has no percent sign, because there is no space for one. The value beside the lane has it.
-      paintScale(context, picture, row, `${Math.round(floor * 100)}–100`);
-    },
+    paintFrame: (context) => paintBaseline(context, picture, row),
   };
 }

@@ -2,11 +2,10 @@
 import type { WriteSample } from "../../../../model/protocol/frame.ts";
 import type { LaneSource } from "../../../layout/laneColumns.ts";
 import { isUnacknowledged, latencyHeight, MAX_LATENCY } from "../../../layout/laneScales.ts";
-import { formatDuration } from "../../../layout/timeFormat.ts";
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { bucketLength, bucketsBetween, type WriteBucket } from "../../../layout/writeBuckets.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
-import { type CachedLane, paintScale, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
 
 /** Half the size of the dot for an acknowledged write, and the radius of the ring for any other, in CSS pixels. */
 const DOT = 1.5;
@@ -27,7 +26,7 @@ export function writesLane(picture: AxisPaintData, row: AxisRow): CachedLane {
     scale: MAX_LATENCY,
     paintPast: (context, left) =>
       withRowClip(context, picture, row, () => paintDots(context, picture, row, source, left)),
-    paintFrame: (context) => paintScale(context, picture, row, formatDuration(MAX_LATENCY)),
+    paintFrame: (context) => paintBaseline(context, picture, row),
   };
 }
 
@@ -80,7 +79,7 @@ export function paintQuantiles(context: CanvasRenderingContext2D, picture: AxisP
     lay(({ p99 }) => p99);
     strokeLine(context, ink.ink, 2);
   });
-  paintScale(context, picture, row, formatDuration(MAX_LATENCY));
+  paintBaseline(context, picture, row);
 }
 
 /** Draws the share of writes that were acknowledged. The missing part up to 100 % is dark. */
@@ -100,5 +99,5 @@ export function paintAvailability(context: CanvasRenderingContext2D, picture: Ax
       context.fillRect(left, row.top + 3, width, missing);
     }
   });
-  paintScale(context, picture, row, "100%");
+  paintBaseline(context, picture, row);
 }

@@ -6,7 +6,7 @@ import { type Micros, seconds } from "../../../../../src/base/units.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
 import { attachMonitor } from "../../../../../src/model/observers/monitor.ts";
 import { sampleLeaderlessLag } from "../../../../../src/model/observers/replicationLag.ts";
-import { DEFAULT_LANES, fullRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { DEFAULT_LANES, layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
 import { EMPTY_LANES } from "../../../../../src/view/store/timeSeries.ts";
 import { AXIS_KINDS } from "../../../../../src/view/ui/drawing/timeAxis/axisKinds.ts";
 import {
@@ -43,7 +43,9 @@ it("names the selected replica, so that its lag of zero is not read as the clust
 });
 
 it("the timeline has the same default height with and without a leader", () => {
-  expect(fullRows(DEFAULT_LANES.leaderless).height).toBe(fullRows(DEFAULT_LANES.led).height);
+  expect(layoutAxisRows("full", DEFAULT_LANES.leaderless).height).toBe(
+    layoutAxisRows("full", DEFAULT_LANES.led).height,
+  );
 });
 
 it("hides the recall of a replica that has caught up since it was measured", () => {

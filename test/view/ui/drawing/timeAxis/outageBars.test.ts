@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { compactRows, fullRows, LANES, shardRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { LANES, layoutAxisRows, layoutShardRows } from "../../../../../src/view/layout/timelineRows.ts";
 import { countFailedWrites } from "../../../../../src/view/store/failedRequests.ts";
 import { NO_OUTAGES } from "../../../../../src/view/store/outageHistory.ts";
 import {
@@ -84,11 +84,11 @@ it("hides outages until a lesson's last question is answered", async () => {
 });
 
 it("reserves a row for outages in every layout", () => {
-  const compact = (["none", "ruler", "lag"] as const).flatMap((detail) => [
-    compactRows(detail, true),
-    shardRows(detail),
+  const layouts = (["inline", "compact", "low", "stacked", "full"] as const).flatMap((size) => [
+    layoutAxisRows(size, ["lag"]),
+    layoutShardRows(size),
   ]);
-  for (const { band, outages, lag, ruler, height } of [...compact, shardRows("full"), fullRows(LANES, 1.4)]) {
+  for (const { band, outages, lag, ruler, height } of [...layouts, layoutAxisRows("full", LANES, 1.4)]) {
     expect(outages.top).toBe(band.top + band.height);
     expect(outages.top + outages.height).toBeLessThanOrEqual((lag ?? ruler)?.top ?? height);
   }

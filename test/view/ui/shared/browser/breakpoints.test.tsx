@@ -42,8 +42,8 @@ describe("the breakpoints", () => {
     [844, 390, ["--low", "--not-phone", "--low-not-phone"]],
     [1_280, 560, ["--low", "--not-phone", "--low-not-phone"]],
     [800, 600, ["--large", "--not-phone"]],
-    [901, 1_400, ["--large", "--not-phone"]],
-    [1_199, 720, ["--large", "--not-phone"]],
+    [901, 1_400, ["--large", "--spacious", "--not-phone"]],
+    [1_199, 720, ["--large", "--spacious", "--not-phone"]],
     [1_920, 1_080, ["--large", "--spacious", "--not-phone"]],
   ])("at %i x %i match %j", (width, height, names) => {
     happyDOM.setViewport({ width, height });

@@ -4,7 +4,7 @@ import { term } from "../../../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../../src/base/units.ts";
 import type { LagSample, RecallSample, WriteSample } from "../../../../../src/model/protocol/frame.ts";
 import { buildLeaderIntervals } from "../../../../../src/view/layout/leaderIntervals.ts";
-import { fullRows, LANES } from "../../../../../src/view/layout/timelineRows.ts";
+import { LANES, layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
 import {
   panTimeView,
   resolveTimeView,
@@ -31,7 +31,7 @@ export type AxisStep = (history: AxisHistory) => AxisHistory;
 
 /** The plot's width in CSS pixels. */
 export const WIDTH = 240;
-const ROWS = fullRows(LANES);
+const ROWS = layoutAxisRows("full", LANES);
 
 export const NO_HISTORY: AxisHistory = {
   ...{ now: millis(0), samples: [], recalls: [], writes: [], isEmphasised: false },

@@ -1,26 +1,24 @@
 // Tests the heights of the timeline's charts, and the peaks that they label.
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import { DEFAULT_LANES, fullRows } from "../../../../../src/view/layout/timelineRows.ts";
-import { findPeaks } from "../../../../../src/view/ui/shell/timeline/chartFrame.ts";
+import { DEFAULT_LANES, layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { findPeaks, placePeakLabel } from "../../../../../src/view/ui/shell/timeline/peakLabels.ts";
 
 describe("the heights of the charts", () => {
   it("are at least 40 px, also beside the recall lane", () => {
-    for (const rows of [fullRows(DEFAULT_LANES.led), fullRows([...DEFAULT_LANES.led, "recall"])]) {
+    for (const rows of [
+      layoutAxisRows("full", DEFAULT_LANES.led),
+      layoutAxisRows("full", [...DEFAULT_LANES.led, "recall"]),
+    ]) {
       expect(rows.lag?.height).toBeGreaterThanOrEqual(40);
       expect(rows.queue?.height).toBe(rows.lag?.height);
     }
   });
 
-  it("leave the stage its height when the controls are above the axis", () => {
-    const CONTROLS_HEIGHT = 42;
-    expect(fullRows(DEFAULT_LANES.led, 1, false).height + CONTROLS_HEIGHT).toBe(fullRows(DEFAULT_LANES.led).height);
-  });
-
   it("double when only one chart is shown, and do not shrink for a lane that the user adds", () => {
-    const { lag, height } = fullRows(DEFAULT_LANES.led);
-    expect(fullRows(["lag"])).toMatchObject({ height, lag: { height: 2 * (lag?.height ?? 0) } });
-    expect(fullRows([...DEFAULT_LANES.led, "writes"]).lag).toEqual(lag);
+    const { lag, height } = layoutAxisRows("full", DEFAULT_LANES.led);
+    expect(layoutAxisRows("full", ["lag"])).toMatchObject({ height, lag: { height: 2 * (lag?.height ?? 0) } });
+    expect(layoutAxisRows("full", [...DEFAULT_LANES.led, "writes"]).lag).toEqual(lag);
   });
 });
 
@@ -36,4 +34,20 @@ it("finds where each replica's peak ends, merges equal peaks and ignores ordinar
     { slots: [2, 3], value: seconds(4), x: 200, y: 10 },
     { slots: [1], value: seconds(2), x: 100, y: 30 },
   ]);
+});
+
+it("places a peak's label clear of the curve: after it, or else before it, or else nowhere", () => {
+  const place = (values: readonly number[]) => {
+    const extreme = Float64Array.from(values);
+    const columns = { count: values.length, xs: extreme.map((_, at) => 20 * at), lines: [extreme], extreme };
+    const shape = { columns, heightOf: (value: number) => 40 - value, end: 20 * (values.length - 1) };
+    return placePeakLabel(shape, 20 * values.indexOf(40), 40, 14);
+  };
+  expect(place([0, 40, 30, 0, 0, 0, 0])).toBe(66);
+  expect(place([0, 0, 10, 20, 30, 40, 0])).toBe(14);
+  expect(place([30, 30, 30, 40, 30, 30, 30])).toBeUndefined();
+});
+
+it("adds the lag lane to the collapsed axis without moving other rows", () => {
+  expect({ ...layoutAxisRows("compact", ["lag"]), lag: undefined }).toEqual(layoutAxisRows("compact", []));
 });

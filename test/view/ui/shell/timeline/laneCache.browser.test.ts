@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import { fullRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
 import { LaneCache } from "../../../../../src/view/ui/shell/timeline/laneCache.ts";
 import { paintAxis } from "../../../../../src/view/ui/shell/timeline/paintAxis.ts";
 import { caseCount } from "../../../../support/cases.ts";
@@ -17,7 +17,7 @@ const MAX_MEAN_DIFFERENCE = 5;
 
 function contextOf(pixelRatio: number): CanvasRenderingContext2D {
   const canvas = document.createElement("canvas");
-  canvas.width = Math.round((WIDTH + fullRows([]).scaleWidth) * pixelRatio);
+  canvas.width = Math.round((WIDTH + layoutAxisRows("full", []).valueWidth) * pixelRatio);
   canvas.height = Math.round(buildPaintData(longHistory([0])).rows.height * pixelRatio);
   return present(canvas.getContext("2d", { willReadFrequently: true }), "context");
 }

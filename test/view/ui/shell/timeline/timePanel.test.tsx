@@ -10,8 +10,8 @@ import { aFrame, aLeadership, aReplica, leading, r1, r2, r3 } from "../../../../
 import { mockDesktopViewport, mockPhoneViewport } from "../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 
-/** 1000 px for the axis and 80 for its scales; the whole run, 12.742 s, takes 930 of them. */
-const PLOT_WIDTH = 1_080;
+/** 1000 px for the axis and 68 for its values; the whole run, 12.742 s, takes 930 of them. */
+const PLOT_WIDTH = 1_068;
 
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(PLOT_WIDTH);
@@ -117,7 +117,7 @@ describe("playback controls", () => {
     const { user, store } = await showHistory();
     const copied = vi.spyOn(navigator.clipboard, "writeText").mockResolvedValue();
     const stamp = screen.getByRole("button", { name: "Copy run hash 7f3ac21e00d1b52a, shown as run 7f3a c21e" });
-    expect(stamp).toHaveTextContent("run 7f3a c21e");
+    expect(stamp).toHaveTextContent("7f3a c21e");
     await user.click(stamp);
     expect(copied).toHaveBeenCalledWith("7f3ac21e00d1b52a");
     await vi.waitFor(() => expect(store.getState().notice?.text).toBe("Run hash copied."));
@@ -193,6 +193,27 @@ describe("the axis", () => {
     expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r1");
   });
 
+  it("reports the lag of a replica that is being inspected", async () => {
+    const { store } = await showHistory();
+    act(() => store.getState().openDialog({ kind: "machine", replicaId: r1 }));
+    expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r1");
+  });
+
+  it("names the follower that a waiting leader's lag comes from", async () => {
+    const { emit } = await showHistory();
+    await emit({ replicas: [aReplica(r1, { lag: seconds(2) }), aReplica(r2, { lag: seconds(2), queueDepth: 9 })] });
+    expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r2");
+  });
+
+  it("has a lag lane while collapsed only once lag has reached a second", async () => {
+    const { store } = await showHistory();
+    const hasLane = (lag: number) => {
+      act(() => store.setState(({ furthest }) => ({ footOpen: false, furthest: { ...furthest, lag: seconds(lag) } })));
+      return screen.queryByText("Lag", { selector: "dt" }) !== null;
+    };
+    expect([0, 0.9, 1, 5].map(hasLane)).toEqual([false, false, true, true]);
+  });
+
   it("shows the values under the pointer, and highlights the lagging replica", async () => {
     const { store } = await showHistoryWithWrites();
     fireEvent.pointerMove(axis(), { clientX: 100, clientY: 25, pointerType: "mouse" });
@@ -215,7 +236,7 @@ describe("the axis", () => {
     expect(row(/^Recall/)).toBe("81.3%");
     expect(screen.getByText("Recall", { selector: "dt" })).toHaveTextContent("Recall r3");
     // The third lane: below marks, terms, lag and queue.
-    fireEvent.pointerMove(axis(), { clientX: 100, clientY: 132, pointerType: "mouse" });
+    fireEvent.pointerMove(axis(), { clientX: 100, clientY: 150, pointerType: "mouse" });
     expect(row(/^Recall/)).toBe("95%");
     expect(store.getState().hovered).toBe(r2);
     fireEvent.pointerLeave(axis(), { pointerType: "mouse" });
@@ -390,13 +411,12 @@ describe("the axis", () => {
     const window = within(screen.getByRole("group", { name: "Timeline range" }));
     await user.click(window.getByRole("button", { name: "Show a shorter period" }));
     expect(window.getByText("6.9 s")).toBeVisible();
-    expect(window.getByRole("button", { name: "Follow now" })).toHaveAttribute("aria-disabled", "true");
+    expect(screen.queryByRole("button", { name: "Follow now" })).toBeNull();
     axis().focus();
     await user.keyboard("{Shift>}{ArrowDown>150/}{/Shift}");
-    const follow = window.getByRole("button", { name: "Follow now" });
-    expect(follow).toHaveAttribute("aria-disabled", "false");
+    const follow = screen.getByRole("button", { name: "Follow now" });
     await user.click(follow);
-    expect(follow).toHaveAttribute("aria-disabled", "true");
+    expect(follow).not.toBeInTheDocument();
   });
 
   it("shows the lanes that were chosen, and all values as a table", async () => {
@@ -436,17 +456,26 @@ it("has the fault buttons in a spacious viewport", async () => {
 describe("on a phone", () => {
   beforeEach(mockPhoneViewport);
 
-  it("keeps the clock, speed, playback buttons and fault menu", async () => {
-    const { user, session, store } = await showHistory();
+  it("keeps the speed, fault and search buttons when the timeline closes", async () => {
+    const { user, session } = await showHistory();
     expect(screen.getByRole("timer", { name: "Virtual time" })).toHaveTextContent("12.742 s");
-    expect(screen.getByText("Run hash 7f3ac21e00d1b52a")).toBeInTheDocument();
-    await user.click(screen.getByRole("button", { name: "1/20 speed, switch to 1×" }));
+    expect(screen.getByRole("button", { name: /^Copy run hash 7f3ac21e00d1b52a/ })).toBeVisible();
+    await user.click(screen.getByRole("button", { name: "Timeline" }));
+    await user.selectOptions(screen.getByRole("combobox", { name: "Speed presets" }), "real");
     expect(session.rates).toEqual([1]);
-    await user.click(screen.getByRole("button", { name: "Faults" }));
-    await user.click(await screen.findByRole("menuitem", { name: "Kill the leader" }));
+    await user.click(screen.getByRole("button", { name: "Kill leader" }));
     expect(session.commands).toEqual([{ kind: "crash", replicaId: r1, silent: false }]);
-    await user.click(screen.getByRole("button", { name: "Faults" }));
-    await user.click(await screen.findByRole("menuitem", { name: /Partition the network/ }));
-    expect(store.getState().dialog).toEqual({ kind: "partition" });
+    expect(screen.getByRole("button", { name: "Partition the network" })).toBeVisible();
+    expect(screen.getByRole("button", { name: "Search products" })).toBeVisible();
+  });
+
+  it("shows either a panel or the timeline, which opens for a jump to a time", async () => {
+    const { user, store } = await showWholePage();
+    act(() => store.getState().closePanel());
+    act(() => store.setState({ sheetOpen: true }));
+    expect(store.getState().footOpen).toBe(false);
+    await user.keyboard("j");
+    expect(store.getState()).toMatchObject({ footOpen: true, sheetOpen: false });
+    expect(screen.getByRole("textbox", { name: "Jump to time" })).toBeVisible();
   });
 });

@@ -1,0 +1,27 @@
+import { Search } from "lucide-react";
+import { openSearch } from "../../../controllers/storefront.ts";
+import { isSearchOpen } from "../../../store/searchPanel.ts";
+import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+/** Toggles the search panel. */
+export function SearchButton({ hasIcon }: { readonly hasIcon: boolean }) {
+  const services = useServices();
+  const isOpen = useView(isSearchOpen);
+  const press = () => {
+    if (isOpen) services.store.getState().closePanel();
+    else void openSearch(services);
+  };
+  return (
+    <TooltipButton
+      name="Search products"
+      tip="Search products (/)"
+      aria-expanded={isOpen}
+      aria-controls="side"
+      onClick={press}
+    >
+      {hasIcon ? <Search size={18} aria-hidden="true" /> : null}
+      Search
+    </TooltipButton>
+  );
+}

@@ -1,0 +1,98 @@
+/** Labels the past peaks of a lane with their replicas and values. */
+import type { AxisRow } from "../../../layout/timelineRows.ts";
+import type { AxisPaintData } from "./axisPaintData.ts";
+import { formatReplicaNames } from "./replicaLines.ts";
+import { textWidth } from "./textWidths.ts";
+import type { LineShape } from "./traceLine.ts";
+
+/** The highest visible point of the lines of one or more replicas, in CSS pixels. */
+interface Peak {
+  readonly slots: number[];
+  readonly value: number;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Distance in CSS pixels below which two peaks share a label. */
+const MERGE_DISTANCE_PX = 6;
+const LABEL_GAP_PX = 6;
+
+/** Finds the end of each replica's peak of at least `least`, highest first. Peaks that coincide are merged. */
+export function findPeaks(
+  { columns, heightOf }: Pick<LineShape, "columns" | "heightOf">,
+  least: number,
+): readonly Peak[] {
+  const peaks: Peak[] = [];
+  for (const [slot, values] of columns.lines.entries()) {
+    let [value, x] = [0, 0];
+    for (let column = 0; column < columns.count; column += 1) {
+      const [here, place] = [values[column] ?? 0, columns.xs[column] ?? 0];
+      if (here >= value && place >= 0) [value, x] = [here, place];
+    }
+    if (value < least) continue;
+    const y = heightOf(value);
+    const same = peaks.find((peak) => Math.hypot(peak.x - x, peak.y - y) < MERGE_DISTANCE_PX);
+    if (same === undefined) peaks.push({ slots: [slot], value, x, y });
+    else same.slots.push(slot);
+  }
+  return peaks.toSorted((a, b) => b.value - a.value);
+}
+
+/**
+ * The left edge of the free space nearest to `peakX` for a label of `length` pixels, whose lower edge is at `bottom`.
+ * Undefined if the curves leave no such space next to the peak.
+ */
+export function placePeakLabel(
+  { columns, heightOf, end }: Pick<LineShape, "columns" | "heightOf" | "end">,
+  peakX: number,
+  length: number,
+  bottom: number,
+): number | undefined {
+  const { count, xs, extreme } = columns;
+  const space = length + 2 * LABEL_GAP_PX;
+  const isHigh = (column: number) => heightOf(extreme[column] ?? 0) < bottom;
+  // A backlog builds up slowly and ends suddenly, so the nearest free space is usually to the right of its peak.
+  let after = peakX;
+  for (let column = 0; column < count && (xs[column - 1] ?? 0) < after + space; column += 1) {
+    if (isHigh(column)) after = Math.max(after, column + 1 < count ? (xs[column + 1] ?? end) : end);
+  }
+  if (after + space <= end && after - peakX < space) return after + LABEL_GAP_PX;
+  let before = peakX;
+  for (let column = count - 1; column >= 0; column -= 1) {
+    if (isHigh(column)) before = Math.min(before, xs[column - 1] ?? 0);
+    else if ((xs[column] ?? 0) < before - space) break;
+  }
+  return before >= space ? before - LABEL_GAP_PX - length : undefined;
+}
+
+/**
+ * Writes a label such as "r3: 2.8 s" beside each peak, clear of the curves and of the labels of higher peaks. A peak at
+ * the end of the run needs none, because the current value stands beside the lane.
+ */
+export function paintPeakLabels(
+  context: CanvasRenderingContext2D,
+  { ink, rows, emphasised, width }: AxisPaintData,
+  row: AxisRow,
+  { shape, least, format }: { shape: LineShape; least: number; format: (value: number) => string },
+): void {
+  const taken: { left: number; right: number }[] = [];
+  const { xs, count, extreme } = shape.columns;
+  const visible = { ...shape, end: Math.min(width, shape.end) };
+  context.font = ink.label;
+  context.fillStyle = ink.ink;
+  for (const peak of findPeaks(shape, least)) {
+    const column = xs.indexOf(peak.x);
+    // The label of a peak below another replica's curve would seem to belong to that curve.
+    const isCovered = peak.y - shape.heightOf(extreme[column] ?? 0) > MERGE_DISTANCE_PX;
+    if (isCovered || (column === count - 1 && shape.end <= width)) continue;
+    const text = `${formatReplicaNames(peak.slots, emphasised)}: ${format(peak.value)}`;
+    const length = textWidth(context, ink, "label", text);
+    const top = Math.max(row.top, peak.y - rows.labelHeight);
+    const left = placePeakLabel(visible, peak.x, length, top + rows.labelHeight);
+    if (left === undefined) continue;
+    const right = left + length + LABEL_GAP_PX;
+    if (taken.some((other) => other.left < right && left < other.right)) continue;
+    taken.push({ left, right });
+    context.fillText(text, left, top + rows.labelHeight / 2);
+  }
+}
