@@ -306,13 +306,15 @@ export async function events(page: Page): Promise<Locator> {
   return panel.getByRole("list", { name: "Events, newest first" }).getByRole("listitem");
 }
 
-/** Partitions the network using one of the dialog's presets. */
+/** Partitions the network using one of the presets of the panel or dialog. */
 export async function partitionNetwork(page: Page, sides: string): Promise<void> {
   await page.keyboard.press("p");
-  const dialog = page.getByRole("dialog", { name: "Partition the network" });
-  await dialog.getByRole("button", { name: sides, exact: true }).click();
-  await dialog.getByRole("button", { name: "Partition the network" }).click();
-  await expect(dialog).toHaveCount(0);
+  const panel = page
+    .getByRole("region", { name: "Partition the network" })
+    .or(page.getByRole("dialog", { name: "Partition the network" }));
+  await panel.getByRole("button", { name: sides, exact: true }).click();
+  await panel.getByRole("button", { name: "Partition the network" }).click();
+  await expect(panel).toHaveCount(0);
 }
 
 /** From the default run at 5 s: isolates the leader with its clients, then kills it, and restarts it 7 s later. */
@@ -327,9 +329,9 @@ export async function causeSiteOutage(page: Page): Promise<void> {
   await seekAndWait(page, 15);
 }
 
-/** The button on the partition line. */
+/** The button below the stage, which exists only during a partition. */
 export function healPartitionButton(page: Page): Locator {
-  return page.getByRole("button", { name: /^Heal\b.*partition/ });
+  return page.locator(".app-time, .embed-side, .present-footer").getByRole("button", { name: /^Heal/ });
 }
 
 /** Changes a setting that requires a new run, and confirms the dialog. */

@@ -61,8 +61,10 @@ async function runAxe(page: Page, within = "html", rules?: readonly string[]): P
   return await page.evaluate(
     async ([where, how]) => {
       const { axe } = globalThis as unknown as { axe: Axe };
-      // The text on a stage element is its state, not its label.
-      axe.configure({ rules: [{ id: "label-content-name-mismatch", selector: ":not(svg *, .stage-nodes *)" }] });
+      // Apart from its name, the text on a replica or the controller is its state, not its label.
+      axe.configure({
+        rules: [{ id: "label-content-name-mismatch", selector: ":not(svg *, .stage-replica, .stage-controller)" }],
+      });
       const { violations } = await axe.run(where, how);
       return violations.map(({ id, nodes }) => ({ id, targets: nodes.map(({ target }) => target.join(" ")) }));
     },

@@ -70,13 +70,14 @@ test("the write form rejects an empty name, a missing category and a non-numeric
   await expectStillRunning(page);
 });
 
-test("the partition dialog rejects putting everything on one side", { tag: "@long" }, async ({ visit: page }) => {
+test("the partition panel rejects putting everything on one side", { tag: "@long" }, async ({ visit: page }) => {
   await page.keyboard.press("p");
-  const dialog = page.getByRole("dialog", { name: "Partition the network" });
-  for (const name of ["r1", "client c1"]) await dialog.getByRole("radio", { name: `${name} on side B` }).check();
-  await expect(dialog).toContainText("A partition needs at least two sides.");
-  await expect(dialog.getByRole("button", { name: "Partition the network" })).toBeDisabled();
+  const panel = page.getByRole("region", { name: "Partition the network" });
+  await panel.getByText("Choose each side").click();
+  for (const name of ["r1", "client c1"]) await panel.getByRole("radio", { name: `${name} on side B` }).check();
+  await expect(panel).toContainText("A partition needs at least two sides.");
+  await expect(panel.getByRole("button", { name: "Partition the network" })).toBeDisabled();
   await page.keyboard.press("Escape");
-  await expect(dialog).toHaveCount(0);
+  await expect(panel).toHaveCount(0);
   await expectStillRunning(page);
 });

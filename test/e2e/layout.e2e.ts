@@ -86,8 +86,8 @@ test("menus and dialogs pass the accessibility audit", { tag: "@long" }, async (
   await expectAccessible(page, "keys");
   await page.keyboard.press("Escape");
   await page.keyboard.press("p");
-  await expect(page.getByRole("dialog", { name: "Partition the network" })).toBeVisible();
-  await expectAccessible(page, "dialog of the partition");
+  await expect(page.getByRole("region", { name: "Partition the network" })).toBeVisible();
+  await expectAccessible(page, "partition panel");
 });
 
 test("the page passes the accessibility audit with doomed and with lost writes", { tag: "@long" }, async ({
@@ -195,7 +195,10 @@ async function modeAndSearch(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Faults" }).tap();
   await page.getByRole("menuitem", { name: /^Partition the network/ }).tap();
   await expectAccessible(page, "phone with the dialog");
-  await page.getByRole("dialog").getByRole("button", { name: "Partition the network" }).tap();
+  await page
+    .getByRole("region", { name: "Partition the network" })
+    .getByRole("button", { name: "Partition the network" })
+    .tap();
   await expect(healPartitionButton(page)).toBeInViewport();
 }
 

@@ -34,15 +34,15 @@ test("the catalog offers every lesson, and each opens as a run of its own that c
   await expect(replicas(page)).toHaveCount(3);
 });
 
-test("the partition dialog has a preset that splits by region", { tag: "@long" }, async ({ page }) => {
+test("the partition panel has a preset that splits by region", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?scenario=three-plus-two");
   await expect(replicas(page)).toHaveCount(5);
   await page.keyboard.press("p");
-  const dialog = page.getByRole("dialog", { name: "Partition the network" });
-  await dialog.getByRole("button", { name: "By region" }).click();
-  await dialog.getByRole("button", { name: "Partition the network" }).click();
+  const panel = page.getByRole("region", { name: "Partition the network" });
+  await panel.getByRole("button", { name: "By region" }).click();
+  await panel.getByRole("button", { name: "Partition the network" }).click();
   await expect(
-    page.getByRole("button", { name: /^Heal partition(, .*)?: r1, r2, r3, c1, c2 and c3 from r4, r5/ }),
+    page.getByRole("img", { name: /^partition(, .*)?: r1, r2, r3, c1, c2 and c3 from r4, r5/ }),
   ).toBeVisible();
 });
 

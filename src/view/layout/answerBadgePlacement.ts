@@ -14,7 +14,11 @@ const BADGE_SIZES: readonly StageSize[] = [
 ];
 
 /** `labels` are the boxes of overlays that the layout does not know. Returns undefined if no space is free. */
-export function placeAnswerBadge(layout: StageLayout, server: ReplicaId, labels: readonly Box[]): Box | undefined {
+export function placeAnswerBadge(
+  layout: StageLayout,
+  server: ReplicaId,
+  labels: readonly (Box | undefined)[],
+): Box | undefined {
   const replica = layout.replicas.find(({ replicaId }) => replicaId === server);
   if (replica === undefined) return undefined;
   const statusIcons = layout.clients.map(({ pill }) => ({

@@ -18,13 +18,13 @@ import { membersKey, nonVotersKey, type StageInput } from "./stageInput.ts";
 import { computeStageLayout, type LazyLayoutSteps, type StageLayout } from "./stageLayout.ts";
 import { MIN_DIGIT_WIDTH, type StageSize } from "./stageSizes.ts";
 import { fitStretchedRing, withDraggedReplica } from "./stretchedRing.ts";
-import { placeTag } from "./tagPlacement.ts";
+import { placePartitionLabel } from "./tagPlacement.ts";
 
 const STEPS: LazyLayoutSteps = {
   withFarLinks: withDistantLinks,
   wallBetween: computePartitionBoundary,
   findAskedReplica,
-  placeTag,
+  placePartitionLabel,
   placeRegions,
   placeRegionDistances,
   placeFaultBadge,

@@ -65,24 +65,29 @@ function wrapGlyphs(members: readonly ReplicaLayout[], { sizes }: StageLayout, p
   return convexHull(members.flatMap((replica) => pointsAround(replica, (replica.own ?? sizes).reach + padding, STEP)));
 }
 
-/** The widest outline around `members` that stays clear of `others`, if there is one. */
+/** The widest outline around `members` that stays clear of `others`, if there is one. It avoids clients if it can. */
 function findOutline(
   members: readonly ReplicaLayout[],
   others: readonly ReplicaLayout[],
   layout: StageLayout,
 ): Polygon | undefined {
   const { sizes } = layout;
-  return [frameCards(members, layout, 0.7 * sizes.air), wrapGlyphs(members, layout, sizes.cardGap - 1)].find((area) => {
-    const edges = segmentsOf(closed(area));
-    return others.every(
-      (other) =>
-        !isInPolygon(area, other) &&
-        edges.every(
-          (edge) =>
-            distanceToSegment(other, edge) > (other.own ?? sizes).reach && !segmentIntersectsBox(edge, other.card),
-        ),
-    );
-  });
+  const areas = [frameCards(members, layout, 0.7 * sizes.air), wrapGlyphs(members, layout, sizes.cardGap - 1)].filter(
+    (area) => {
+      const edges = segmentsOf(closed(area));
+      return others.every(
+        (other) =>
+          !isInPolygon(area, other) &&
+          edges.every(
+            (edge) =>
+              distanceToSegment(other, edge) > (other.own ?? sizes).reach && !segmentIntersectsBox(edge, other.card),
+          ),
+      );
+    },
+  );
+  const avoidsClients = (area: Polygon): boolean =>
+    segmentsOf(closed(area)).every((edge) => layout.clients.every(({ pill }) => !segmentIntersectsBox(edge, pill)));
+  return areas.find(avoidsClients) ?? areas[0];
 }
 
 function outlineSet(layout: StageLayout, inSync: readonly ReplicaId[]): readonly Polygon[] {

@@ -3,6 +3,7 @@
 import { type Address, CONTROLLER, isClient } from "../../base/ids.ts";
 import { shownName } from "../names/shownNames.ts";
 import { centreOf, crossProduct, type Point } from "./geometry.ts";
+import type { ClientHome } from "./stageInput.ts";
 import { type StageLayout, undirectedLinkKey } from "./stageLayout.ts";
 
 export interface DrawnPartition {
@@ -34,4 +35,16 @@ export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): Dra
     crossed: new Set(crossed.map(({ from, to }) => undirectedLinkKey(from, to))),
     words: [near, far].map((group) => group.map(shownName).join(" ")).join("  |  "),
   };
+}
+
+/** A client that is not on the stage stays with its replica. In no group, it would be cut off from both sides. */
+export function withUndrawnClients(
+  groups: DrawnPartition["groups"],
+  clients: readonly ClientHome[],
+): readonly (readonly Address[])[] {
+  const undrawn = clients.filter(({ clientId }) => !groups.flat().includes(clientId));
+  return groups.map((group) => [
+    ...group,
+    ...undrawn.flatMap(({ clientId, home }) => (group.includes(home) ? clientId : [])),
+  ]);
 }

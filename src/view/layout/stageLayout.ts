@@ -41,7 +41,7 @@ import { partitionGroupIndex } from "./partitionGroups.ts";
 import type { placeRegions, RegionOutline } from "./regionOutlines.ts";
 import type { StageInput } from "./stageInput.ts";
 import type { StageSize } from "./stageSizes.ts";
-import type { placeTag } from "./tagPlacement.ts";
+import type { placePartitionLabel } from "./tagPlacement.ts";
 
 export interface ReplicaLayout extends ReplicaPosition {
   readonly card: CardPlacement;
@@ -77,7 +77,7 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
   readonly isCrowd: boolean;
   readonly links: readonly LinkLayout[];
   readonly wall: PartitionBoundary | undefined;
-  /** Box for the partition's tag and heal button. Undefined if it would cover something. */
+  /** Box for the partition's label. Undefined if it would cover something. */
   readonly tag: Box | undefined;
   /** The line of a partition that has healed. */
   readonly healed: PartitionBoundary | undefined;
@@ -95,7 +95,7 @@ export interface LazyLayoutSteps {
   readonly withFarLinks: typeof withDistantLinks;
   readonly wallBetween: typeof computePartitionBoundary;
   readonly findAskedReplica: typeof findAskedReplica;
-  readonly placeTag: typeof placeTag;
+  readonly placePartitionLabel: typeof placePartitionLabel;
   readonly placeRegions: typeof placeRegions;
   readonly placeRegionDistances: typeof placeRegionDistances;
   readonly placeFaultBadge: typeof placeFaultBadge;
@@ -124,7 +124,7 @@ export function computeStageLayout(
   const wall = late?.wallBetween(cast.groups, placed, bare, standing);
   const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
   const signs = shops.map(({ pill }) => inflateBox(pill, STATUS_ICON_OVERHANG));
-  const tag = wall && late?.placeTag(wall.lines, withBoxes(standing, signs));
+  const tag = wall && late?.placePartitionLabel(wall.lines, withBoxes(standing, signs));
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = createPathLookup(size, placed, lines, cast.groups);

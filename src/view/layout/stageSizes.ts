@@ -200,7 +200,8 @@ function cardSize(
       width: Math.max(log + LOG_LABEL_WIDTH, BACKLOG_WIDTH_EM * textSize),
       height: cellHeight + 4 + (1 + backlogLines) * (textSize + LINE_SPACING),
     };
-  if (detail === "short") return { width: Math.max(log + LOG_LABEL_WIDTH, 116), height: cellHeight + 36 };
+  if (detail === "short")
+    return { width: Math.max(log + LOG_LABEL_WIDTH, BACKLOG_WIDTH_EM * textSize), height: cellHeight + 36 };
   return {
     width: Math.max(log + LOG_LABEL_WIDTH, 190),
     height: cellHeight + 38 + (hasNote ? 2 : 1) * CARD_LINE_HEIGHT,

@@ -3,12 +3,12 @@ import type { ClientId } from "../../base/ids.ts";
 import type { UserSearch } from "../../model/protocol/receipt.ts";
 import { hasOpenQuestion, selectLessonProgress } from "./lessonProgress.ts";
 import { isShardOverview } from "./shardSelection.ts";
-import type { PanelName, StorefrontState } from "./uiState.ts";
+import type { StorefrontState } from "./uiState.ts";
 import type { ViewState } from "./viewStore.ts";
 
-/** The shard overview has only the search, because the other panels belong to one shard. */
-export function selectPanel(state: ViewState): PanelName {
-  return isShardOverview(state) ? "search" : state.panel;
+/** The shard overview has only the search and the partition form, because the other panels belong to one shard. */
+export function selectPanel(state: ViewState): ViewState["panel"] {
+  return isShardOverview(state) && state.panel !== "partition" ? "search" : state.panel;
 }
 
 /** The product page is a part of the search panel. */

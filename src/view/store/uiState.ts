@@ -212,7 +212,9 @@ export interface UiState extends OpenViews {
   readonly hovered: ReplicaId | undefined;
   /** The message under the pointer, which the stage and the space-time diagram both highlight. */
   readonly hoveredMessage: number | undefined;
-  readonly panel: PanelName;
+  readonly panel: PanelName | "partition";
+  /** What the side panel returns to when the partition form closes. */
+  readonly beforePartition: { readonly panel: PanelName; readonly sheetOpen: boolean };
   /** The fragment of a link to a drill, until the drill's view has loaded and read it. */
   readonly drillLink: string | undefined;
   /** The run that the drill's latest run replaced, in case it drops out of the limited undo history. */
@@ -320,6 +322,7 @@ export const INITIAL_UI_STATE: UiState = {
   hovered: undefined,
   hoveredMessage: undefined,
   panel: "search",
+  beforePartition: { panel: "search", sheetOpen: false },
   ...withViews([]),
   drillLink: undefined,
   runBeforeDrill: undefined,

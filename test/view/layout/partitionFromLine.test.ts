@@ -1,8 +1,8 @@
 // Tests converting a line drawn on the stage into a partition.
 import { describe, expect, it } from "vitest";
-import { replicaIds } from "../../../src/base/ids.ts";
+import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
-import { partitionAlongLine } from "../../../src/view/layout/partitionFromLine.ts";
+import { partitionAlongLine, withUndrawnClients } from "../../../src/view/layout/partitionFromLine.ts";
 import { c1, c2, r1, r2, r3, r4, r5 } from "../../support/frames.ts";
 
 const clients = [
@@ -36,4 +36,13 @@ describe("a line across the stage", () => {
   it("does nothing while all replicas are on one side", () => {
     expect(partitionAlongLine(layout, { x: 0, y: 690 }, { x: 1124, y: 690 })).toBeUndefined();
   });
+});
+
+it("a client that is not drawn stays on its replica's side", () => {
+  const [one, two, drawn, undrawn] = [replicaId(1), replicaId(2), clientId(1), clientId(2)];
+  const clients = [drawn, undrawn].map((id) => ({ clientId: id, home: two }));
+  expect(withUndrawnClients([[one, drawn], [two]], clients)).toEqual([
+    [one, drawn],
+    [two, undrawn],
+  ]);
 });

@@ -1,6 +1,6 @@
 // Tests the app shell on a fake session: toolbar, shortcuts, dialogs and the failure banner.
 
-import { screen, waitFor, within } from "@testing-library/react";
+import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it, vi } from "vitest";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config.ts";
@@ -8,6 +8,7 @@ import { describeKeyEvents } from "../../../../src/view/ui/shell/notices/eventAn
 import { findKeyEventsSince, joinAnnouncement } from "../../../../src/view/ui/shell/notices/LiveRegion.tsx";
 import { submitReplicaCount } from "../../../support/clusterForm.ts";
 import { aConfig, aFrame, healthyTrio, partitionOfFive, r1, r2 } from "../../../support/frames.ts";
+import { findPartitionPanel } from "../../../support/partitionPanel.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 import { acknowledged, done, lost, rolledBack } from "../../store/eventFixtures.ts";
 
@@ -205,18 +206,19 @@ describe("keyboard shortcuts", () => {
   });
 });
 
-describe("the partition dialog", () => {
+describe("the partition panel", () => {
   it("explains what each side can do, and applies the chosen partition", async () => {
     const { user, session } = await renderApp();
     await user.keyboard("p");
-    const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
-    await user.click(dialog.getByRole("button", { name: "Leader alone" }));
-    expect(dialog.getByText("r1 can neither elect a leader nor acknowledge writes: 1 of 3.")).toBeVisible();
-    await user.click(dialog.getByRole("radio", { name: "client c1 on side A" }));
+    const panel = within(await findPartitionPanel());
+    await user.click(panel.getByRole("button", { name: "Leader alone" }));
+    expect(panel.getByText("r1 can neither elect a leader nor acknowledge writes: 1 of 3.")).toBeVisible();
+    await user.click(panel.getByText("Choose each side"));
+    await user.click(panel.getByRole("radio", { name: "client c1 on side A" }));
     expect(
-      dialog.getByText("r1 and client c1 can neither elect a leader nor acknowledge writes: 1 of 3."),
+      panel.getByText("r1 and client c1 can neither elect a leader nor acknowledge writes: 1 of 3."),
     ).toBeVisible();
-    await user.click(dialog.getByRole("button", { name: "Partition the network" }));
+    await user.click(panel.getByRole("button", { name: "Partition the network" }));
     expect(session.commands).toEqual([
       {
         kind: "partition",
@@ -226,17 +228,17 @@ describe("the partition dialog", () => {
         ],
       },
     ]);
-    await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+    await waitFor(() => expect(screen.queryByRole("region", { name: "Partition the network" })).toBeNull());
   });
 
   it("isolates the leader and its clients by default, using the stage's terms", async () => {
     const { user, session } = await renderApp();
     await user.keyboard("p");
-    const dialog = await screen.findByRole("dialog", { name: "Partition the network" });
-    const ready = within(dialog).getByRole("button", { name: "Leader and its clients" });
+    const panel = await findPartitionPanel();
+    const ready = within(panel).getByRole("button", { name: "Leader and its clients" });
     expect(ready).toHaveAttribute("aria-pressed", "true");
-    await waitFor(() => expect(within(dialog).getByRole("button", { name: "Partition the network" })).toHaveFocus());
-    expect(dialog.textContent).not.toMatch(/server|shop|save/i);
+    await waitFor(() => expect(within(panel).getByRole("button", { name: "Partition the network" })).toHaveFocus());
+    expect(panel.textContent).not.toMatch(/server|shop|save/i);
     await user.keyboard("{Enter}");
     expect(session.commands).toMatchObject([
       {
@@ -247,7 +249,7 @@ describe("the partition dialog", () => {
         ],
       },
     ]);
-    await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+    await waitFor(() => expect(screen.queryByRole("region", { name: "Partition the network" })).toBeNull());
   });
 
   it("keeps focus on a preset when a leader crash renames it", async () => {
@@ -258,14 +260,39 @@ describe("the partition dialog", () => {
     expect(await screen.findByText("r2 alone")).toHaveFocus();
   });
 
+  it("applies a chosen preset to the cluster as it is now", async () => {
+    const { user, emit, session } = await renderApp();
+    await user.keyboard("p");
+    const panel = within(await findPartitionPanel());
+    await user.click(panel.getByText("Leader alone"));
+    await emit({ replicas: healthyTrio.replicas.map((replica) => ({ ...replica, alive: replica.replicaId !== r1 })) });
+    await panel.findByRole("button", { name: "r2 alone", pressed: true });
+    await user.click(panel.getByRole("button", { name: "Partition the network" }));
+    expect(session.commands).toEqual([{ kind: "partition", groups: [[r2], [1, 3, 101, 102, 103]] }]);
+  });
+
+  it.each(["{Enter}", "{Escape}"])("gives back the previous panel and the focus after %s", async (key) => {
+    const { user, store } = await renderApp();
+    act(() => store.getState().setPanel("events"));
+    const opener = screen.getByRole("button", { name: /^replica r2/ });
+    act(() => opener.focus());
+    await user.keyboard("p");
+    const panel = within(await findPartitionPanel());
+    await waitFor(() => expect(panel.getByRole("button", { name: "Partition the network" })).toHaveFocus());
+    await user.keyboard(key);
+    expect(await screen.findByRole("region", { name: "Events panel" })).toBeVisible();
+    expect(opener).toHaveFocus();
+  });
+
   it("disables the button while everyone is on one side", async () => {
     const { user } = await renderApp();
     await user.keyboard("p");
-    const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
-    await user.click(dialog.getByRole("button", { name: "Leader alone" }));
-    await user.click(dialog.getByRole("radio", { name: "r1 on side B" }));
-    expect(dialog.getByText("A partition needs at least two sides.")).toBeVisible();
-    expect(dialog.getByRole("button", { name: "Partition the network" })).toBeDisabled();
+    const panel = within(await findPartitionPanel());
+    await user.click(panel.getByRole("button", { name: "Leader alone" }));
+    await user.click(panel.getByText("Choose each side"));
+    await user.click(panel.getByRole("radio", { name: "r1 on side B" }));
+    expect(panel.getByText("A partition needs at least two sides.")).toBeVisible();
+    expect(panel.getByRole("button", { name: "Partition the network" })).toBeDisabled();
   });
 });
 

@@ -38,7 +38,6 @@ interface Outcome {
 /** The text and the sign that the stage shows for a client. */
 interface ClientSummary extends Outcome {
   readonly what: string;
-  readonly accessibleName: string;
 }
 
 /**
@@ -59,14 +58,12 @@ export function summariseClient(
   redirectedBy: string | undefined,
   clientTimeout: Micros,
 ): ClientSummary {
-  const { clientId, open } = client;
   const missed = describeMissedWrite(client);
   const last = missed === undefined ? mainRequest(client) : client.last;
-  const named = `${formatClientName(clientId)}, ${open} active`;
-  if (last === undefined) return { what: "", words: "", sign: "none", accessibleName: named };
+  if (last === undefined) return { what: "", words: "", sign: "none" };
   const what = last.id === "" || last.what === "search" ? last.what : `${last.what} ${last.id}`;
   const told = missed ?? outcome(last, redirectedBy, clientTimeout);
-  return { what, ...told, accessibleName: `${named}, ${what}: ${told.words}` };
+  return { what, ...told };
 }
 
 /** Describes a response that does not reflect the client's own acknowledged write. */
@@ -126,6 +123,8 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   const words = appendHtml(element, "span", "stage-client-words small", seen);
   const what = appendHtml(words, "span", "faint");
   const outcome = appendHtml(words, "span", "");
+  // Speech input matches the visible words against the accessible name, so they must not run together.
+  for (const part of [name, open, what]) part.after(" ");
   const sign = appendSvg(element, "svg", "stage-sign", { ...seen, viewBox: "-9 -9 18 18", "stroke-linecap": "round" });
   const signPath = appendSvg(sign, "path", "", { "stroke-width": 1.8 });
   let isPlaced = false;
@@ -159,8 +158,12 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
     if (!isUnhurried && realNow - wordedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= wordedAt) return;
     wordedAt = realNow;
-    writeText(open, `${client.open} active`);
-    writeAttribute(element, "aria-label", story.accessibleName);
+    const count = `${client.open} active`;
+    const request = story.what === "" ? [] : [`${story.what}: ${story.words}`];
+    // The name begins with the visible text.
+    const facts = open.hidden ? [...request, count] : [count, ...request];
+    writeText(open, count);
+    writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
     writeText(what, story.what);
     writeText(outcome, story.words);
     setVisible(sign, story.sign !== "none");

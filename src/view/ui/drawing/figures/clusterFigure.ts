@@ -58,6 +58,7 @@ export interface StageUiState {
   /** Keys of the links that the partition line being drawn would block. */
   readonly threatened: ReadonlySet<string>;
   readonly scope: StageScope;
+  readonly hidesClients?: boolean;
   /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly readsLogs: boolean;
   /** Past events that the narration still mentions, such as a healed partition. */
@@ -229,12 +230,16 @@ export class ClusterFigure {
     return this.#projector.growth;
   }
 
-  #buildInput(frame: Frame, size: StageSize, { scope, trace, readsLogs, pull, reserved }: StageUiState): StageInput {
+  #buildInput(
+    frame: Frame,
+    size: StageSize,
+    { scope, trace, readsLogs, pull, reserved, hidesClients }: StageUiState,
+  ): StageInput {
     const faulty = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
     );
     const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
-    const shown = buildStageInput(frame, scope);
+    const shown = buildStageInput(hidesClients ? { ...frame, clients: [] } : frame, scope);
     const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
     const controller = this.#controller?.buildInput(frame, size, reserved?.total ?? members.ring.length);
     return {

@@ -47,7 +47,8 @@ export function detailedLeaderlessCardText(
   story: LeaderlessViewModel,
   { words, stale, copies, isTerse, isFull, hasNote }: DetailedCardOptions,
 ): CardText {
-  const { name, isDown, hints, hue, note } = story;
+  const { name, isDown, hints, hue, note, late } = story;
+  const lag: TextSpan = { text: late === "" || isDown ? "" : `lag ${late}`, look: "stage-badge small" };
   // If that line is not visible, show the hint count in the title.
   const isKept = !(isFull && hasNote) && hints !== undefined;
   const kept: readonly TextSpan[] =
@@ -57,13 +58,14 @@ export function detailedLeaderlessCardText(
   return {
     title: [
       { text: isFull || isDown ? name : "", look: "stage-name" },
+      ...(isFull ? [] : [lag]),
       isKept
         ? { text: formatCount(hints.count), look: "strong quiet small", signs: envelope(hue) }
         : { text: isTerse && !isDown ? "" : stale > 0 ? story.state : words, look: "quiet small" },
       buildStaleSpan(stale),
     ],
     note: hasNote ? [...kept, { text: note, look: "faint" }] : [],
-    row: copies === undefined ? [] : [replicationProgressSpan(copies, hue)],
+    row: [...(isFull ? [lag] : []), ...(copies === undefined ? [] : [replicationProgressSpan(copies, hue)])],
   };
 }
 

@@ -1,5 +1,5 @@
 /** Builds the text and icons on the card of a replica in a leader-based cluster. */
-import { hasBacklogSpace } from "../../../layout/stageSizes.ts";
+import { hasBacklogSpace, SMALL_TEXT_SIZE } from "../../../layout/stageSizes.ts";
 import { formatCount } from "../../../store/format.ts";
 import { arrangeBacklog, type CardSpace, hasQueueLine } from "./backlogText.ts";
 import { buildQuorumIcons } from "./membershipIndicators.ts";
@@ -36,9 +36,7 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
     signs: hasQueue && hasQueueLine(facts) ? buildQueueBlocks(queueDepth, story.owedByDead, facts.textSize) : undefined,
   };
   const isGoneTold = gone > 0 && !hasGoneLine;
-  const loss = isGoneTold
-    ? lostWritesSpan(story.name, gone, true)
-    : { text: story.lossWords, look: story.isLossPending ? "warning" : "lost" };
+  const loss = isGoneTold ? lostWritesSpan(story.name, gone, true) : buildLossSpan(story);
   // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority.
   const isLossFirst = (isGoneTold || (isTerse && !hasMajority(story))) && loss.text !== "";
   const state = stateOf(story);
@@ -63,6 +61,10 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
     note: hasGoneLine ? [lostWritesSpan(story.name, gone, false)] : [],
     row: [],
   };
+}
+
+function buildLossSpan({ lossWords, isLossPending }: ReplicaViewModel): TextSpan {
+  return { text: lossWords, look: isLossPending ? "warning" : "lost" };
 }
 
 /** A longer queue fills the row. Each further digit of its length takes the place of a block. */
@@ -131,6 +133,13 @@ export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOpt
   const isNoted = hasNote || story.note.kind !== "plain";
   const { apart } = story;
   if (apart !== undefined && facts.isTerse) return { title: [{ text: apart.words, look: "small" }], note: [], row: [] };
+  // With one line below the log, a long lag takes that line, and writes at risk move to the title.
+  if (isFull && !hasNote && story.late !== "" && story.note.kind === "doomed")
+    return {
+      title: [...buildDetailedTitle(story, facts), buildLossSpan(story)],
+      note: [],
+      row: rowOf(story, lag, queueDepth),
+    };
   return {
     title: buildDetailedTitle(story, facts),
     note: isNoted ? [recordWord(story)] : [],
@@ -143,6 +152,11 @@ function buildDetailedTitle(story: ReplicaViewModel, facts: DetailedCardOptions)
   const { lag, queueDepth, isFull, isTerse } = facts;
   const { apart, answering, shape } = story;
   const isLate = !isFull && lag !== "";
+  if (isLate && !isTerse && story.late !== "" && shape !== "dead" && apart === undefined && !hasMajority(story))
+    return [
+      { text: `lag ${lag}`, look: "stage-badge small" },
+      { text: queueDepth > 0 ? `queue ${formatCount(queueDepth)}` : "", look: "strong small" },
+    ];
   const isNamed = (isFull || shape === "dead") && !apart?.isRemoved;
   const queue = `${story.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;
   return [
@@ -175,9 +189,6 @@ function recordWord({ note, isLossPending }: ReplicaViewModel): TextSpan {
   return { text, look: "faint", signs: signs("progress", 56, 7, bar(note.share), bar(1)) };
 }
 
-/** Longest queue that is drawn as boxes; a longer one is a number. */
-const MAX_QUEUE_ICONS = 20;
-
 /** The last line of a full card: lag, queue and votes. */
 function rowOf(story: ReplicaViewModel, lag: string, queueDepth: number): readonly TextSpan[] {
   const { votes, owedByDead, hue, unapplied } = story;
@@ -190,26 +201,14 @@ function rowOf(story: ReplicaViewModel, lag: string, queueDepth: number): readon
     // "votes" is a separate span so that it can be dropped. The diamonds convey it too.
     return [badge, { text: `${votes.held} of ${votes.needed}`, look: "strong", signs: drawn }, { text: "votes" }];
   }
-  const waits = owedByDead ? "missing" : "queued";
-  if (queueDepth > MAX_QUEUE_ICONS)
-    return [badge, { text: `${formatCount(queueDepth)} ${waits}`, look: "faint", signs: queueIcons(1, owedByDead) }];
   if (queueDepth > 0)
     return [
       badge,
-      { text: "", look: "quiet", signs: queueIcons(queueDepth, owedByDead) },
-      { text: waits, look: "faint" },
+      { text: `${owedByDead ? "missing" : "queue"} ${formatCount(queueDepth)}`, look: "strong" },
+      { text: "", look: "quiet", signs: buildQueueBlocks(queueDepth, owedByDead, SMALL_TEXT_SIZE) },
     ];
   if (unapplied !== "") return [badge, { text: unapplied, look: "faint" }];
   return [badge, { text: story.shape === "follower" && lag === "" ? "up to date" : "", look: "faint" }];
-}
-
-/** A queue as boxes in groups of five, ten in a line. They are hollow when the leader that owes the entries is dead. */
-function queueIcons(depth: number, isOwed: boolean): InlineIcons {
-  const left = (at: number) => 12 * (at % 10) + 3 * Math.floor((at % 10) / 5);
-  const top = depth > 10 ? 1 : 7;
-  const boxes = Array.from({ length: depth }, (_, at) => `M${left(at) + 1} ${top + 12 * Math.floor(at / 10)}h8v8h-8z`);
-  const d = boxes.join("");
-  return signs("pips", left(Math.min(depth, 10) - 1) + 10, 22, isOwed ? "" : d, isOwed ? d : "");
 }
 
 function signs(

@@ -3,10 +3,12 @@
 import { resetWhatIfValues } from "../../../controllers/closePreview.ts";
 import { isWatchingDrillRun, showDrill } from "../../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { returnToLive } from "../../../controllers/showViolation.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { isExploringLesson } from "../../../store/lessonProgress.ts";
+import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/partitionPanel.ts";
 import { isShardView } from "../../../store/shardSelection.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import { isPageView, VIEW_NAMES } from "../../../store/views.ts";
@@ -75,7 +77,8 @@ const ORDERED_LAYERS: readonly Layer[] = [
       return listUserViews(state).some(isShardView) ? state.closeView() : state.showShard(undefined);
     },
   },
-  { isOpen: ({ sheetOpen }) => sheetOpen, close: ({ store }) => store.getState().closePanel() },
+  { isOpen: isPartitionPanelOpen, close: ({ store }) => closePartitionPanel(store) },
+  { isOpen: (state) => selectLastingPanel(state).sheetOpen, close: ({ store }) => store.getState().closePanel() },
   { isOpen: ({ footOpen }) => footOpen, close: ({ store }) => store.setState({ footOpen: false }) },
   { isOpen: ({ lookBack }) => lookBack !== undefined, close: returnToLive },
   { isOpen: ({ presents }) => presents, close: stopPresenting },

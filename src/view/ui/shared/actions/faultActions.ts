@@ -2,10 +2,12 @@
 
 import { createKillCommand } from "../../../../model/protocol/commands.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
+import { openPartitionForm } from "../../../controllers/partitionForm.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { listPowerCommands, type PowerState } from "../../../store/powerCommands.ts";
 import { pickMachineToKill } from "../../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shardSelection.ts";
+import { isEmbedded } from "../browser/embedUrl.ts";
 import { hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
 import type { ActionRecord, ActionRecords } from "./actionTypes.ts";
 
@@ -50,7 +52,7 @@ export const FAULT_ACTIONS = {
     group: "Faults",
     help: { description: "Choose which replicas can reach each other", synonyms: ["split", "cut", "netsplit"] },
     isAllowed: hasRun,
-    ...opensDialog({ kind: "partition" }),
+    perform: ({ store }) => openPartitionForm(store, !isEmbedded()),
   },
   heal: {
     name: "Heal the network",

@@ -1,6 +1,7 @@
 /** Remembers which panels the user has opened. Lessons, presentations, iframes and shared links are excluded. */
 
 import { loadUiPreferences, saveUiPreferences, type UiPreferences } from "../../../storage/uiPreferences.ts";
+import { selectLastingPanel } from "../../../store/partitionPanel.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT } from "./breakpoints.ts";
 import { isEmbedded } from "./embedUrl.ts";
@@ -22,8 +23,9 @@ export function getInitialPanels(address: Pick<Location, "search" | "hash">): Ui
   return isPlainVisit(address) ? here : { ...here, all: false, panel: false, foot: false };
 }
 
-function selectPanels({ showsMarks, sheetOpen, footOpen, singleKeys }: ViewState): UiPreferences {
-  return { all: showsMarks, panel: sheetOpen, foot: footOpen, keys: singleKeys };
+function selectPanels(state: ViewState): UiPreferences {
+  const { showsMarks, footOpen, singleKeys } = state;
+  return { all: showsMarks, panel: selectLastingPanel(state).sheetOpen, foot: footOpen, keys: singleKeys };
 }
 
 /** Opens the initial panels and saves later changes. Returns a function that stops saving. */

@@ -1,4 +1,3 @@
-import { isShardOverview } from "../../../store/shardSelection.ts";
 import ImportDialog from "../../files/importVectors/ImportDialog.tsx";
 import { StageClusterDialog } from "../../shared/clusterForm/StageClusterDialog.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
@@ -16,7 +15,6 @@ import { GlossaryDialog } from "./GlossaryDialog.tsx";
 import { MachineFaultsDialog } from "./MachineFaultsDialog.tsx";
 import { PartitionDialog } from "./PartitionDialog.tsx";
 import { RandomFaultsDialog } from "./RandomFaultsDialog.tsx";
-import { ShardedPartitionDialog } from "./ShardedPartitionDialog.tsx";
 import { ShortcutsDialog } from "./ShortcutsDialog.tsx";
 import { AboutDialog, NewRunDialog, SeedDialog } from "./SmallDialogs.tsx";
 import { VerdictsDialog } from "./VerdictsDialog.tsx";
@@ -27,7 +25,6 @@ import { VerdictsDialog } from "./VerdictsDialog.tsx";
  */
 export default function Dialogs() {
   const open = useView((state) => state.dialog);
-  const isOfShards = useView(isShardOverview);
   switch (open?.kind) {
     case "keys":
       return <ShortcutsDialog />;
@@ -38,7 +35,7 @@ export default function Dialogs() {
     case "seed":
       return <SeedDialog />;
     case "partition":
-      return isOfShards ? <ShardedPartitionDialog /> : <PartitionDialog />;
+      return <PartitionDialog />;
     case "regions":
       return <RegionsDialog />;
     case "machine":

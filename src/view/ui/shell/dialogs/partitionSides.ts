@@ -1,4 +1,4 @@
-/** The logic of the partition dialog: assignments to sides, and presets. */
+/** The logic of the partition form: assignments to sides, and presets. */
 
 import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import type { Region } from "../../../../model/protocol/config.ts";
@@ -87,7 +87,24 @@ function splitInTwo(members: Participants, inA: (address: Address) => boolean): 
   );
 }
 
+/** Drops whoever has left the cluster. A new client joins its replica's side, and anyone else the largest side. */
+export function fitSidesToMembers(sides: Sides, members: Participants): Sides {
+  const countOn = (side: Side): number =>
+    members.replicas.filter(({ replicaId }) => sides.get(replicaId) === side).length;
+  const [largest = "A"] = SIDES.toSorted((one, other) => countOn(other) - countOn(one));
+  return new Map(
+    listParticipantAddresses(members).map((address): [Address, Side] => {
+      const home = members.clients.find(({ clientId }) => clientId === address)?.home;
+      return [address, sides.get(address) ?? sides.get(home ?? address) ?? largest];
+    }),
+  );
+}
+
+export const DEFAULT_PRESET_ID = "withClients";
+
 export interface PartitionPreset {
+  /** Stays the same when an election changes the name. */
+  readonly id: string;
   readonly name: string;
   readonly sides: Sides;
 }
@@ -108,6 +125,7 @@ export function buildPartitionPresets(members: Participants): readonly Partition
   const besideHome = (isIn: (address: Address) => boolean) => splitInTwo(members, (address) => isIn(homeOf(address)));
   // With an odd number of voters, this would repeat "Halves".
   const minority = {
+    id: "minority",
     name: hasNoLeader ? "A minority" : "Leader in the minority",
     sides: separateLeader(members, leader, total - countVotesToElect(total)),
   };
@@ -115,17 +133,21 @@ export function buildPartitionPresets(members: Participants): readonly Partition
     members.controller !== undefined && !members.controller.group?.members.some(({ address }) => isReplica(address));
   const isController = (address: Address) => listControllerParts(members.controller).includes(address);
   const aroundController = [
-    { name: `${one} and the controller`, sides: besideHome((address) => isLeader(address) || isController(address)) },
-    { name: "Controller alone", sides: splitInTwo(members, isController) },
+    {
+      id: "withController",
+      name: `${one} and the controller`,
+      sides: besideHome((address) => isLeader(address) || isController(address)),
+    },
+    { id: "controller", name: "Controller alone", sides: splitInTwo(members, isController) },
   ];
   return [
-    { name: `${one} alone`, sides: splitInTwo(members, isLeader) },
-    { name: `${one} and its clients`, sides: besideHome(isLeader) },
+    { id: "alone", name: `${one} alone`, sides: splitInTwo(members, isLeader) },
+    { id: DEFAULT_PRESET_ID, name: `${one} and its clients`, sides: besideHome(isLeader) },
     ...(isSeparate ? aroundController : total > 3 && total % 2 === 0 ? [minority] : []),
     ...(members.controller && total <= 2
       ? []
-      : [{ name: "Halves", sides: separateLeader(members, leader, Math.max(1, Math.floor(total / 2))) }]),
-    ...(total > 2 ? [{ name: "Isolate every replica", sides: isolateAll(members) }] : []),
+      : [{ id: "halves", name: "Halves", sides: separateLeader(members, leader, Math.max(1, Math.floor(total / 2))) }]),
+    ...(total > 2 ? [{ id: "all", name: "Isolate every replica", sides: isolateAll(members) }] : []),
   ];
 }
 
@@ -158,8 +180,9 @@ export function buildRegionPresets(
   );
   const sides = groups.length + (isWhole ? 0 : 1);
   if (sides < 2) return [];
-  if (sides <= SIDES.length) return [{ name: "By region", sides: groupsToSides(groups, members) }];
+  if (sides <= SIDES.length) return [{ id: "regions", name: "By region", sides: groupsToSides(groups, members) }];
   return regions.map(({ name }, at) => ({
+    id: `region ${name}`,
     name: `${name} alone`,
     sides: splitInTwo(members, (address) => groups[at]?.includes(address) ?? false),
   }));

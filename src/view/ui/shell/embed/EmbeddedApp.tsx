@@ -30,6 +30,7 @@ import { FailureBanner } from "../notices/FailureBanner.tsx";
 import { LiveRegion } from "../notices/LiveRegion.tsx";
 import { NoticeCard } from "../notices/NoticeCard.tsx";
 import { RandomFaultsBadge } from "../notices/RandomFaultsBadge.tsx";
+import { HealButton } from "./HealButton.tsx";
 import "./embed.css";
 import { toFullPageUrl } from "../../shared/browser/embedUrl.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -112,6 +113,7 @@ export default function EmbeddedApp() {
         </div>
         <section className="gap-3 pad-y-1 pad-x-4 row wrap fixed" aria-label="This run">
           {isTaught || isPuzzle ? null : <PlayButton />}
+          {isTaught ? null : <HealButton />}
           {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
           <RandomFaultsBadge />
           <a className="row gap-1 ink target" href={whole} target="_blank" rel="noopener">

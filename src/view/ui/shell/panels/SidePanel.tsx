@@ -1,16 +1,19 @@
 /** The frame of the panels, which is left of the picture or, on a phone, below it. */
 import { ChevronDown, X } from "lucide-react";
 import { type ComponentType, type FocusEvent, type ReactNode, useLayoutEffect, useRef } from "react";
-import { selectPanel } from "../../../store/searchPanel.ts";
+import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
+import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/partitionPanel.ts";
+import { isShardOverview } from "../../../store/shardSelection.ts";
 import type { PanelName } from "../../../store/uiState.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./panels.css";
 
 const SearchPanel = lazyComponent("The search", () => import("./search/SearchPanel.tsx"));
+const PartitionPanel = lazyComponent("The partition form", () => import("./PartitionPanel.tsx"));
 const PanelMenu = lazyPopup("The list of panels", () => import("./PanelMenu.tsx"));
 
 const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body: ComponentType }>> = {
@@ -25,36 +28,55 @@ const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body
 };
 
 export function SidePanel(): ReactNode {
-  const { title, Body } = PANELS[useView(selectPanel)];
+  const { store } = useServices();
+  const { title, Body } =
+    PANELS[useView((state) => (isShardOverview(state) ? "search" : selectLastingPanel(state).panel))];
+  const isPartition = useView(isPartitionPanelOpen);
   const isOpen = useView((state) => state.sheetOpen);
-  const close = useView((state) => state.closePanel);
+  const close = (): void => (isPartition ? closePartitionPanel(store) : store.getState().closePanel());
   const side = useRef<HTMLElement>(null);
   /** The element that gets the focus back when the panel closes. */
   const opener = useRef<Element>(null);
   const onFocus = ({ relatedTarget }: FocusEvent): void => {
     if (relatedTarget !== null && side.current?.contains(relatedTarget) === false) opener.current = relatedTarget;
   };
+  const wasPartition = useRef(false);
   useLayoutEffect(() => {
-    if (isOpen) return;
+    const hasClosed = !isOpen || (wasPartition.current && !isPartition);
+    wasPartition.current = isPartition;
+    if (!hasClosed) return;
     const { current: from } = opener;
-    opener.current = null;
+    if (!isOpen) opener.current = null;
     const { activeElement, body } = document;
     if (activeElement !== body && side.current?.contains(activeElement) !== true) return;
     if (from instanceof HTMLElement || from instanceof SVGElement) from.focus({ preventScroll: true });
-  }, [isOpen]);
+    if (isOpen && document.activeElement === body) side.current?.querySelector("button")?.focus();
+  }, [isOpen, isPartition]);
   const content = (
     <ErrorBoundary name="This panel">
       <Body />
     </ErrorBoundary>
   );
   return (
-    <section ref={side} onFocus={onFocus} id="side" className="app-side" hidden={!isOpen} aria-label={`${title} panel`}>
+    <section
+      ref={side}
+      onFocus={onFocus}
+      id="side"
+      className="app-side"
+      hidden={!isOpen}
+      aria-label={isPartition ? "Partition the network" : `${title} panel`}
+    >
       <IconButton className="panel-close" name="Close the panel" Icon={X} onClick={close} />
+      {isPartition ? (
+        <ErrorBoundary name="This panel">
+          <PartitionPanel />
+        </ErrorBoundary>
+      ) : null}
       {/* The other panels stay mounted while closed, so that a form keeps what the user has typed. */}
       {Body === SearchPanel ? (
-        isOpen && content
+        isOpen && !isPartition && content
       ) : (
-        <>
+        <div className="panel-content" hidden={isPartition}>
           <div className="panel-title row fixed line-below">
             <h2 className="only-read">{title}</h2>
             <PopupButton className="large" kind="quiet" name={`${title}: switch panel`} opens="menu" popup={PanelMenu}>
@@ -65,7 +87,7 @@ export function SidePanel(): ReactNode {
           <div key={title} className="panel-body grow relative scroller pad-y-2" tabIndex={-1}>
             {content}
           </div>
-        </>
+        </div>
       )}
     </section>
   );

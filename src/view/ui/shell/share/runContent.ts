@@ -18,6 +18,7 @@ import { FIRST_BRANCH } from "../../../store/branch.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import type { FrameSource } from "../../../store/frameSource.ts";
 import { withViews } from "../../../store/openViews.ts";
+import { selectLastingPanel } from "../../../store/partitionPanel.ts";
 import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
 import { isMainViewName } from "../../../store/views.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -65,7 +66,8 @@ function getPosition(frame: Frame): RunMoment {
 export async function captureOpenRun({ session, frames, store }: AppServices): Promise<RunContent> {
   const { inputs, at } = await session.inputs();
   const frame = frames.own;
-  const { playing, playbackRate, lesson, panel, picture, searchK, branches, currentBranch } = store.getState();
+  const { playing, playbackRate, lesson, picture, searchK, branches, currentBranch } = store.getState();
+  const { panel } = selectLastingPanel(store.getState());
   const selected = captureSelection(store.getState());
   const stands = frame !== undefined && !frame.playing && frame.opening === undefined;
   return {

@@ -44,7 +44,7 @@ describe("the command palette", () => {
   it("does not replace a dialog with unfinished work", async () => {
     const { user, store } = await renderApp();
     await user.keyboard(`p${CTRL_K}`);
-    expect(store.getState().dialog).toEqual({ kind: "partition" });
+    expect(store.getState()).toMatchObject({ panel: "partition", sheetOpen: true });
   });
 
   it("says why an action is unavailable, and stays open", async () => {

@@ -3,10 +3,12 @@ import { type ReactElement, useMemo } from "react";
 import { placeAnswerBadge } from "../../../../layout/answerBadgePlacement.ts";
 import type { Box } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import { findRecentConflict } from "../../../../narration/conflictText.ts";
 import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { useCustomer } from "../../../shared/hooks/useCustomer.ts";
 import { getAnswerPins, getNumberPins, placePins } from "../../../teaching/lessons/replicaPins.ts";
+import { placeConflictTag } from "./conflictTagPlacement.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 import "./answerBadge.css";
 
@@ -21,17 +23,22 @@ export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps)
   const progress = useView(selectLessonProgress);
   const numbers = useView(({ dragging }) => dragging?.drag.numbers);
   const linkLabels = useView(getLinkLabels);
+  const conflict = useView(findRecentConflict);
   const server = customer?.answer === undefined || customer.isInstead ? undefined : customer.server;
   const box = useMemo(() => {
     if (server === undefined) return undefined;
     const pins = progress
       ? [...placePins(layout, getAnswerPins(progress)), ...placePins(layout, getNumberPins(numbers))]
       : [];
-    return placeAnswerBadge(layout, server, [...(linkLabels ?? []), ...pins.map(({ room }) => room)]);
-  }, [layout, server, progress, numbers, linkLabels]);
+    return placeAnswerBadge(layout, server, [
+      ...(linkLabels ?? []),
+      ...pins.map(({ room }) => room),
+      placeConflictTag(layout, conflict),
+    ]);
+  }, [layout, server, progress, numbers, linkLabels, conflict]);
   if (box === undefined) return null;
   return (
-    <span className="answer-badge strong" style={computeTagStyle(box).style} aria-hidden="true">
+    <span className="answer-badge strong" style={computeTagStyle(box)} aria-hidden="true">
       would answer
     </span>
   );

@@ -1,13 +1,12 @@
 /** Marks a write conflict on the stage. */
-import { interpolatePoint } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stageLayout.ts";
-import { placeTag } from "../../../../layout/tagPlacement.ts";
 import { findRecentConflict, formatConflictLabel } from "../../../../narration/conflictText.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { VersionIcon } from "../../../drawing/productImages/VersionIcon.tsx";
 import { actionById } from "../../../shared/actions/actions.ts";
 import { performAction } from "../../../shared/actions/performAction.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { CONFLICT_TAG_SIZES, placeConflictTag } from "./conflictTagPlacement.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 import "./conflictTag.css";
 
@@ -18,18 +17,16 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
   const services = useServices();
   const conflict = useView(findRecentConflict);
   const cluster = useView(({ config }) => config?.cluster);
-  const { replicas, taken } = layout;
-  const [a, b] = conflict?.texts.map(({ writer }) => replicas.find(({ replicaId }) => replicaId === writer)) ?? [];
-  if (conflict === undefined || cluster === undefined || a === undefined || b === undefined) return null;
+  const place = placeConflictTag(layout, conflict);
+  if (conflict === undefined || cluster === undefined || place === undefined) return null;
   const [first, rest] = formatConflictLabel(conflict);
-  const place = placeTag([[interpolatePoint(a, b, 0.2), interpolatePoint(a, b, 0.8)]], taken);
-  if (place === undefined) return null;
-  const { style, hasSentence, hasWord } = computeTagStyle(place);
+  const hasSentence = place.width >= CONFLICT_TAG_SIZES.sentence.width;
+  const hasWord = place.width >= CONFLICT_TAG_SIZES.word.width;
   return (
     <button
       type="button"
       className="stage-tag conflict-tag box small strong ink digits"
-      style={style}
+      style={computeTagStyle(place)}
       onClick={() => void performAction(actionById("view-conflicts"), services)}
     >
       <VersionIcon

@@ -14,11 +14,8 @@ import "./controller.css";
 import "./tags.css";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { plural } from "../../../../../base/formatText.ts";
-import { openStorefront } from "../../../../controllers/storefront.ts";
 import { getCompareBlockedReason, selectLessonProgress } from "../../../../store/lessonProgress.ts";
 import { filterVoters } from "../../../../store/membershipView.ts";
-import type { ViewState } from "../../../../store/viewStore.ts";
-import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import type { FigureTarget } from "../gestures/figureInput.ts";
@@ -37,17 +34,6 @@ const LessonPins = lazyComponent("The lesson overlay", () => import("../../../te
 
 const AnswerBadge = lazyComponent("The search badge", () => import("./AnswerBadge.tsx"), { isQuiet: true });
 const ConflictTag = lazyComponent("The conflict marker", () => import("./ConflictTag.tsx"));
-
-/** Whether clicking a client previews its search. In a lesson or an embedded page, it opens a menu instead. */
-function opensSearch(state: ViewState): boolean {
-  return (
-    !state.showsMarks &&
-    state.picture === "stage" &&
-    state.sharded === undefined &&
-    selectLessonProgress(state) === undefined &&
-    !isEmbedded()
-  );
-}
 
 export function Stage() {
   const services = useServices();
@@ -73,11 +59,6 @@ export function Stage() {
       const state = store.getState();
       const { selection, element } = figure;
       if (offerPressToLesson(services, element, selection.kind === "replica" ? selection.replicaId : undefined)) return;
-      // Preview the client's search if possible, and otherwise open its menu.
-      if (selection.kind === "client" && opensSearch(state)) {
-        void openStorefront(services, selection.clientId);
-        return;
-      }
       // Menus act on the real run, so close any what-if preview. A preview's messages do not exist in the real run.
       resetWhatIfValues(services);
       if (selection.kind === "message" && state.preview !== undefined) return;
@@ -119,7 +100,7 @@ export function Stage() {
             <canvas className="stage-flights" ref={refs.canvas} />
             {layout?.outlines?.length ? <ReplicaOutlines layout={layout} /> : null}
             <PartitionTag layout={layout} />
-            {hasConflict && !isWatched && layout !== undefined ? <ConflictTag layout={layout} /> : null}
+            {hasConflict && layout !== undefined ? <ConflictTag layout={layout} /> : null}
             {isCourse && layout !== undefined ? <LessonPins layout={layout} /> : null}
             {isWatched && layout !== undefined ? <AnswerBadge layout={layout} getLinkLabels={getLinkLabels} /> : null}
           </div>

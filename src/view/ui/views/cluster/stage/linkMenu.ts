@@ -10,6 +10,7 @@ import {
 } from "../../../../../model/protocol/config.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
+import { openStorefront } from "../../../../controllers/storefront.ts";
 import { withScaledLatency } from "../../../../layout/linkState.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
@@ -19,6 +20,7 @@ import {
   healMenuEntries,
   type MenuEntry,
   type MenuGroup,
+  panelEntries,
   twoWayLinkCommands,
 } from "./menuEntry.ts";
 import { linkMessageEntries } from "./messageMenu.ts";
@@ -92,7 +94,7 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
   return [
     changing("slow", `Increase latency ${SLOW_FACTOR}×`, (now) => withScaledLatency(now, SLOW_FACTOR)),
     changing("lossy", `Drop ${LOSSY_SHARE * 100}% of packets`, (now) => ({ ...now, loss: LOSSY_SHARE })),
-    tuning,
+    ...panelEntries(tuning),
     ...(isOwn ? [changing("asNetwork", "Reset to network defaults", () => undefined)] : []),
   ];
 }
@@ -100,6 +102,11 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
 /** The menu entries for a client: its writes and searches, and the link to its replica. */
 export function buildClientMenu(clientId: ClientId, state: ViewState): readonly MenuGroup[] {
   const home = state.clients.find((client) => client.clientId === clientId)?.home;
+  const previewing: MenuEntry = {
+    id: "preview",
+    name: "Preview its search",
+    perform: (services) => openStorefront(services, clientId),
+  };
   const writing: MenuEntry = {
     id: "write",
     name: "Write…",
@@ -117,16 +124,18 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
         `${kind === "cut" ? "Disconnect from" : "Reconnect to"} ${shownName(home)}`,
         ...twoWayLinkCommands(kind, clientId, home),
       ),
-      {
+      ...panelEntries({
         id: "tune",
         name: `Settings for the link to ${shownName(home)}…`,
         perform: ({ store }) => store.getState().tuneLink(clientId, home),
-      },
+      }),
     );
   }
-  return [[writing, ...searchEntries(clientId, state)], links, ...healMenuEntries(state)].filter(
-    (group) => group.length > 0,
-  );
+  return [
+    [...panelEntries(previewing), ...searchEntries(clientId, state), ...panelEntries(writing)],
+    links,
+    ...healMenuEntries(state),
+  ].filter((group) => group.length > 0);
 }
 
 /**
@@ -142,7 +151,7 @@ function searchEntries(client: ClientId, { question, config }: ViewState): MenuG
   return values === undefined
     ? []
     : [
-        commandMenuEntry("search", `Search: ${label}`, {
+        commandMenuEntry("search", `Send a search: ${label}`, {
           kind: "search",
           client,
           values,

@@ -5,6 +5,7 @@ import type { Command } from "../../../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
+import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
 
 /** One menu entry; with `choices` it opens a submenu. */
@@ -37,6 +38,11 @@ export function commandMenuEntry(id: string, name: string, ...commands: readonly
 /** A submenu with these entries, or nothing if there are none. */
 export function submenuEntries(id: string, name: string, choices: readonly MenuEntry[]): MenuGroup {
   return choices.length === 0 ? [] : [{ id, name, choices }];
+}
+
+/** Entries that open the side panel, or nothing in an embedded page, which has no panel. */
+export function panelEntries(...entries: MenuGroup): MenuGroup {
+  return isEmbedded() ? [] : entries;
 }
 
 /** Commands that cut or restore both directions of a link. */

@@ -22,6 +22,7 @@ import {
   linkEntry,
   type MenuEntry,
   type MenuGroup,
+  panelEntries,
   submenuEntries,
 } from "./menuEntry.ts";
 import { writeToReplica } from "./writeToReplica.ts";
@@ -75,7 +76,7 @@ export function buildReplicaMenu(
       killOrRestartEntry(replicaId, replica),
       ...(isIsolated ? healing : isolating),
       ...slowDownEntries(replica, state),
-      looking,
+      ...panelEntries(looking),
     ],
     submenuEntries("more", "More", more),
   ];

@@ -7,10 +7,14 @@ import type { Preset } from "../../../../../data/databases/presets.ts";
 import { hasIndexOrRefresh } from "../../../../../model/protocol/effectiveConfig.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { closePartitionPanel } from "../../../../controllers/partitionForm.ts";
+import { SMALL_CLUSTER_SIZE } from "../../../../layout/layoutCandidates.ts";
+import { withUndrawnClients } from "../../../../layout/partitionFromLine.ts";
 import { type StageLayout, undirectedLinkKey } from "../../../../layout/stageLayout.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
 import { selectWithheld } from "../../../../store/indexState.ts";
 import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { isSearchOpen } from "../../../../store/searchPanel.ts";
 import type { Selection } from "../../../../store/viewStore.ts";
 import {
   type ClusterFigure,
@@ -20,6 +24,7 @@ import {
 } from "../../../drawing/figures/clusterFigure.ts";
 import { createPartitionPreview } from "../../../drawing/figures/partitionPreview.ts";
 import { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
+import { NARROW_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
 import { retryWithBackoff } from "../../../shared/browser/retry.ts";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
 import { useMatchingPreset } from "../../../shared/hooks/useMatchingPreset.ts";
@@ -34,7 +39,16 @@ import { type StageElements, StagePainter } from "./stagePainter.ts";
 const MESSAGE_HIT_RADIUS_PX = { mouse: 16, touch: 22 };
 
 /** State that must trigger a redraw even while paused. */
-const OBSERVED_STATE_KEYS = ["hovered", "hoveredMessage", "selection", "showsMarks", "presents", "course"] as const;
+const OBSERVED_STATE_KEYS = [
+  "hovered",
+  "hoveredMessage",
+  "selection",
+  "showsMarks",
+  "presents",
+  "course",
+  "sheetOpen",
+  "panel",
+] as const;
 
 /** The code for zooming, which is not part of the page's first load. */
 const zooming = lazyModule(() => import("../gestures/stageZoom.ts"));
@@ -75,6 +89,7 @@ class StageController {
   readonly #services: AppServices;
   readonly #elements: StageElements;
   readonly #ending = new AbortController();
+  readonly #narrow = matchMedia(NARROW_VIEWPORT);
   #preset: Preset | undefined;
   #stops: TabStops | undefined;
   #threatened: ReadonlySet<string> = new Set();
@@ -136,7 +151,12 @@ class StageController {
         this.#threatened = line?.cut?.crossed ?? new Set();
         this.#painter.draw();
       },
-      onCut: ({ groups }) => void dispatchCommand(this.#services, { kind: "partition", groups }),
+      onCut: ({ groups }) => {
+        const { store } = this.#services;
+        const { clients } = store.getState();
+        closePartitionPanel(store);
+        void dispatchCommand(this.#services, { kind: "partition", groups: withUndrawnClients(groups, clients) });
+      },
     });
   }
 
@@ -211,6 +231,7 @@ class StageController {
     // While a question is open, nothing may hint at its answer.
     const isTold = progress === undefined || canAdvanceScene(progress);
     const preset = this.#preset;
+    const isCrowded = (this.#narrow.matches || state.presents) && state.replicas.length >= SMALL_CLUSTER_SIZE;
     return {
       selection,
       hovered,
@@ -223,6 +244,8 @@ class StageController {
         : undefined,
       pull: this.#pullIn?.(frame),
       scope: showsMarks ? "all" : state.presents ? "presented" : "plain",
+      // The search names its client, so a crowded stage leaves the space to the replicas. A lesson may point at a client.
+      hidesClients: isCrowded && progress === undefined && isSearchOpen(state),
       readsLogs: !showsMarks && progress === undefined && story?.readsLogs === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       trace: isTold ? story?.trace : undefined,

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
 import type { UserCommand } from "../../../../../../src/model/protocol/commands.ts";
 import { HEALTHY } from "../../../../../../src/model/protocol/step.ts";
+import { findPartitionPanel } from "../../../../../support/partitionPanel.ts";
 import "../../../../../../src/view/ui/shell/dialogs/Dialogs.tsx";
 import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../../../../../support/frameBuilders.ts";
 import { healthyTrio, partitionOfFive } from "../../../../../support/frames.ts";
@@ -317,7 +318,7 @@ describe("random faults", () => {
 describe("a client", () => {
   it("sends a search from its menu", async () => {
     const app = await renderStage({ frame: healthyTrio });
-    await choose(app, /^client c1/, "Search: waterproof trail running shoe");
+    await choose(app, /^client c1/, "Send a search: waterproof trail running shoe");
     expect(app.session.commands).toMatchObject([{ kind: "search", client: c1, k: 5 }]);
     const [command] = app.session.commands;
     expect(command?.kind === "search" ? command.values.length : 0).toBe(256);
@@ -336,10 +337,11 @@ describe("a partition", () => {
   it("may have as many groups as there are replicas", async () => {
     const app = await renderApp({ frame: partitionOfFive });
     await app.user.keyboard("p");
-    const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
-    await app.user.click(dialog.getByRole("button", { name: "Isolate every replica" }));
-    await app.user.click(dialog.getByRole("radio", { name: "r5 on side D" }));
-    await app.user.click(dialog.getByRole("button", { name: "Partition the network" }));
+    const panel = within(await findPartitionPanel());
+    await app.user.click(panel.getByRole("button", { name: "Isolate every replica" }));
+    await app.user.click(panel.getByText("Choose each side"));
+    await app.user.click(panel.getByRole("radio", { name: "r5 on side D" }));
+    await app.user.click(panel.getByRole("button", { name: "Partition the network" }));
     const [command] = app.session.commands;
     if (command?.kind !== "partition") throw new Error("No partition was ordered.");
     expect(command.groups.map((group) => group.filter((address) => address < 10))).toEqual([[r1], [r2], [r3], [4, 5]]);

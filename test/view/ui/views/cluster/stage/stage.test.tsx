@@ -106,7 +106,7 @@ describe("a replica on the stage", () => {
     expect(figure(/^replica r4, leader, term 5$/)).toBeInTheDocument();
   });
 
-  it("shows its queue as pips, hollow once the leader that owed it is dead, and a count above twenty", async () => {
+  it("shows its queue as pips, hollow once the leader that owed it is dead, and as a count", async () => {
     const { emit } = await renderStage({ frame: electionOfFive });
     const boxes = (look: string) =>
       (inside(figure(/replica r5/), `.stage-pips .${look}`).getAttribute("d") ?? "").split("M").length - 1;
@@ -114,8 +114,8 @@ describe("a replica on the stage", () => {
     const [first, ...others] = electionOfFive.replicas;
     const last = present(others.pop(), "r5");
     await emit({ replicas: [present(first, "r1"), ...others, { ...last, queueDepth: 27 }] });
-    expect(boxes("hollow")).toBe(1);
-    expect(within(figure(/replica r5/)).getByText("27 missing")).toBeInTheDocument();
+    expect(boxes("hollow")).toBe(11);
+    expect(within(figure(/replica r5/)).getByText("missing 27")).toBeInTheDocument();
   });
 
   it("shows snapshot transfer progress", async () => {
@@ -446,19 +446,20 @@ describe("a partition", () => {
     expect(session.commands).toEqual([]);
   });
 
-  it("has a tag with its age and a button that heals it", async () => {
+  it("has a label with its age", async () => {
     const groups = [[r1], [r2, r3]];
     const frame = aFrame({ groups, partitionedAt: seconds(0.8), cuts: cutsBetween(groups) });
-    const { user, session } = await renderStage({ frame });
-    await user.click(figure(/^Heal partition, 4.2 s: r1 from r2 and r3$/));
-    expect(session.commands).toEqual([{ kind: "heal" }]);
+    await renderStage({ frame });
+    expect(screen.getByRole("img", { name: /^partition, 4.2 s: r1 from r2 and r3$/ })).toHaveTextContent(
+      /^partition, 4.2 s$/,
+    );
     expect(figure(/link r1 to r2, blocked by the partition/)).toHaveAttribute("data-style", "walled");
   });
 
   it("has no age on its tag within the first second", async () => {
     const groups = [[r1], [r2, r3]];
     await renderStage({ frame: aFrame({ groups, partitionedAt: seconds(4.5), cuts: cutsBetween(groups) }) });
-    expect(figure(/^Heal partition: r1 from r2 and r3$/)).toHaveTextContent(/^heal partition$/);
+    expect(screen.getByRole("img", { name: "partition: r1 from r2 and r3" })).toHaveTextContent(/^partition$/);
   });
 });
 

@@ -1,14 +1,16 @@
-/** The dialog that partitions a sharded cluster's machines, and previews which side can still write to each shard. */
+/** The form that partitions a sharded cluster's machines, and previews which side can still write to each shard. */
 
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { type Address, CONTROLLER, isClient, nameOf } from "../../../../base/ids.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../../model/protocol/shards.ts";
 import { isOrAre } from "../../../narration/storyPhrases.ts";
 import { formatList } from "../../../store/format.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import { summarizeController, supposeShardedController } from "../../../store/shardedController.ts";
 import { findPartitionSides, withAttachedClients } from "../../../store/shardedSelectors.ts";
+import { Button } from "../../shared/controls/Button.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
-import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
+import { PartitionFormLayout, type PartitionFormProps } from "./PartitionFormLayout.tsx";
 import { findWritableShards } from "./partitionOutlook.ts";
 import { listControllerParts } from "./partitionSides.ts";
 
@@ -23,18 +25,39 @@ const CONTROLLER_WORDING: typeof QUORUM_WORDING = {
   neither: "Neither side accepts writes for",
 };
 
-export function ShardedPartitionDialog() {
+interface MachinePreset {
+  readonly name: string;
+  readonly machines: readonly MachineId[];
+}
+
+function listPresets(ids: readonly MachineId[]): readonly MachinePreset[] {
+  const [first] = ids;
+  if (first === undefined || ids.length < 2) return [];
+  const half = ids.slice(0, Math.floor(ids.length / 2));
+  return [
+    { name: `${machineName(first)} alone`, machines: [first] },
+    ...(half.length > 1 ? [{ name: "Halves", machines: half }] : []),
+  ];
+}
+
+export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
   const sharded = useView((state) => state.sharded);
   const cluster = useView((state) => state.config?.cluster);
   const clients = useView((state) => state.clients);
-  const [off, setOff] = useState<readonly MachineId[]>(() =>
-    sharded === undefined ? [] : findPartitionSides(sharded).slice(1).flat(),
-  );
+  const isPuzzle = useView(isPuzzleOpen);
+  const [chosenMachines, setOff] = useState<readonly MachineId[]>();
   const controller = sharded && summarizeController(sharded);
   const parts = listControllerParts(controller);
-  const [partsOff, setPartsOff] = useState(controller?.fault === "isolated" ? parts : []);
+  const [chosenParts, setPartsOff] = useState<readonly Address[]>();
   if (sharded === undefined || cluster === undefined) return null;
   const ids = sharded.machines.map(({ id }) => id);
+  // In a puzzle, a preset might be the solution.
+  const presets = isPuzzle ? [] : listPresets(ids);
+  const suggested =
+    sharded.cuts.length > 0 ? findPartitionSides(sharded).slice(1).flat() : (presets[0]?.machines ?? []);
+  // The cluster can change while the form is open.
+  const off = (chosenMachines ?? suggested).filter((id) => ids.includes(id));
+  const partsOff = chosenParts ?? (controller?.fault === "isolated" ? parts : []);
   const rest = ids.filter((id) => !off.includes(id));
   const withParts = (side: readonly MachineId[]): readonly Address[] => [
     ...side,
@@ -92,15 +115,35 @@ export function ShardedPartitionDialog() {
     `New machines will join the same side as ${joined}.`,
   ];
   return (
-    <PartitionDialogFrame
-      description="Choose the machines to separate from the rest. Their local clients go with them."
-      wide={false}
+    <PartitionFormLayout
+      {...props}
       groups={sides.map((side) => [
         ...withAttachedClients(side, shops, sharded),
         ...withParts(side).slice(side.length),
       ])}
       outlook={outlook}
     >
+      {presets.length === 0 ? null : (
+        <fieldset className="buttons">
+          <legend className="only-read">Presets</legend>
+          {presets.map(({ name, machines }) => (
+            <Button
+              key={name}
+              className="inverts"
+              aria-pressed={
+                partsOff.length === 0 && machines.length === off.length && machines.every((id) => off.includes(id))
+              }
+              onClick={() => {
+                setOff(machines);
+                setPartsOff([]);
+              }}
+            >
+              {name}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+      <p className="quiet">Choose the machines to separate from the rest. Their local clients go with them.</p>
       <fieldset className="line gap-4 wrap">
         <legend className="only-read">Machines to isolate</legend>
         {ids.map((id) => (
@@ -126,6 +169,6 @@ export function ShardedPartitionDialog() {
           </label>
         ))}
       </fieldset>
-    </PartitionDialogFrame>
+    </PartitionFormLayout>
   );
 }

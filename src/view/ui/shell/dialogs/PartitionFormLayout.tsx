@@ -1,0 +1,51 @@
+import type { ReactNode, Ref } from "react";
+import type { Address } from "../../../../base/ids.ts";
+import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { FieldError } from "../../shared/controls/Field.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import "./partitionForm.css";
+
+export interface PartitionFormProps {
+  /** Set only while the sides are valid. The frame focuses the button, so that Enter applies them. */
+  readonly confirmButton: Ref<HTMLButtonElement>;
+  readonly onClose: () => void;
+}
+
+interface LayoutProps extends PartitionFormProps {
+  /** The chosen sides. A partition needs at least two. */
+  readonly groups: readonly (readonly Address[])[];
+  /** Sentences that say what each side could still do. */
+  readonly outlook: readonly string[];
+  /** The controls that choose the sides. */
+  readonly children: ReactNode;
+}
+
+/** The layout and buttons shared by the partition forms for single and sharded clusters. */
+export function PartitionFormLayout({ groups, outlook, confirmButton, onClose, children }: LayoutProps): ReactNode {
+  const services = useServices();
+  const isWhole = groups.length < 2;
+  const apply = async (): Promise<void> => {
+    if (await dispatchCommand(services, { kind: "partition", groups })) onClose();
+  };
+  return (
+    <>
+      <div className="partition-choices">
+        {children}
+        <div className="rows gap-1" role="status">
+          {isWhole ? (
+            <FieldError>A partition needs at least two sides.</FieldError>
+          ) : (
+            outlook.map((sentence) => <p key={sentence}>{sentence}</p>)
+          )}
+        </div>
+      </div>
+      <div className="line wrap last fixed">
+        <Button onClick={onClose}>Cancel</Button>
+        <Button ref={isWhole ? null : confirmButton} kind="main" disabled={isWhole} onClick={() => void apply()}>
+          Partition the network
+        </Button>
+      </div>
+    </>
+  );
+}

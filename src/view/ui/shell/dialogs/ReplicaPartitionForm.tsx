@@ -1,0 +1,197 @@
+import { type ReactNode, useState } from "react";
+import { type Address, CONTROLLER, isReplica } from "../../../../base/ids.ts";
+import { listOwnMembers } from "../../../../model/protocol/controllerMembers.ts";
+import { shownName } from "../../../names/shownNames.ts";
+import { formatStageNames } from "../../../narration/storyPhrases.ts";
+import { findMemberRole } from "../../../store/controllerStatusText.ts";
+import { isVotingMember } from "../../../store/membershipView.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { describeControlledSide } from "./controllerOutlook.ts";
+import { PartitionFormLayout, type PartitionFormProps } from "./PartitionFormLayout.tsx";
+import { describePartitionSide } from "./partitionOutlook.ts";
+import {
+  buildPartitionPresets,
+  buildRegionPresets,
+  DEFAULT_PRESET_ID,
+  fitSidesToMembers,
+  getAvailableSides,
+  groupsToSides,
+  isSameSides,
+  listControllerParts,
+  listParticipantAddresses,
+  moveClientsWithReplicas,
+  type Participants,
+  type PartitionPreset,
+  type Side,
+  type Sides,
+  sidesToGroups,
+} from "./partitionSides.ts";
+
+/**
+ * Starts from the current partition, or else isolates one replica (preferably the leader) with its clients. In a puzzle
+ * that might be the solution, so everyone starts on the same side.
+ * A chosen preset is kept by its id, so that it follows the leader while the run goes on.
+ */
+function useSides(
+  members: Participants,
+  presets: readonly PartitionPreset[],
+  isPuzzle: boolean,
+): readonly [Sides, (choice: Sides | string) => void] {
+  const groups = useView((state) => state.groups);
+  const [choice, setChoice] = useState<Sides | string>();
+  if (typeof choice === "object") return [fitSidesToMembers(choice, members), setChoice];
+  const findSides = (wanted: string | undefined): Sides | undefined => presets.find(({ id }) => id === wanted)?.sides;
+  const suggested = groups.length > 0 || isPuzzle ? undefined : findSides(DEFAULT_PRESET_ID);
+  return [findSides(choice) ?? suggested ?? groupsToSides(groups, members), setChoice];
+}
+
+interface RowProps {
+  readonly address: Address;
+  readonly detail: string;
+  readonly side: Side;
+  readonly sides: readonly Side[];
+  readonly onChoose: (side: Side) => void;
+}
+
+function Row({ address, detail, side, sides, onChoose }: RowProps) {
+  const name = formatStageNames([address]);
+  return (
+    <tr>
+      <th scope="row">
+        {name} <span className="faint plain">{detail}</span>
+      </th>
+      {sides.map((choice) => (
+        <td key={choice}>
+          <label className="centre rows gap-0 pad-x-3 target">
+            <input
+              type="radio"
+              name={`side-${name}`}
+              checked={side === choice}
+              onChange={() => onChoose(choice)}
+              aria-label={`${name} on side ${choice}`}
+            />
+          </label>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function describeMember(address: Address, { replicas, clients, controller }: Participants): string {
+  if (address === CONTROLLER) return controller?.status ?? "";
+  const own = listOwnMembers(controller?.group).find((member) => member.address === address);
+  if (own !== undefined) return own.status;
+  const client = clients.find(({ clientId }) => clientId === address);
+  if (client !== undefined) return `near ${shownName(client.home)}`;
+  const replica = replicas.find(({ replicaId }) => replicaId === address);
+  if (replica?.membership === "removed") return "removed";
+  if (replica === undefined || !replica.alive) return "down";
+  if (!isVotingMember(replica)) return "learner";
+  if (replica.role === "peer") return "";
+  return replica.role === "preCandidate" ? "candidate" : replica.role;
+}
+
+interface SideTableProps {
+  readonly members: Participants;
+  readonly sides: Sides;
+  readonly onChange: (sides: Sides) => void;
+}
+
+function SideTable({ members, sides, onChange }: SideTableProps) {
+  const offered = getAvailableSides(sides, members.replicas.length + listControllerParts(members.controller).length);
+  return (
+    <table className="facts wide">
+      <caption className="only-read">The side of each replica and client</caption>
+      <thead>
+        <tr>
+          <th scope="col">{members.controller ? "Participant" : "Replica or client"}</th>
+          {offered.map((side) => (
+            <th key={side} scope="col" className="to-middle">
+              {side}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {listParticipantAddresses(members).map((address) => (
+          <Row
+            key={address}
+            address={address}
+            detail={[
+              describeMember(address, members),
+              ...(isReplica(address) && findMemberRole(members.controller?.group, address)
+                ? ["controller member"]
+                : []),
+            ].join(", ")}
+            side={sides.get(address) ?? "A"}
+            sides={offered}
+            onChoose={(side) => onChange(new Map([...sides, [address, side]]))}
+          />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Lets the user assign each replica and client to a side of a partition, and previews what each side could do. */
+export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
+  const replicas = useView((state) => state.replicas);
+  const clients = useView((state) => state.clients);
+  const controller = useView((state) => state.controller);
+  const members = { replicas, clients, controller };
+  const cluster = useView((state) => state.config?.cluster);
+  const isPuzzle = useView(isPuzzleOpen);
+  const hasStage = useView(({ picture }) => picture === "stage");
+  const presets = [
+    ...buildRegionPresets(members, cluster?.regions ?? [], cluster?.controller?.region),
+    ...buildPartitionPresets(members),
+  ];
+  const [sides, setSides] = useSides(members, presets, isPuzzle);
+  // Puzzles have no presets, so clients follow their replica, as they do when a partition is drawn on the stage.
+  const choose = (next: Sides) => setSides(isPuzzle ? moveClientsWithReplicas(sides, next, members) : next);
+  const groups = sidesToGroups(sides);
+  return (
+    <PartitionFormLayout
+      {...props}
+      groups={groups}
+      outlook={
+        cluster === undefined || isPuzzle
+          ? []
+          : groups.map((group) =>
+              controller
+                ? describeControlledSide(group, groups, cluster, replicas, controller)
+                : describePartitionSide(group, cluster, replicas),
+            )
+      }
+    >
+      {isPuzzle ? null : (
+        <fieldset className="buttons">
+          <legend className="only-read">Presets</legend>
+          {presets.map((preset) => (
+            <Button
+              key={preset.id}
+              className="inverts"
+              aria-pressed={isSameSides(preset.sides, sides)}
+              onClick={() => setSides(preset.id)}
+            >
+              {preset.name}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+      {hasStage ? <p className="quiet">You can also partition the cluster by dragging a line across it.</p> : null}
+      <details open={isPuzzle}>
+        <summary className="target">Choose each side</summary>
+        <p className="quiet small">
+          No messages pass between sides until you heal the network.
+          {controller?.group ? " The controller works only where a majority of its members is." : ""}
+        </p>
+        <div className="scrolls relative">
+          <SideTable members={members} sides={sides} onChange={choose} />
+        </div>
+      </details>
+    </PartitionFormLayout>
+  );
+}
