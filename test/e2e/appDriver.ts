@@ -208,6 +208,12 @@ export async function disableFullscreen(page: Page): Promise<void> {
 
 /** Real speed: a virtual second takes a second. */
 export async function selectRealTime(page: Page): Promise<void> {
+  const list = page.getByRole("combobox", { name: "Speed presets" });
+  if (await list.isVisible()) {
+    await list.selectOption("real");
+    await expect(list).toHaveValue("real");
+    return;
+  }
   const real = page.getByRole("button", { name: "real", exact: true });
   await real.click();
   await expect(real).toHaveAttribute("aria-pressed", "true");

@@ -157,11 +157,10 @@ test.describe("390x844, a phone", () => {
     await expectAccessible(page, "phone");
   });
 
-  test("the Break menu kills the leader", { tag: "@long" }, async ({ page }) => {
+  test("the footer kills the leader", { tag: "@long" }, async ({ page }) => {
     await openApp(page);
-    await page.getByRole("button", { name: /^1\/20 speed/ }).tap();
-    await page.getByRole("button", { name: "Faults" }).tap();
-    await page.getByRole("menuitem", { name: "Kill the leader" }).tap();
+    await page.getByRole("combobox", { name: "Speed presets" }).selectOption("real");
+    await page.getByRole("button", { name: "Kill leader" }).tap();
     await expect(page.getByRole("button", { name: /^replica r1, down/ })).toBeVisible();
     await expect(leader(page)).toHaveCount(1);
     await page.getByRole("button", { name: /^replica r1, down/ }).tap();
@@ -192,8 +191,7 @@ async function modeAndSearch(page: Page): Promise<void> {
   await expect(page.getByRole("textbox", { name: "Search products" })).toBeInViewport({ ratio: 1 });
   await expectAccessible(page, "phone with results");
   await expectNoPageScroll(page);
-  await page.getByRole("button", { name: "Faults" }).tap();
-  await page.getByRole("menuitem", { name: /^Partition the network/ }).tap();
+  await page.getByRole("group", { name: "Actions" }).getByRole("button", { name: "Partition the network" }).tap();
   await expectAccessible(page, "phone with the dialog");
   await page
     .getByRole("region", { name: "Partition the network" })

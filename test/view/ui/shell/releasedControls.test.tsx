@@ -48,7 +48,7 @@ const CONTROLS = {
     ...["View: Cluster", /stale results$/, /failed searches$/, "Restart run"],
     ...["Previous key event", "Step back one event", "Step forward one event"],
     ...["Next key event", "Run to…", /^Branches/, "slow", "real", "Show a longer period"],
-    ...["Show a shorter period", "Lanes and values", "Follow now", /^Copy run hash/],
+    ...["Show a shorter period", "Lanes and values", /^Copy run hash/],
   ],
 } as const;
 
