@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { present } from "../../src/base/assert.ts";
 import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
-import { TEST_TIMEOUT_MS } from "../support/timeouts.ts";
+import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from "../support/timeouts.ts";
 import { chooseFromMainMenu, disableFullscreen, openPaused, resize } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 import { findOverlaps, listVisibleControls, type VisibleControl } from "./visibleControls.ts";
@@ -73,7 +73,9 @@ async function operate(page: Page, rng: RngState, { point }: VisibleControl): Pr
 /** Returns false in a dead end, where Escape does not lead back to a cluster in free play. */
 async function escapeToCluster(page: Page): Promise<boolean> {
   const cluster = page.locator(".app-stage > :is(.stage, .shards)");
-  const layers = page.locator("[role=dialog], [role=alertdialog], [role=menu], .app-side, .lesson, [data-presenter] .app");
+  const layers = page.locator(
+    "[role=dialog], [role=alertdialog], [role=menu], .app-side, .lesson, [data-presenter] .app",
+  );
   for (let presses = 0; presses < MAX_ESCAPES; presses += 1) {
     await page.keyboard.press("Escape");
     await waitForFrame(page);
@@ -83,7 +85,7 @@ async function escapeToCluster(page: Page): Promise<boolean> {
 }
 
 /** Leaves the run paused. */
-async function expectClockToRun(page: Page): Promise<void> {
+async function expectClockToRun(page: Page, timeout: number = WAIT_TIMEOUT_MS): Promise<void> {
   const play = page.getByRole("button", { name: "Play", exact: true });
   const pause = page.getByRole("button", { name: "Pause", exact: true });
   const clock = page.getByRole("timer", { name: "Virtual time", includeHidden: true });
@@ -91,7 +93,7 @@ async function expectClockToRun(page: Page): Promise<void> {
   await expect(async () => {
     if (await play.isVisible()) await play.click();
     expect(await clock.textContent()).not.toBe(before);
-  }).toPass();
+  }).toPass({ timeout });
   if (await pause.isVisible()) await pause.click();
 }
 
@@ -186,6 +188,11 @@ test.describe("the walk notices", () => {
     expect(await escapeToCluster(page)).toBe(false);
     await page.getByRole("dialog").evaluate((dialog) => addEventListener("keydown", () => dialog.remove()));
     expect(await escapeToCluster(page)).toBe(true);
+  });
+
+  test("a clock that Play does not start", async ({ page }) => {
+    await page.setContent(`<p role="timer" aria-label="Virtual time">5.000 s</p><button>Play</button>`);
+    await expect(expectClockToRun(page, 500)).rejects.toThrow();
   });
 
   test("a page error", async ({ page, mishaps }) => {
