@@ -6,6 +6,8 @@ import {
   chooseReplicaAction,
   createPausedLink,
   dismiss,
+  headline,
+  openPanel,
   replica,
   replicas,
   resize,
@@ -14,6 +16,7 @@ import {
 } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
+import { listVisibleControls } from "./visibleControls.ts";
 
 const LINK = createPausedLink(
   compileInputs({
@@ -85,4 +88,65 @@ test("previews leave the run hash alone, and a sent search changes it", async ({
   await expect(page.getByRole("list", { name: "Results" })).toBeVisible();
   await expect(page.getByRole("tab")).toHaveCount(0);
   expect(await runHash(page)).not.toBe(await runHash(otherUserPage));
+});
+
+test("at most 36 controls are visible beside a stale search", async ({ page }) => {
+  await openPartition(page);
+  await searchStaleReplica(page);
+  const names = (await listVisibleControls(page)).filter(({ isFigure }) => !isFigure).map(({ name }) => name);
+  expect(names).toEqual(expect.arrayContaining(["Menu", "Send from c2", "Play"]));
+  expect(names.length, names.join("\n")).toBeLessThanOrEqual(36);
+});
+
+test("the headline keeps its size, and the field shows a long product name whole", async ({ page }) => {
+  await openPartition(page);
+  await searchStaleReplica(page);
+  await expect(headline(page)).toHaveCSS("font-size", "30px");
+  await page.getByRole("tab", { name: /^r4/ }).click();
+  await expect(headline(page)).toHaveText("r4’s results are correct.");
+  await expect(headline(page)).toHaveCSS("font-size", "30px");
+  const field = page.getByRole("textbox", { name: "Search products" });
+  await field.fill("Hedgehog sleeping bag");
+  await page.getByRole("button", { name: /^Hedgehog 3-season/ }).click();
+  await page.getByRole("button", { name: "Find similar" }).click();
+  await expect(field).toHaveValue("similar to Hedgehog 3-season sleeping bag");
+  expect(await field.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});
+
+test("a search sent from inside a shard goes to all shards", async ({ page }) => {
+  await page.goto(`./#${createPausedLink(compileInputs({ shards: { count: 3, machines: 3 } }), seconds(2))}`);
+  await dismiss(page, "Opened a shared run");
+  await page.getByRole("button", { name: "Open shard B" }).click();
+  const panel = await openPanel(page, "Search");
+  await expect(panel.getByRole("tab")).toHaveCount(3);
+  await panel.getByRole("textbox").fill("tent");
+  await panel.getByRole("button", { name: /^Send from/ }).click();
+  await expect(panel.getByRole("status")).toHaveText(
+    /^Sent at 2\.000 s: c\d heard from 3 of 3 shards\. Result: correct\.$/,
+  );
+  await expect(panel.getByRole("listitem").first()).toContainText(/tent/i);
+  await expect(page.getByRole("button", { name: "Open shard B" })).toBeVisible();
+  await expectAccessible(page, "a sharded search", { within: ".search-panel" });
+});
+
+test("every page of the search and every section of the settings is accessible", { tag: "@long" }, async ({ page }) => {
+  const audit = (state: string) => expectAccessible(page, state, { within: ".app-side" });
+  const press = (name: string) => page.getByRole("button", { name }).click();
+  await openPartition(page);
+  await searchStaleReplica(page);
+  await page.getByRole("list", { name: "Results" }).getByRole("button").first().click();
+  await expect(page.getByRole("button", { name: "Find similar" })).toBeVisible();
+  await audit("a product's page");
+  await press("Back to the results");
+  await press("Send from c2");
+  await seekAndWait(page, 10);
+  await audit("a sent search");
+  await press("Ranks and options");
+  await expect(page.getByRole("table", { name: /^Rank/ })).toBeVisible();
+  await audit("the ranks");
+  const toggles = (await openPanel(page, "Settings")).getByRole("heading", { level: 3 }).getByRole("button");
+  await expect(toggles.first()).toBeVisible();
+  await audit("folded settings");
+  for (const toggle of await toggles.all()) await toggle.click();
+  await audit("unfolded settings");
 });

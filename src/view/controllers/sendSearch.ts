@@ -6,7 +6,10 @@ import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 import { tryCommand } from "./tryCommand.ts";
 
-/** The shard overview has no preview, so there a paused run resumes. Elsewhere the user can step through the search. */
+/**
+ * With shards, the page returns to the overview and a paused run resumes, because the overview has no preview to show
+ * meanwhile. Without shards the run stays paused, so that the user can step through the search.
+ */
 export async function sendSearch(services: AppServices, { vector, text, label }: SearchQuery): Promise<void> {
   const { store, session } = services;
   const state = store.getState();

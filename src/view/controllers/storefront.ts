@@ -98,7 +98,7 @@ export function selectAnsweringReplica({ store }: AppServices, server: ReplicaId
 function showSearchPanel(services: AppServices): void {
   const state = services.store.getState();
   if (isSearchOpen(state)) state.setPanel("search");
-  else if (state.watched?.isBare !== undefined) showResults(services, state.watched);
+  else if (state.watched?.lesson !== undefined) showResults(services, state.watched);
   else showResults(services, { shop: findStoryClient(state) ?? findStalestClient(state) });
 }
 

@@ -1,4 +1,4 @@
-/** Stories that explain the search panel's preview. */
+/** Stories that explain the search panel's preview. Above the panel, a headline has room for about 26 characters. */
 
 import { type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
@@ -8,7 +8,7 @@ import { isConnected } from "../store/clusterSelectors.ts";
 import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import type { SearchMark } from "../store/searchTable.ts";
-import type { StorefrontResults } from "../store/storefrontResults.ts";
+import { FIXED_BY_CATCH_UP, type StorefrontResults } from "../store/storefrontResults.ts";
 import { findBackloggedWrite, hasBacklog, isSlow, narrateRestoredSpeed } from "./backlogStories.ts";
 import {
   type ClusterHealth,
@@ -68,9 +68,7 @@ const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
   led: {
     sources: ({ leaders }) => leaders.slice(0, 1),
     notYet: (who, { entries, queued }) =>
-      queued === 0
-        ? `${who} has not applied ${formatWriteCount(entries)} yet.`
-        : `${formatWriteCount(queued)} ${queued === 1 ? "is" : "are"} still on ${queued === 1 ? "its" : "their"} way to ${who}.`,
+      queued === 0 ? `${who} has ${formatWriteCount(entries)} to apply.` : `${who} awaits ${formatWriteCount(queued)}.`,
     canSave: (health, servers) =>
       servers.some(
         (one) =>
@@ -81,7 +79,7 @@ const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
   },
   leaderless: {
     sources: ({ alive }, server) => alive.filter((one) => one !== server),
-    notYet: (who, { entries }) => `${who} has not received ${formatWriteCount(entries)}.`,
+    notYet: (who, { entries }) => `${who} lacks ${formatWriteCount(entries)}.`,
     canSave: (health, servers) =>
       assessClientAvailability(health).some(
         ({ best, canSave }) => canSave && servers.some(({ replicaId }) => replicaId === best?.replicaId),
@@ -100,8 +98,8 @@ function describeMissingWrites(context: StoryContext, server: ReplicaSummary, be
   const who = nameOf(server.replicaId);
   const all = formatWriteCount(behind.entries);
   if (!receivesWrites(context, server)) return `${who} is missing ${all}.`;
-  if (!isResponsive(server)) return `${who} is paused and is missing ${all}.`;
-  if (isSlow(server)) return `${who} is slow and is missing ${all}.`;
+  if (!isResponsive(server)) return `Paused ${who} lacks ${all}.`;
+  if (isSlow(server)) return `Slow ${who} lacks ${all}.`;
   return PROPAGATION[kindOfCluster(context.config)].notYet(who, behind);
 }
 
@@ -129,7 +127,7 @@ function narrateNoAnswer(context: StoryContext, watching: StorefrontContext): St
   const { clients, replicas } = context.facts;
   const home = clients.find(({ clientId }) => clientId === watching.shop)?.home;
   const server = replicas.find(({ replicaId }) => replicaId === home);
-  const sentence = `No replica is answering ${formatClientName(watching.shop)}.`;
+  const sentence = `No answer for ${formatClientName(watching.shop)}.`;
   const next = suggestRepair(context, watching, server);
   const state = server && whySilent(context, watching.shop, server);
   if (server === undefined || state === undefined) {
@@ -143,8 +141,6 @@ function narrateNoAnswer(context: StoryContext, watching: StorefrontContext): St
     ...next,
   };
 }
-
-const isFixedByCatchUp = (mark: SearchMark) => mark === "missing" || mark === "outdated" || mark === "ghost";
 
 /** Says whether clients can get the results of a replica that the user chose. No customer is looking at them. */
 function describeChosenResults(
@@ -168,15 +164,12 @@ function narrateWrongAnswer(
 ): Story {
   const who = nameOf(server.replicaId);
   const next = suggestRepair(context, watching, server);
-  if ([...marks].some(isFixedByCatchUp)) {
+  if ([...marks].some((mark) => FIXED_BY_CATCH_UP.has(mark))) {
     const { behind } = watching;
     const restore =
       isSlow(server) && isResponsive(server) && receivesWrites(context, server) && offerNormalSpeed(context);
     return {
-      sentence:
-        behind === undefined
-          ? `${who} is missing an acknowledged write.`
-          : describeMissingWrites(context, server, behind),
+      sentence: behind === undefined ? `${who} is missing a write.` : describeMissingWrites(context, server, behind),
       reason: watching.isInstead ? describeChosenResults(context, server, "stale") : "The customer sees stale results.",
       ...(restore ? { question: "What if nothing were slow?", step: restore } : next),
     };
@@ -196,14 +189,14 @@ function narrateWrongAnswer(
   }
   if (marks.has("unsearchable")) {
     return {
-      sentence: `${who} has a write that is not searchable yet.`,
-      reason: "Searches see a write only after the replica’s next refresh.",
+      sentence: `${who} has not refreshed yet.`,
+      reason: "Until then, a write is not searchable.",
       ...(context.facts.playing || !isResponsive(server) ? next : { step: PLAY_BUTTON }),
     };
   }
   return {
-    sentence: `${who} has the product, but its index missed it.`,
-    reason: "An approximate search checks only some of the products.",
+    sentence: `${who}’s index missed a match.`,
+    reason: "It checks only some of the products.",
     ...next,
   };
 }
@@ -256,7 +249,7 @@ function suggestNextStep(context: StoryContext, server: ReplicaSummary): StorySu
 function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, watching: StorefrontContext): Story {
   const who = nameOf(server.replicaId);
   const isAhead = watching.answer?.marks.has("unconfirmed") === true;
-  const sentence = `${who}’s results for this search are up to date.`;
+  const sentence = `${who}’s results are correct.`;
   const restored = narrateRestoredSpeed(context);
   if (restored?.about === server.replicaId && receivesWrites(context, server))
     return {
@@ -267,11 +260,11 @@ function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, wat
   return {
     sentence,
     reason: isAhead
-      ? "They even include a write that is not acknowledged yet."
+      ? "They include an unacknowledged write."
       : watching.behind !== undefined &&
           (!receivesWrites(context, server) || (isSlow(server) && hasBacklog(context, server)))
-        ? `The writes that ${who} is missing do not affect these results.`
-        : "They include every acknowledged write to these products.",
+        ? "Its missing writes do not affect them."
+        : "Every product in them is up to date.",
     ...suggestNextStep(context, server),
   };
 }
@@ -282,8 +275,8 @@ export function narrateStorefront(context: StoryContext, watching: StorefrontCon
   const server = context.health.facts.replicas.find(({ replicaId }) => replicaId === id);
   if (server !== undefined && waits) {
     return {
-      sentence: `${nameOf(server.replicaId)} is making ${formatClientName(shop)} wait.`,
-      reason: "It will answer once it can satisfy the read policy.",
+      sentence: `${nameOf(server.replicaId)} makes ${formatClientName(shop)} wait.`,
+      reason: "It cannot satisfy the read policy yet.",
       ...suggestRepair(context, watching, server),
     };
   }

@@ -23,9 +23,9 @@ export function selectSearchingClient({ clients, watched }: ViewState): ClientId
 
 /** Changes whose search is shown. A lesson keeps control of the marks, and its product while the client stays. */
 export function withSearchSource({ watched }: ViewState, next: StorefrontState): Pick<ViewState, "watched"> {
-  if (watched?.isBare === undefined) return { watched: next };
+  if (watched?.lesson === undefined) return { watched: next };
   return {
-    watched: { ...next, isBare: watched.isBare, sought: next.shop === watched.shop ? watched.sought : undefined },
+    watched: { ...next, lesson: watched.lesson, sought: next.shop === watched.shop ? watched.sought : undefined },
   };
 }
 
@@ -34,10 +34,14 @@ export function selectSentSearch({ searches, watched }: ViewState): UserSearch |
   return searches.find(({ clientId, askedAt }) => clientId === watched?.shop && askedAt === watched.sent?.at);
 }
 
+export function areResultMarksHidden({ watched }: ViewState): boolean {
+  return watched?.lesson?.hidesMarks === true;
+}
+
 /** True if results could give away the answer to a lesson's question. A search that the lesson opened cannot. */
 export function areResultsWithheld(state: ViewState): boolean {
   return (
-    hasOpenQuestion(state) && selectLessonProgress(state)?.step !== "answered" && state.watched?.isBare === undefined
+    hasOpenQuestion(state) && selectLessonProgress(state)?.step !== "answered" && state.watched?.lesson === undefined
   );
 }
 

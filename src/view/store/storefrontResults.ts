@@ -33,7 +33,7 @@ export interface StorefrontResults {
 }
 
 /** Marks of faults that disappear when the replica gets the writes that it lacks. */
-const FIXED_BY_CATCH_UP: ReadonlySet<SearchMark> = new Set(["missing", "outdated", "ghost"]);
+export const FIXED_BY_CATCH_UP: ReadonlySet<SearchMark> = new Set(["missing", "outdated", "ghost"]);
 
 interface Judged {
   readonly row: SearchRow;

@@ -44,8 +44,8 @@ export interface StorefrontState {
   readonly server?: ReplicaId | undefined;
   /** The client's request that replaces the preview. `isEarlier` if it was chosen from the list of past requests. */
   readonly sent?: { readonly at: Micros; readonly isEarlier?: true } | undefined;
-  /** True while the answer is shown without any marks, as the customer sees it. Only lessons set this. */
-  readonly isBare?: boolean;
+  /** Set if a lesson opened the search. It first hides the marks, to show the answer as the customer sees it. */
+  readonly lesson?: { readonly hidesMarks: boolean };
   /**
    * The product that a lesson asks about, as this client wrote it. The panel shows a gap if the results omit it.
    */

@@ -82,7 +82,7 @@ describe.each(["asynchronous", "quorum", "leaderless"] as const)("in %s mode", (
 
   it.each([r3, r4])("a search on r%i is stale until its speed is restored", async (id) => {
     const page = await slowDown(id);
-    const stale = /^r\d is slow and is missing \d+ writes/;
+    const stale = /^Slow r\d lacks \d+ writes/;
     await performStoryAction(page.services, present(page.storyAfter(seconds(5)).step, "a button").action);
     expect((await readSearchStory(page)).sentence).toMatch(stale);
     page.storyAfter(seconds(15));

@@ -89,26 +89,23 @@ function claimsAbout(
       (t, [, who = "", count]) => lacks(count) && !reached(t, parseFirstReplicaId(who)),
     ],
     [
-      /^(\d+) writes? (?:is|are) still on (?:its|their) way to (r\d)$/,
-      (t, [, count, who = ""]) => Number(count) === own?.behind?.queued && reached(t, parseFirstReplicaId(who)),
+      /^(r\d) awaits (\d+) writes?$/,
+      (t, [, who = "", count]) => Number(count) === own?.behind?.queued && reached(t, parseFirstReplicaId(who)),
     ],
-    [/^(r\d) has not applied (\d+) writes? yet$/, (_, [, , count]) => lacks(count) && own?.behind?.queued === 0],
-    [/^(r\d) has not received (\d+) writes?$/, (t, [, , count]) => t.unled && lacks(count)],
+    [/^(r\d) has (\d+) writes? to apply$/, (_, [, , count]) => lacks(count) && own?.behind?.queued === 0],
+    [/^(r\d) lacks (\d+) writes?$/, (t, [, , count]) => t.unled && lacks(count)],
     [
-      /^(r\d) is paused and is missing (\d+) writes?$/,
+      /^Paused (r\d) lacks (\d+) writes?$/,
       (t, [, who = "", count]) => t.isPaused(parseFirstReplicaId(who)) && lacks(count),
     ],
-    [/^(r\d) is missing an acknowledged write$/, () => own?.behind === undefined],
-    [/^(r\d)’s results for this search are up to date$/, (t) => t.unled || isRight],
-    [/^They include every acknowledged write to these products$/, (t) => t.unled || isRight],
+    [/^(r\d) is missing a write$/, () => own?.behind === undefined],
+    [/^(r\d)’s results are correct$/, (t) => t.unled || isRight],
+    [/^Every product in them is up to date$/, (t) => t.unled || isRight],
     [/^An acknowledged write (?:was lost|will be rolled back)$/, (t) => t.lost > 0],
     [/^The customer (?:sees stale|(will keep seeing) wrong) results$/, (t) => t.unled || !isSame],
-    [/^They even include a write that is not acknowledged yet$/, (t) => t.unled || isRight],
-    [
-      /^The writes that (r\d) is missing do not affect these results$/,
-      (t, [, who = ""]) => !reached(t, parseFirstReplicaId(who)) && isRight,
-    ],
-    [/^No replica is answering client c\d$/, () => server === undefined || own?.alive === false],
+    [/^They include an unacknowledged write$/, (t) => t.unled || isRight],
+    [/^Its missing writes do not affect them$/, (t) => server !== undefined && !reached(t, server) && isRight],
+    [/^No answer for client c\d$/, () => server === undefined || own?.alive === false],
     [/^(r\d) is down$/, (t, [, who = ""]) => !t.isAlive(parseFirstReplicaId(who))],
     [/^(r\d) is paused$/, (t, [, who = ""]) => t.isPaused(parseFirstReplicaId(who))],
     [/^After a timeout, the client tries another replica$/, () => true],
@@ -197,11 +194,6 @@ it("every storefront story is true under random faults", async () => {
     expect(found.wrong.slice(0, 5), `seed ${seed}, ${mode}`).toEqual([]);
     for (const situation of found.met) met.add(situation);
   }
-  const situations = [
-    /^r# is missing # write/,
-    /on their way to r#|on its way to r#/,
-    /results for this search are up to date/,
-    /^No replica is answering/,
-  ];
+  const situations = [/^r# is missing # write/, /^r# awaits # write/, /results are correct/, /^No answer for/];
   expect(situations.filter((situation) => ![...met].some((one) => situation.test(one)))).toEqual([]);
 });

@@ -119,5 +119,10 @@ export function useLessonLayout(): void {
       store.setState({ showsMarks, sheetOpen: isPanelOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
+  // A presentation stays mounted when it moves on from the user's own run to a lesson.
+  const presentsLesson = useView((state) => state.presents && hasOwnViews(state));
+  useLayoutEffect(() => {
+    if (presentsLesson) store.setState({ sheetOpen: false, watched: undefined });
+  }, [store, presentsLesson]);
   useSceneView();
 }

@@ -88,7 +88,7 @@ function useDelayedMarks(place: string | undefined): void {
     const timer = setTimeout(
       () =>
         store.setState(({ watched }) =>
-          watched === undefined ? {} : { watched: { ...watched, isBare: isMarked === false } },
+          watched === undefined ? {} : { watched: { ...watched, lesson: { hidesMarks: isMarked === false } } },
         ),
       isMarked === undefined ? MARK_DELAY_MS : 0,
     );
@@ -117,7 +117,7 @@ export function useSearchReveal(): boolean {
     const found = progress && findStepSearch(store.getState(), progress);
     if (place === undefined || found === undefined) return undefined;
     store.setState({
-      watched: { shop: found.shop, sought: found.sought, isBare: true },
+      watched: { shop: found.shop, sought: found.sought, lesson: { hidesMarks: true } },
       searchK: found.k,
       panel: "search",
       sheetOpen: true,

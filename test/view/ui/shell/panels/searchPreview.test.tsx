@@ -1,11 +1,14 @@
 // Tests the search panel's preview, with its source line, tabs, notes and narration.
 
-import { act, screen, waitFor, within } from "@testing-library/react";
+import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
+import { loadWordTable } from "../../../../../src/data/wordVectors/wordTable.ts";
 import type { Item } from "../../../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/searchComparison.ts";
+import { createTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
 import {
@@ -79,6 +82,7 @@ async function opened() {
 }
 
 async function openRun(cluster: object, ...actions: readonly object[]) {
+  await loadWordTable();
   const run = await openPausedSession(compileInputs({ cluster, workload: {}, actions }), seconds(2));
   onTestFinished(() => run.close());
   return run;
@@ -134,7 +138,7 @@ describe("the search preview", () => {
       "Cloudburst jacket sees €229.00 now €205.90",
       "Ember jacket instead of the Downpour jacket €139.90",
     ]);
-    expect(words().getByRole("heading", { name: "2 writes are still on their way to r2." })).toBeVisible();
+    expect(words().getByRole("heading", { name: "r2 awaits 2 writes." })).toBeVisible();
     expect(words().getByText("The customer sees stale results.")).toBeVisible();
   });
 
@@ -143,7 +147,7 @@ describe("the search preview", () => {
     expect(getSourceLine()).toHaveTextContent("Preview: client c2 would get this from r2.");
     await user.click(getPanel().getByRole("tab", { name: /^r1/ }));
     expect(getSourceLine()).toHaveTextContent("Preview: r1’s own data.");
-    expect(words().getByRole("heading", { name: "r1’s results for this search are up to date." })).toBeVisible();
+    expect(words().getByRole("heading", { name: "r1’s results are correct." })).toBeVisible();
     await user.click(getPanel().getByRole("button", { name: "View as client c2" }));
     expect(getSourceLine()).toHaveTextContent("Preview: client c2 would get this from r2.");
     expect(session.commands).toEqual([]);
@@ -172,11 +176,60 @@ describe("the search preview", () => {
     expect(getPanel().getAllByRole("tab")).toHaveLength(3);
   });
 
+  it("calls a write at risk before its rollback, and a sent search keeps that word afterwards", async () => {
+    const run = await openRun(
+      { mode: "async", leader: "r1" },
+      {
+        at: "2s",
+        do: "partition",
+        groups: [
+          ["r1", "c1"],
+          ["r2", "r3", "c2", "c3"],
+        ],
+      },
+      { at: "2010ms", do: "write", client: "c1", id: "order", text: "teal kayak" },
+      { at: "5s", do: "search", client: "c2", text: "teal kayak" },
+      { at: "7s", do: "heal" },
+    );
+    await run.seek(seconds(6));
+    const frame = await run.pull();
+    const vector = present(createTextQuery(frame.config.workload, "teal kayak").vector, "a query");
+    const comparison = await run.ask("search", vector, 5);
+    const { store, emit } = await renderApp({ frame, shows: "plain", comparison });
+    const watched = { shop: c2, sent: { at: seconds(5) } };
+    act(() => store.setState({ panel: "search", sheetOpen: true, question: usual }));
+    expect(await screen.findByRole("tab", { name: "r2 1 at risk" })).toBeVisible();
+    act(() => store.setState({ watched }));
+    await waitFor(() => expect(getPanel().getByText("at risk")).toBeVisible());
+    await run.seek(seconds(9));
+    await emit(await run.pull());
+    expect(store.getState().pendingLosses).toBe(0);
+    expect(getPanel().getByText("at risk")).toBeVisible();
+    for (const sheetOpen of [false, true]) act(() => store.setState({ sheetOpen }));
+    expect(await getPanel().findByText("at risk")).toBeVisible();
+  });
+
+  it("sends text that was typed just before the click", async () => {
+    const { session } = await opened();
+    fireEvent.change(getPanel().getByRole("textbox"), { target: { value: "tent" } });
+    fireEvent.click(getPanel().getByRole("button", { name: "Send from c2" }));
+    await waitFor(() => expect(session.commands).toMatchObject([{ kind: "search", text: "tent" }]));
+  });
+
+  it("shows the colour of the write that a wrong result waits for", async () => {
+    await opened();
+    const colours = getPanel()
+      .getAllByRole("listitem")
+      .map((row) => within(row).queryByTitle("The write that this replica lacks")?.style.background);
+    const termColour = expect.stringMatching(/^var\(--term-\d+\)$/);
+    expect(colours).toEqual([undefined, termColour, termColour, undefined]);
+  });
+
   it("gives each tab a verdict, except while a lesson hides the marks", async () => {
     const { store } = await opened();
     for (const name of ["r1 correct", "r2 2 stale", "r3 correct"])
       expect(getPanel().getByRole("tab", { name })).toBeVisible();
-    act(() => store.setState({ watched: { shop: c2, isBare: true } }));
+    act(() => store.setState({ watched: { shop: c2, lesson: { hidesMarks: true } } }));
     for (const name of ["r1", "r2", "r3"]) expect(getPanel().getByRole("tab", { name })).toBeVisible();
     expect(getPanel().queryByText(/Downpour|sees/)).toBeNull();
   });
@@ -238,6 +291,7 @@ describe("the search preview", () => {
   it("opens when a client is clicked, without focusing the field", async () => {
     const { user } = await renderApp({ frame: healthyTrio, shows: "plain", comparison: twoOnTheirWay() });
     await user.click(screen.getByRole("button", { name: /^client c3/ }));
+    await user.click(await screen.findByRole("menuitem", { name: "Preview its search" }));
     await waitFor(() => expect(getSourceLine()).toHaveTextContent("client c3 would get this from r3."));
     expect(getPanel().getByRole("textbox")).not.toHaveFocus();
     expect(screen.queryByRole("menu")).toBeNull();
@@ -257,7 +311,7 @@ describe("the search preview", () => {
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
     await act(async () => store.setState({ panel: "search", sheetOpen: true, watched: { shop: c2 } }));
     await act(async () => store.getState().ask({ ...store.getState().question, vector: new Float32Array([1, 0]) }));
-    expect(await words().findByRole("heading", { name: "No replica is answering client c2." })).toBeVisible();
+    expect(await words().findByRole("heading", { name: "No answer for client c2." })).toBeVisible();
     expect(getPanel().getByRole("tab", { name: "r1 correct" })).toBeVisible();
   });
 });

@@ -1,5 +1,5 @@
 // Checks that a lesson waits for the search panel's results before it shows the answer or advances.
-import { act, screen, within } from "@testing-library/react";
+import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import type { QueryRun } from "../../../../../src/model/protocol/session.ts";
 import { setTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
@@ -63,9 +63,22 @@ it("withholds the results of the user's own search before the guess", async () =
   await act(() => openSearch(services));
   await act(() => setTextQuery(services, "red shoe for trail running"));
   const panel = within(screen.getByRole("region", { name: "Search panel" }));
-  expect(await panel.findByText(/^Results could give away an answer/)).toBeVisible();
-  for (const role of ["tab", "listitem"]) expect(panel.queryByRole(role)).toBeNull();
+  expect(await panel.findByText(/^Results could give away an answer/)).toHaveFocus();
+  for (const role of ["tab", "listitem", "textbox"]) expect(panel.queryByRole(role)).toBeNull();
   expect(panel.queryByRole("button", { name: /^(Ranks|Send)/ })).toBeNull();
   act(() => store.setState({ course: { ...course, step: "answered" } }));
   expect(await panel.findByRole("list", { name: "Results" })).toBeVisible();
+});
+
+it("closes the presenter's own search when a lesson starts", async () => {
+  mockDesktopViewport();
+  const lesson = lessonNamed("just-saved");
+  const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "asking");
+  const { store, services, user } = await renderApp({ frame, shows: "plain" });
+  await user.keyboard("f");
+  await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+  await act(() => openSearch(services));
+  await screen.findByRole("region", { name: "Search panel" });
+  act(() => store.setState({ lesson, course }));
+  expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
 });

@@ -21,7 +21,7 @@ interface ReplicaTabsProps {
   /** Undefined while the results below are no single replica's own. */
   readonly chosen: ReplicaId | undefined;
   /** Hides the verdicts, while the results have no marks either. */
-  readonly isBare: boolean;
+  readonly hidesMarks: boolean;
   readonly panelId: string;
   readonly onChoose: (replicaId: ReplicaId | undefined) => void;
 }
@@ -30,7 +30,7 @@ function Verdict({ words, tone }: AnswerVerdict): ReactNode {
   return tone === "correct" ? <Check size="1em" role="img" aria-label={words} /> : words;
 }
 
-export function ReplicaTabs({ comparison, chosen, isBare, panelId, onChoose }: ReplicaTabsProps): ReactNode {
+export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, onChoose }: ReplicaTabsProps): ReactNode {
   const isAtRisk = useIsAtRisk();
   const answers = useMemo(
     () => comparison.answers.map((answer) => ({ ...answer, ...buildStorefrontResults(comparison, answer) })),
@@ -39,7 +39,7 @@ export function ReplicaTabs({ comparison, chosen, isBare, panelId, onChoose }: R
   const tabs = answers.map(({ replicaId, alive, products }) => ({
     replicaId,
     name: shownName(replicaId),
-    verdict: isBare ? undefined : alive ? judgeAnswer(products, isAtRisk) : DOWN,
+    verdict: hidesMarks ? undefined : alive ? judgeAnswer(products, isAtRisk) : DOWN,
   }));
   if (tabs.length > MAX_TABS) {
     const choices = tabs.map(({ name, verdict }) => ({

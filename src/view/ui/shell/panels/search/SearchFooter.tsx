@@ -2,21 +2,24 @@
 import type { ReactNode } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
-import { sendSearch } from "../../../../controllers/sendSearch.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
-import { selectSearchingClient } from "../../../../store/searchPanel.ts";
+import { areResultMarksHidden, selectSearchingClient } from "../../../../store/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shardSelection.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { SendToPhonesButton } from "./SendToPhonesButton.tsx";
 
-export function SearchFooter({ formId }: { readonly formId: string }): ReactNode {
-  const services = useServices();
-  const { store } = services;
+interface SearchFooterProps {
+  readonly formId: string;
+  readonly onSend: () => void;
+}
+
+export function SearchFooter({ formId, onSend }: SearchFooterProps): ReactNode {
+  const { store } = useServices();
   const question = useView((state) => state.question);
-  const showsRanks = useView((state) => state.showsRanks && state.watched?.isBare !== true);
+  const showsRanks = useView((state) => state.showsRanks && !areResultMarksHidden(state));
   const isOfShards = useView(isShardOverview);
   const client = useView(selectSearchingClient);
   const isTaught = useView((state) => selectLessonProgress(state) !== undefined);
@@ -32,9 +35,7 @@ export function SearchFooter({ formId }: { readonly formId: string }): ReactNode
       </LinkButton>
       <SendToPhonesButton />
       {client === undefined || !canSend ? null : (
-        <Button
-          {...(submitsForm ? { type: "submit", form: formId } : { onClick: () => void sendSearch(services, question) })}
-        >
+        <Button {...(submitsForm ? { type: "submit", form: formId } : { onClick: onSend })}>
           Send from {shownName(client)}
         </Button>
       )}

@@ -4,16 +4,23 @@ import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { getExampleQueries, selectDataset, setTextQuery } from "../../../../controllers/searchQueries.ts";
-import { areResultsWithheld, selectPanel, selectSentSearch } from "../../../../store/searchPanel.ts";
+import { sendSearch } from "../../../../controllers/sendSearch.ts";
+import {
+  areResultMarksHidden,
+  areResultsWithheld,
+  selectPanel,
+  selectSentSearch,
+} from "../../../../store/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shardSelection.ts";
 import { EMPTY_QUERY } from "../../../../store/uiState.ts";
+import { takeBufferedTyping } from "../../../shared/actions/typeAheadBuffer.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { IconButton } from "../../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../../shared/hooks/useRootAttribute.ts";
-import { SearchField } from "../../../views/parts/search/SearchField.tsx";
+import { SearchField, type SearchFieldHandle } from "../../../views/parts/search/SearchField.tsx";
 import { SearchFooter } from "./SearchFooter.tsx";
 import { SearchPreview } from "./SearchPreview.tsx";
 import { SentSearch } from "./SentSearch.tsx";
@@ -45,7 +52,7 @@ function Results(): ReactNode {
   const isOfShards = useView(isShardOverview);
   const { vector, problem } = useView((state) => state.question);
   const isAnswered = useView((state) => state.comparison !== undefined);
-  const showsRanks = useView((state) => state.showsRanks && state.watched?.isBare !== true);
+  const showsRanks = useView((state) => state.showsRanks && !areResultMarksHidden(state));
   const sent = useView(selectSentSearch);
   if (isOfShards) return <ShardSearch />;
   if (problem !== undefined && !isAnswered) return null;
@@ -84,8 +91,32 @@ function ProductPage(): ReactNode {
   );
 }
 
-function QueryPage({ isWithheld }: { readonly isWithheld: boolean }): ReactNode {
+/** Has no field, because the map would draw the results of a query. The note takes the focus instead. */
+function WithheldPage(): ReactNode {
   const { store } = useServices();
+  const isFocusWanted = useView((state) => state.searchFocus > 0);
+  const note = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (!isFocusWanted) return;
+    note.current?.focus();
+    takeBufferedTyping();
+    store.setState({ searchFocus: 0 });
+  }, [store, isFocusWanted]);
+  return (
+    <p ref={note} className="search-head quiet unringed" tabIndex={-1}>
+      Results could give away an answer. You can search once you have seen the answer.
+    </p>
+  );
+}
+
+function QueryPage(): ReactNode {
+  const services = useServices();
+  const { store } = services;
+  const field = useRef<SearchFieldHandle>(null);
+  const send = async (): Promise<void> => {
+    await field.current?.flush();
+    await sendSearch(services, store.getState().question);
+  };
   const wanted = useView((state) => state.searchFocus);
   const isOfShards = useView(isShardOverview);
   // A fulfilled request must not take the focus again when the field reappears.
@@ -93,25 +124,21 @@ function QueryPage({ isWithheld }: { readonly isWithheld: boolean }): ReactNode 
   return (
     <>
       <div className="search-head" onFocusCapture={clearRequest} onBlurCapture={clearRequest}>
-        <SearchField id="search-form" wanted={wanted} needsEnter={isOfShards} showsLabel />
+        <SearchField ref={field} id="search-form" wanted={wanted} needsEnter={isOfShards} showsLabel />
       </div>
-      {isWithheld ? (
-        <p className="quiet pad-y-2">Results could give away an answer. They appear once you have seen the answer.</p>
-      ) : (
-        <>
-          <ItemQuery />
-          <Results />
-          <SearchFooter formId="search-form" />
-        </>
-      )}
+      <ItemQuery />
+      <Results />
+      <SearchFooter formId="search-form" onSend={() => void send()} />
     </>
   );
 }
 
 export default function SearchPanel(): ReactNode {
   const isWithheld = useView(areResultsWithheld);
-  const isProduct = useView((state) => selectPanel(state) === "shop" && state.watched?.isBare !== true) && !isWithheld;
-  const page = useView((state) => [isProduct, state.showsRanks, selectSentSearch(state) === undefined].join());
+  const isProduct = useView((state) => selectPanel(state) === "shop" && !areResultMarksHidden(state));
+  const page = useView((state) =>
+    [isWithheld, isProduct, state.showsRanks, selectSentSearch(state) === undefined].join(),
+  );
   const body = useRef<HTMLDivElement>(null);
   const focused = useRef<Element>(undefined);
   useRootAttribute("customer", "");
@@ -131,7 +158,7 @@ export default function SearchPanel(): ReactNode {
       }}
     >
       <h2 className="only-read">Search</h2>
-      {isProduct ? <ProductPage /> : <QueryPage isWithheld={isWithheld} />}
+      {isWithheld ? <WithheldPage /> : isProduct ? <ProductPage /> : <QueryPage />}
     </div>
   );
 }

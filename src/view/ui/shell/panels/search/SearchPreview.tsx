@@ -7,12 +7,14 @@ import { formatProductValue, getProductNote } from "../../../../narration/produc
 import { describePreview } from "../../../../narration/searchSourceText.ts";
 import type { StorefrontContext } from "../../../../narration/storefrontStories.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
+import { areResultMarksHidden } from "../../../../store/searchPanel.ts";
 import type { StorefrontProduct } from "../../../../store/storefrontResults.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
 import { canPreviewClient, useCustomer } from "../../../shared/hooks/useCustomer.ts";
 import { useReportViewReady } from "../../../shared/hooks/useViewReady.ts";
+import { AwaitedWrite } from "./AwaitedWrite.tsx";
 import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
 import { NoResults, ResultRow, SourceLine } from "./ResultRow.tsx";
 import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
@@ -20,24 +22,24 @@ import { useIsAtRisk } from "./useIsAtRisk.ts";
 
 interface ProductProps {
   readonly product: StorefrontProduct;
-  /** True while the answer is shown without marks. */
-  readonly isBare: boolean;
+  readonly hidesMarks: boolean;
   readonly isAtRisk: boolean;
 }
 
-function Product({ product, isBare, isAtRisk }: ProductProps): ReactNode {
+function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
   const { store } = useServices();
-  const { item, now, isShown, mark } = product;
+  const { item, now, isShown, mark, awaited } = product;
   const price = isShown ? formatProductValue(item.payload) : "";
   const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown };
-  if (isBare) return <ResultRow {...row} value={price} />;
+  if (hidesMarks) return <ResultRow {...row} value={price} />;
   const open = (): void => store.setState({ panel: "shop", shopItem: item });
+  const write = awaited && <AwaitedWrite version={awaited} />;
   const current = now === undefined ? "" : formatProductValue(now);
   if (mark === "outdated" && price !== "" && current !== "" && current !== price) {
     // Two unlabelled prices would look like a discount.
     const prices = (
       <>
-        <span className="flagged">sees {price}</span> now {current}
+        <span className="flagged">sees {price}</span> now {current} {write}
       </>
     );
     return <ResultRow {...row} isWrong note={prices} onPress={open} />;
@@ -47,7 +49,7 @@ function Product({ product, isBare, isAtRisk }: ProductProps): ReactNode {
   const style = !isWrong ? "quiet" : mark === "lost" && !isAtRisk ? "lost strong" : "flagged";
   const words = note && (
     <>
-      <span className={style}>{note.words}</span> {note.value}
+      <span className={style}>{note.words}</span> {note.value} {write}
     </>
   );
   return <ResultRow {...row} isWrong={isWrong} value={price} note={words} onPress={open} />;
@@ -65,20 +67,20 @@ interface ProductsProps {
   readonly preview: StorefrontContext;
   /** Why the read policy gives the client no answer. */
   readonly reason: string | undefined;
-  readonly isBare: boolean;
+  readonly hidesMarks: boolean;
 }
 
-function Products({ preview: { answer, server, isInstead }, reason, isBare }: ProductsProps): ReactNode {
+function Products({ preview: { answer, server, isInstead }, reason, hidesMarks }: ProductsProps): ReactNode {
   const isAtRisk = useIsAtRisk();
   if (answer === undefined)
     return <NoResults>{isInstead && server !== undefined ? `${shownName(server)} is down.` : reason}</NoResults>;
-  const products = answer.products.filter(({ isShown }) => isShown || !isBare);
+  const products = answer.products.filter(({ isShown }) => isShown || !hidesMarks);
   if (products.length === 0) return <NoResults>Nothing found.</NoResults>;
   return (
     <ol className="results column" aria-label="Results">
-      {isBare ? null : <MissingLessonProduct products={products} />}
+      {hidesMarks ? null : <MissingLessonProduct products={products} />}
       {products.map((product) => (
-        <Product key={product.item.id} product={product} isBare={isBare} isAtRisk={isAtRisk(product.item.id)} />
+        <Product key={product.item.id} product={product} hidesMarks={hidesMarks} isAtRisk={isAtRisk(product.item.id)} />
       ))}
     </ol>
   );
@@ -88,7 +90,7 @@ export function SearchPreview(): ReactNode {
   const services = useServices();
   const preview = useCustomer();
   const comparison = useView((state) => state.comparison);
-  const isBare = useView(({ watched }) => watched?.isBare === true);
+  const hidesMarks = useView(areResultMarksHidden);
   const hasClient = useView(canPreviewClient);
   const policy = useAnsweringReplica(preview?.shop);
   const panelId = useId();
@@ -102,7 +104,13 @@ export function SearchPreview(): ReactNode {
   const role = comparison.answers.length > MAX_TABS ? "group" : "tabpanel";
   return (
     <>
-      <ReplicaTabs comparison={comparison} chosen={chosen} isBare={isBare} panelId={panelId} onChoose={choose} />
+      <ReplicaTabs
+        comparison={comparison}
+        chosen={chosen}
+        hidesMarks={hidesMarks}
+        panelId={panelId}
+        onChoose={choose}
+      />
       <section id={panelId} className="results column" role={role} aria-label="Preview">
         <div aria-live="polite">
           <SourceLine label="Preview:">
@@ -112,9 +120,9 @@ export function SearchPreview(): ReactNode {
             ) : null}
           </SourceLine>
         </div>
-        <Products preview={preview} reason={policy?.reason} isBare={isBare} />
+        <Products preview={preview} reason={policy?.reason} hidesMarks={hidesMarks} />
       </section>
-      {isBare ? null : <ResultsAnnouncer comparison={comparison} />}
+      {hidesMarks ? null : <ResultsAnnouncer comparison={comparison} />}
     </>
   );
 }

@@ -12,16 +12,31 @@ import {
 } from "../../../../narration/clientSearchText.ts";
 import { describeHitFault } from "../../../../narration/productNotes.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
+import type { LaneSeries } from "../../../../store/runState.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { ResultRow, SourceLine } from "./ResultRow.tsx";
-import { useIsAtRisk } from "./useIsAtRisk.ts";
 
-function Hit({ hit, isAbsent }: { readonly hit: UserSearchHit; readonly isAbsent: boolean }): ReactNode {
+/** True if the leader that accepted the item's lost write still led, and so still had it, when the answer arrived. */
+function wasAtRisk({ marks, leaderships }: LaneSeries, { askedAt, latency }: UserSearch, id: string): boolean {
+  const answeredAt = askedAt + (latency ?? 0);
+  const terms = marks.flatMap(({ event: { at, fact } }) =>
+    fact.kind === "writeLost" && fact.id === id && at <= answeredAt ? [fact.version.term] : [],
+  );
+  return leaderships.some(({ term, to }) => term === terms.at(-1) && (to === undefined || to > answeredAt));
+}
+
+interface HitProps {
+  readonly hit: UserSearchHit;
+  readonly search: UserSearch;
+  readonly isAbsent: boolean;
+}
+
+function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
   const { id, name, fault, isLost } = hit;
   const payload = initialItemPayload(useView(selectDataset), id);
-  const isAtRisk = useIsAtRisk()(id) && isLost === true;
+  const isAtRisk = useView(({ lanes }) => isLost === true && wasAtRisk(lanes, search, id));
   const isWrong = fault !== undefined && fault !== "unconfirmed";
   const style = !isWrong ? "quiet" : isLost && !isAtRisk ? "lost strong" : "flagged";
   const note = fault && <span className={style}>{isAtRisk ? "at risk" : describeHitFault(hit)}</span>;
@@ -55,7 +70,7 @@ export function SentSearch({ search }: { readonly search: UserSearch }): ReactNo
       {neighbours.length + missing.length === 0 ? null : (
         <ol className="results column" aria-label="Results">
           {[...neighbours, ...missing].map((hit, at) => (
-            <Hit key={`${hit.id} ${hit.fault}`} hit={hit} isAbsent={at >= neighbours.length} />
+            <Hit key={`${hit.id} ${hit.fault}`} hit={hit} search={search} isAbsent={at >= neighbours.length} />
           ))}
         </ol>
       )}

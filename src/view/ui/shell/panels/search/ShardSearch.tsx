@@ -9,7 +9,11 @@ import { shownName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/commandText.ts";
 import { formatProductValue } from "../../../../narration/productNotes.ts";
 import { describeShardReplies } from "../../../../narration/searchSourceText.ts";
-import { describeMissingResults, RESULT_FAULT_TEXT } from "../../../../narration/shardedSearchText.ts";
+import {
+  describeMergedAnswerQuality,
+  describeMissingResults,
+  RESULT_FAULT_TEXT,
+} from "../../../../narration/shardedSearchText.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";
@@ -93,7 +97,12 @@ function Answer(): ReactNode {
   return (
     <>
       {/* Only the user's own search is announced, because clients search continuously. */}
-      <div role="status">{isOwn ? source : null}</div>
+      <div role="status">
+        {isOwn ? source : null}
+        {isOwn && answer?.outcome === "whole" ? (
+          <p className="only-read"> Result: {describeMergedAnswerQuality(answer)}.</p>
+        ) : null}
+      </div>
       {isOwn ? null : (
         <>
           {source === undefined ? (

@@ -1,15 +1,8 @@
-import { useShallow } from "zustand/react/shallow";
-import { classifyLosses } from "../../../../store/lostWrites.ts";
+import { selectEventsAtRisk } from "../../../../store/timelineMarks.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Returns a test for an item with the mark "lost": true if its write still awaits the rollback. */
 export function useIsAtRisk(): (id: string) => boolean {
-  const gone = useView(
-    useShallow((state) =>
-      classifyLosses(state).pending === 0
-        ? undefined
-        : state.feed.flatMap(({ fact }) => (fact.kind === "writeLost" ? [fact.id] : [])),
-    ),
-  );
-  return (id) => gone !== undefined && !gone.includes(id);
+  const events = useView(selectEventsAtRisk);
+  return (id) => events.some(({ fact }) => fact.kind === "writeLost" && fact.id === id);
 }

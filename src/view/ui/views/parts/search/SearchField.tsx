@@ -1,12 +1,12 @@
 /** The search field shared by the search panel and the embedding map. */
 import { Search } from "lucide-react";
-import { type FormEvent, useEffect, useRef } from "react";
+import { type FormEvent, type Ref, useEffect, useImperativeHandle, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { selectDataset, setTextQuery } from "../../../../controllers/searchQueries.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useSearchFocus } from "../../../shared/controls/useSearchFocus.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useDebouncedQuery } from "./useDebouncedQuery.ts";
 
 const SearchByItem = lazyComponent(
@@ -34,7 +34,21 @@ const COLOUR_LABELS: FieldNames = {
 
 const ERROR_ELEMENT_ID = "search-problem";
 
+/** A generous average for product names. */
+const LETTER_WIDTH_EM = 0.52;
+
+/** The font size at which `label` fits the width of the nearest CSS container. */
+function fitFontSize(label: string): string {
+  return `clamp(var(--text-1), ${100 / (LETTER_WIDTH_EM * label.length)}cqi, 1em)`;
+}
+
+export interface SearchFieldHandle {
+  /** Makes the typed text the query, without waiting for a pause in the typing. */
+  readonly flush: () => Promise<void>;
+}
+
 interface SearchFieldProps {
+  readonly ref?: Ref<SearchFieldHandle>;
   /** The id of the form, for a submit button outside it. */
   readonly id?: string;
   readonly className?: string;
@@ -50,6 +64,7 @@ interface SearchFieldProps {
 }
 
 function TextQueryField({
+  ref,
   id,
   className = "",
   wanted = 0,
@@ -58,12 +73,19 @@ function TextQueryField({
   describedBy,
   names,
 }: SearchFieldProps) {
+  const services = useServices();
   const isColour = useView(selectDataset) === "colours";
   const question = useView((state) => state.question);
   const ask = useView((state) => state.ask);
   const { text: words, label, problem, isUsual } = question;
   const [typed, type] = useDebouncedQuery(needsEnter);
   const text = typed ?? (showsLabel === true && words === "" ? label : words);
+  const isLabel = typed === undefined && text !== words;
+  useImperativeHandle(ref, () => ({
+    flush: async () => {
+      if (typed !== undefined) await setTextQuery(services, typed);
+    },
+  }));
   const { form, field, placeholder } = names ?? (isColour ? COLOUR_LABELS : PRODUCT_LABELS);
   const input = useRef<HTMLInputElement>(null);
   const isExample = isUsual === true && typed === undefined;
@@ -74,7 +96,7 @@ function TextQueryField({
   const submit = (event: FormEvent) => {
     event.preventDefault();
     // The label of a search for similar items is not a query text.
-    if (typed === undefined && text !== words) ask({ ...question });
+    if (isLabel) ask({ ...question });
     else type({ text, isSent: true });
   };
   return (
@@ -90,6 +112,7 @@ function TextQueryField({
         <input
           ref={input}
           className="bare grow narrow target"
+          style={isLabel ? { fontSize: fitFontSize(label) } : undefined}
           type="text"
           enterKeyHint="search"
           autoComplete="off"

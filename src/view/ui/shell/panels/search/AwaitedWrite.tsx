@@ -1,0 +1,22 @@
+import type { ReactNode } from "react";
+import type { Version } from "../../../../../model/protocol/item.ts";
+import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
+import { stableTermHues } from "../../../drawing/figures/termHues.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+
+/** The write that will correct a result, as a square in the colour that the write has on the stage. */
+export function AwaitedWrite({ version: { stamp, term } }: { readonly version: Version }): ReactNode {
+  const hue = useView(({ config, lanes }) =>
+    stamp === undefined || config === undefined
+      ? stableTermHues(lanes.leaderships)(term)
+      : coordinatorHue(stamp.coordinator, config.cluster),
+  );
+  return (
+    <span
+      className="result-write"
+      style={{ background: `var(--term-${hue})` }}
+      title="The write that this replica lacks"
+      aria-hidden="true"
+    />
+  );
+}
