@@ -71,7 +71,7 @@ async function slowAndRestore(page: Page, backlog: RegExp): Promise<void> {
   await expect(headline(page)).toContainText("r2 is falling behind.");
 
   await chooseReplicaAction(page, follower, "Search here");
-  await expect(headline(page)).toHaveText(/^r2 is slow and is missing \d+ writes\.$/);
+  await expect(headline(page)).toHaveText(/^Slow r2 lacks \d+ writes\.$/);
   await expect(story(page)).toContainText("results are stale");
   await button(page, /^Close/).click();
 
@@ -84,11 +84,11 @@ async function slowAndRestore(page: Page, backlog: RegExp): Promise<void> {
 
 async function partitionInHalves(page: Page, lagging = 2): Promise<void> {
   await button(page, /^Partition/).click();
-  const dialog = page.getByRole("dialog", { name: "Partition the network" });
-  await expect(dialog).toContainText("dragging a line");
-  await button(dialog, "Halves").click();
-  await button(dialog, "Partition the network").click();
-  await expect(dialog).toHaveCount(0);
+  const panel = page.getByRole("region", { name: "Partition the network" });
+  await expect(panel).toContainText("dragging a line");
+  await button(panel, "Halves").click();
+  await button(panel, "Partition the network").click();
+  await expect(panel).toHaveCount(0);
   await skip(page, 6);
   await expect(replicas(page).getByText(LAG).filter({ visible: true })).toHaveCount(lagging);
 }

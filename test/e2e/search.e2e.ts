@@ -34,6 +34,7 @@ test("the search panel shows a customer's results, and flags them as wrong once 
 }, async ({ page }) => {
   await page.goto("./");
   await page.getByRole("button", { name: /^client c2/ }).click();
+  await page.getByRole("menuitem", { name: "Preview its search" }).click();
   const shop = page.getByRole("region", { name: "Search panel" });
   await expect(shop.getByRole("listitem")).toHaveCount(5);
   const words = page.getByRole("region", { name: "What happens" });
@@ -46,7 +47,7 @@ test("the search panel shows a customer's results, and flags them as wrong once 
   await expect(page.getByRole("button", { name: /^\d+ stale results?$/ })).toBeVisible();
   expect(await page.evaluate(findTextUnderCounters)).toEqual([]);
   await shop.getByRole("tab", { name: /^r1/ }).click();
-  await expect(words.getByRole("heading", { name: "r1’s results for this search are up to date." })).toBeVisible();
+  await expect(words.getByRole("heading", { name: "r1’s results are correct." })).toBeVisible();
   // A notice closes first.
   await expect(async () => {
     await page.keyboard.press("Escape");
@@ -59,6 +60,7 @@ test("returns from the search panel to the main story after the partition heals"
 }) => {
   await page.goto("./");
   await page.getByRole("button", { name: /^client c2/ }).click();
+  await page.getByRole("menuitem", { name: "Preview its search" }).click();
   const words = page.getByRole("region", { name: "What happens" });
   for (const name of ["Isolate r2", "Search for the new write"]) await words.getByRole("button", { name }).click();
   await page.getByRole("tab", { name: /^r1/ }).click();

@@ -23,6 +23,7 @@ import { ShardMapRenderer } from "../../../../../../src/view/ui/views/map/shardM
 import { healthyTrio } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
+import { findPartitionPanel } from "../../../../../support/partitionPanel.ts";
 import { renderApp } from "../../../../../support/renderApp.tsx";
 import {
   captureShardedFrame,
@@ -32,7 +33,7 @@ import {
 import { tinyDataset } from "../../../../../support/tinyDataset.ts";
 import { done } from "../../../../store/eventFixtures.ts";
 import "../../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
-import "../../../../../../src/view/ui/shell/dialogs/ShardedPartitionDialog.tsx";
+import "../../../../../../src/view/ui/shell/panels/PartitionPanel.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
 import "../../../../../../src/view/ui/shell/panels/shop/ShardShop.tsx";
@@ -224,33 +225,33 @@ describe("a sharded cluster", () => {
     expect(await grid()).toBeVisible();
   });
 
-  it("ignores a crashed machine's replicas in the partition dialog", async () => {
+  it("ignores a crashed machine's replicas in the partition panel", async () => {
     const { user } = await renderApp({ frame: captureShardedFrame(shardedRunWith(1)), shows: "plain" });
     await grid();
     await user.keyboard("p");
-    const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
-    await user.click(await dialog.findByRole("checkbox", { name: "m1" }));
-    expect(dialog.getByText("m1 is down.")).toBeVisible();
-    await user.click(dialog.getByRole("checkbox", { name: "m2" }));
-    expect(dialog.getByText("On m2: no write quorum for any shard. m1 is down.")).toBeVisible();
-    expect(dialog.getByText("Neither side has a write quorum for A and F.")).toBeVisible();
+    const panel = within(await findPartitionPanel());
+    expect(panel.getByRole("checkbox", { name: "m1" })).toBeChecked();
+    expect(panel.getByText("m1 is down.")).toBeVisible();
+    await user.click(panel.getByRole("checkbox", { name: "m2" }));
+    expect(panel.getByText("On m2: no write quorum for any shard. m1 is down.")).toBeVisible();
+    expect(panel.getByText("Neither side has a write quorum for A and F.")).toBeVisible();
   });
 
   it("partitions machines together with their clients", async () => {
     const { user, session } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     await user.keyboard("p");
-    const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
-    await user.click(await dialog.findByRole("checkbox", { name: "m1" }));
-    await user.click(dialog.getByRole("checkbox", { name: "m2" }));
-    expect(dialog.getByText("On m1 and m2: a write quorum for A and F.")).toBeVisible();
-    expect(dialog.queryByText(/^Neither side|^The overview will/)).toBeNull();
-    expect(dialog.getByText("New machines will join the same side as m3, m4, m5 and m6.")).toBeVisible();
-    await user.click(dialog.getByRole("checkbox", { name: "m3" }));
-    expect(dialog.getByText("On m4, m5 and m6: a write quorum for C, D and E, but no client.")).toBeVisible();
-    expect(dialog.getByText("The overview will show m4, m5 and m6 as isolated.")).toBeVisible();
-    await user.click(dialog.getByRole("checkbox", { name: "m3" }));
-    await user.click(dialog.getByRole("button", { name: "Partition the network" }));
+    const panel = within(await findPartitionPanel());
+    expect(panel.getByRole("checkbox", { name: "m1" })).toBeChecked();
+    await user.click(panel.getByRole("checkbox", { name: "m2" }));
+    expect(panel.getByText("On m1 and m2: a write quorum for A and F.")).toBeVisible();
+    expect(panel.queryByText(/^Neither side|^The overview will/)).toBeNull();
+    expect(panel.getByText("New machines will join the same side as m3, m4, m5 and m6.")).toBeVisible();
+    await user.click(panel.getByRole("checkbox", { name: "m3" }));
+    expect(panel.getByText("On m4, m5 and m6: a write quorum for C, D and E, but no client.")).toBeVisible();
+    expect(panel.getByText("The overview will show m4, m5 and m6 as isolated.")).toBeVisible();
+    await user.click(panel.getByRole("checkbox", { name: "m3" }));
+    await user.click(panel.getByRole("button", { name: "Partition the network" }));
     await waitFor(() =>
       expect(session.commands).toEqual([
         {
@@ -397,7 +398,7 @@ describe("a sharded cluster", () => {
         store.setState({ storeSearch: { client, at, label: store.getState().question.label, answer: shown } }),
       );
     await show({ ...answer, outcome: "whole", missing: [] });
-    expect(panel.getByRole("status")).toHaveTextContent(/heard from 6 of 6 shards\.$/);
+    expect(panel.getByRole("status")).toHaveTextContent(/heard from 6 of 6 shards\. Result: correct\.$/);
     const parts = answer.parts.map((part) => ({ ...part, outcome: "silent" as const }));
     await show({ ...answer, outcome: "none", neighbours: [], missing: [], parts });
     expect(panel.getByRole("status")).toHaveTextContent(/heard from 0 of 6 shards, so the search failed\.$/);
