@@ -17,7 +17,7 @@ import { AppContext, type AppServices } from "../../src/view/ui/shared/hooks/app
 import { pullFrame } from "../../src/view/ui/shared/startup/frameLoop.ts";
 import { App } from "../../src/view/ui/shell/App.tsx";
 // Preload the lazy modules, so that tests do not have to wait for them.
-import "../../src/view/ui/shell/toolbar/ModePopup.tsx";
+import "../../src/view/ui/shell/toolbar/ClusterPopup.tsx";
 import "../../src/view/ui/shell/toolbar/MenuPopup.tsx";
 import "../../src/view/ui/shell/toolbar/ViewMenu.tsx";
 import "../../src/view/ui/views/compare/CompareView.tsx";

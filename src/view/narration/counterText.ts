@@ -11,9 +11,7 @@ import {
 import { countDrillFailures, type RunWithHistory, selectDrillResult } from "../store/drillResult.ts";
 import { countFailedRequests, type FailedRequests, selectWriteFailures } from "../store/failedRequests.ts";
 import { formatCount, formatList } from "../store/format.ts";
-import type { LossFigures } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
-import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 
 export function describeFailures(counts: FailureCounts): string | undefined {
   const total = countFailures(counts);
@@ -52,7 +50,7 @@ export function summarizeFailedWrites(counts: FailureCounts): string | undefined
 const SINGULAR: Readonly<Record<RequestKind, string>> = { writes: "write", reads: "read", searches: "search" };
 
 /** For example ["1 read", "5 searches"]. */
-function listFailures(failed: FailedRequests): readonly string[] {
+export function listFailures(failed: FailedRequests): readonly string[] {
   return REQUEST_KINDS.flatMap((kind) => (failed[kind] > 0 ? plural(failed[kind], SINGULAR[kind], kind) : []));
 }
 
@@ -72,45 +70,4 @@ export function explainLateLosses({ requests }: Pick<RunState, "requests">): str
 export function describeRecoveredWrites({ counters }: Pick<RunState, "counters">): string | undefined {
   const recovered = counters?.writesRecovered;
   return recovered === undefined ? undefined : `A restore has recovered ${plural(recovered, "lost write")}.`;
-}
-
-export interface RunSummary extends Omit<GuaranteeSummary, "state"> {
-  readonly state: GuaranteeSummary["state"] | "failed";
-}
-
-/** The toolbar's chip, which is the only score on a small screen. It is never green once requests have failed, or while writes are stranded. */
-export function summarizeRun(
-  facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
-  failed: FailedRequests,
-  losses: LossFigures,
-  stranded?: number,
-): RunSummary {
-  const summary = summarizeGuarantees(facts, losses);
-  if (stranded !== undefined && (summary.state === "intact" || summary.state === "counted")) {
-    const sentence = `${plural(stranded, "write")} at risk`;
-    return {
-      state: "atRisk",
-      note: "",
-      sentence,
-      short: `${formatCount(stranded)} at risk`,
-      ...(stranded > 0 && { list: "lost" }),
-    };
-  }
-  const total = failed.writes + failed.reads + failed.searches;
-  if (summary.state === "intact" && total > 0) {
-    const failures = listFailures(failed);
-    const subject = failures.length === 1 ? formatList(failures) : plural(total, "request");
-    const sentence = `${subject} failed, ${total === failed.writes ? "none" : "nothing"} lost`;
-    return {
-      state: "failed",
-      note: "",
-      sentence,
-      short: `${formatCount(total)} failed`,
-      ...(failed.writes > 0 && { list: "failed" }),
-    };
-  }
-  const { writesRecovered, writesDiscarded } = facts.counters ?? {};
-  if (summary.state !== "counted" || writesRecovered === undefined || writesDiscarded !== undefined) return summary;
-  const sentence = `${plural(writesRecovered, "lost write")} recovered`;
-  return { state: "counted", note: "", sentence, short: `${formatCount(writesRecovered)} recovered` };
 }

@@ -7,7 +7,6 @@ import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../mo
 import { formatCount } from "../store/format.ts";
 import { countLostWrites, type LossFigures } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
-import type { WriteListName } from "../store/uiState.ts";
 import { RAFT_RULE_LABELS } from "./commandText.ts";
 
 /**
@@ -21,8 +20,6 @@ export interface GuaranteeSummary {
   readonly sentence: string;
   /** A shorter sentence for phones. */
   readonly short: string;
-  /** The list of the writes that the sentence counts, if it counts any. */
-  readonly list?: WriteListName;
 }
 
 const VIOLATION_TEXT: Readonly<Record<VerdictName, string>> = {
@@ -63,7 +60,6 @@ function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state
     note,
     sentence: `${plural(total, "acknowledged write")} ${fate}`,
     short: `${formatCount(total)} ${fate}`,
-    ...(total > 0 && { list: "lost" }),
   };
 }
 
@@ -96,14 +92,14 @@ export function describeStaleAnswers({ name }: Pick<Verdict, "name">, stale: num
   return `${plural(stale, "answer")} to clients missed an acknowledged write, including searches. This check covers only single-item reads.`;
 }
 
-/** Shorter forms of long reasons, for the chip. The list of verdicts has the full text. */
+/** Shorter forms of long reasons, for the verdict. The list of verdicts has the full text. */
 const SHORT_REASONS: readonly (readonly [RegExp, string])[] = [
   [/^(\w+)'s clock is wrong$/, "with $1’s clock wrong"],
   [/^timestamps from a wrong clock .*$/, "after a clock was wrong"],
   [/^(\w+) was away for longer than .*$/, "after $1 was offline too long"],
 ];
 
-/** Turns the reason why a guarantee does not apply into the chip's note. */
+/** Turns the reason why a guarantee does not apply into the verdict's note. */
 function explainNotGuaranteed(reason: string): string {
   const because = formatExemptionReason(reason);
   const short = SHORT_REASONS.find(([long]) => long.test(because));

@@ -30,3 +30,5 @@ export const MODE_TITLES: Readonly<Record<ReplicationMode, string>> = {
   synchronous: "Synchronous",
   leaderless: "Leaderless",
 };
+
+export const SHORT_MODE_TITLES: typeof MODE_TITLES = { ...MODE_TITLES, asynchronous: "Async", synchronous: "Sync" };

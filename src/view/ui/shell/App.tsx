@@ -17,7 +17,8 @@ import "./timeline/foot.css";
 import { isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
 import { isComputingRun } from "../../narration/selectStory.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
-import { isExploringLesson, isLessonOpen, selectMessageDiagramSpan } from "../../store/lessonProgress.ts";
+import { selectMessageDiagramSpan } from "../../store/lessonProgress.ts";
+import { hasLessonText, hidesVerdict } from "../../store/lessonText.ts";
 import { isShardOverview, isShardView, selectNamingKey } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { isStandaloneView } from "../../store/views.ts";
@@ -36,7 +37,6 @@ import { lazyComponent } from "../shared/controls/lazyComponent.tsx";
 import { useMediaQuery } from "../shared/hooks/useMediaQuery.ts";
 import { useRootAttribute } from "../shared/hooks/useRootAttribute.ts";
 import { Stage } from "../views/cluster/stage/Stage.tsx";
-import { StageCounters } from "../views/cluster/storyPanel/StageCounters.tsx";
 import { StoryPanel } from "../views/cluster/storyPanel/StoryPanel.tsx";
 import { FailureBanner } from "./notices/FailureBanner.tsx";
 import { LiveRegion } from "./notices/LiveRegion.tsx";
@@ -55,6 +55,7 @@ const IndexingCard = lazyComponent("The indexing progress", () => import("./noti
 const LessonPlayer = lazyComponent("The lesson", () => import("../teaching/lessons/LessonPlayer.tsx"));
 const PuzzlePanel = lazyComponent("The puzzle", () => import("../teaching/puzzle/PuzzlePanel.tsx"));
 const Presentation = lazyComponent("The presentation", () => import("../teaching/presenter/Presentation.tsx"));
+const PresentedCounters = lazyComponent("The counters", () => import("../views/cluster/storyPanel/Counters.tsx"));
 /** The reduced app that is shown in an iframe. */
 const EmbeddedApp = lazyComponent("The embedded page", () => import("./embed/EmbeddedApp.tsx"));
 const ComputingNote = lazyComponent("The progress note", () => import("../teaching/whatIf/ComputingNote.tsx"), {
@@ -96,11 +97,6 @@ function OpenDialog() {
   const close = useCloseDialog();
   if (kind === undefined) return null;
   return kind === "palette" ? <CommandPalette onClose={close} /> : <Dialogs onClose={close} />;
-}
-
-/** True when the text beside the stage belongs to a puzzle, or to a lesson, which may still be opening. */
-function hasLessonText(state: ViewState): boolean {
-  return isLessonOpen(state) || isPuzzleOpen(state) || state.opensLesson?.chapter !== undefined;
 }
 
 /** Messages and progress beside the stage, of which only one is visible at a time. */
@@ -211,12 +207,11 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   });
 }
 
-/** The counters on the stage. A lesson hides them except while the user is experimenting with its run. */
+/** A presentation has large counters in place of the toolbar's verdict, unless the side panel needs their width. */
 function VisibleCounters() {
-  const isTaught = useView((state) => hasLessonText(state) && !isExploringLesson(state));
-  // In a presentation, the side panel and the stage need the whole width.
-  const hasNoRoom = useView((state) => state.presents && state.sheetOpen);
-  return isTaught || hasNoRoom ? null : <StageCounters />;
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
+  const isWanted = useView((state) => state.presents && !state.sheetOpen && !hidesVerdict(state));
+  return isWanted && isLarge ? <PresentedCounters /> : null;
 }
 
 /** Installs the normal shortcuts. Not rendered during a presentation, which has its own. */

@@ -15,6 +15,7 @@ export const ACTION_IDS = [
   "kind",
   "settings",
   "protocolMarks",
+  "timeline",
   "lessons",
   "present",
   "search",

@@ -56,6 +56,15 @@ export const VIEW_ACTIONS = {
     whenPresenting: "unavailable",
     perform: ({ store }) => store.setState(({ showsMarks }) => ({ showsMarks: !showsMarks })),
   },
+  timeline: {
+    name: "Timeline",
+    group: "View",
+    help: { description: "Expand or collapse the charts, speeds and branches", synonyms: ["lanes", "run hash"] },
+    isAllowed: always,
+    keepsPreview: true,
+    whenPresenting: "unavailable",
+    perform: ({ store }) => store.setState(({ footOpen }) => ({ footOpen: !footOpen })),
+  },
   present: {
     name: "Present",
     key: "f",
@@ -126,7 +135,7 @@ export const VIEW_ACTIONS = {
     isAllowed: hasConfig,
     whenPresenting: "unavailable",
     perform: () => {
-      const button = document.querySelector<HTMLButtonElement>(".mode-open");
+      const button = document.querySelector<HTMLButtonElement>(".bar-cluster");
       // The button buffers keys that are pressed while its popup is still loading.
       button?.focus();
       button?.click();
@@ -166,7 +175,7 @@ export const VIEW_ACTIONS = {
     ...opensPanel("events"),
   },
   guarantees: {
-    name: "Guarantees…",
+    name: "Counts and guarantees…",
     group: "View",
     help: {
       description: "See which guarantees apply and whether they held",

@@ -1,13 +1,15 @@
-/** Starts the cluster that the form describes on the stage. */
+/** Starts the cluster that the form or the stepper for N describes on the stage. */
 import { deepEqual } from "../../../../base/equality.ts";
+import { plural } from "../../../../base/formatText.ts";
+import { SerialQueue } from "../../../../base/serialQueue.ts";
 import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
 import type { RunConfig } from "../../../../model/protocol/config.ts";
-import { configForStage } from "../../../controllers/openCluster.ts";
+import { configForStage, describeConfig, readOpenConfig } from "../../../controllers/openCluster.ts";
 import { proposeNewRun, startRun } from "../../../controllers/runLifecycle.ts";
 import type { AppServices } from "../../../controllers/services.ts";
 import { createRunInputs, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import { draftOfSetup } from "./clusterDraft.ts";
-import { resolveDraft } from "./resolveDraft.ts";
+import { type ResolvedDraft, resolveDraft } from "./resolveDraft.ts";
 
 /** The open run's settings at the time when the form opened. */
 export interface OpenCluster {
@@ -15,9 +17,11 @@ export interface OpenCluster {
   readonly setup: ClusterSetup;
 }
 
-function changesOnlyReplicas(initial: ClusterSetup, setup: ClusterSetup, replicas: number): boolean {
-  const draft = { ...draftOfSetup(initial), typed: { replicas: String(replicas) } };
-  return deepEqual(resolveDraft({ initial, purpose: "stage" }, draft).setup, setup);
+function resizeSetup(initial: ClusterSetup, replicas: number): ResolvedDraft {
+  return resolveDraft(
+    { initial, purpose: "stage" },
+    { ...draftOfSetup(initial), typed: { replicas: String(replicas) } },
+  );
 }
 
 /**
@@ -28,7 +32,33 @@ export async function startCluster(services: AppServices, open: OpenCluster, set
   const config = deepEqual(setup, open.setup) ? open.config : configForStage(setup, open.config);
   const { replicaCount } = config.cluster;
   const isResized = config.shards === undefined && replicaCount !== open.config.cluster.replicaCount;
-  if (isResized && changesOnlyReplicas(open.setup, setup, replicaCount))
+  if (isResized && deepEqual(resizeSetup(open.setup, replicaCount).setup, setup))
     return await proposeNewRun(services, { replicaCount }, config);
   await startRun(services, createRunInputs(config), INITIAL_PLAYHEAD_TIME, "Started a new run with your cluster.");
+}
+
+const steps = new SerialQueue();
+
+/** Starts a new run with `by` more replicas. Asks first if the run has a script, or if the form would warn. */
+export function stepReplicaCount(services: AppServices, by: number): Promise<void> {
+  return steps.take(async () => {
+    const shown = await readOpenConfig(services);
+    const { inputs } = await services.session.inputs();
+    // After a quick earlier step, no frame shows the new run yet.
+    const open = inputs.commands.length === 0 ? inputs.config : shown;
+    const replicaCount = open.cluster.replicaCount + by;
+    const { setup, problems, warnings } = resizeSetup(describeConfig(open), replicaCount);
+    const { notify, lesson } = services.store.getState();
+    if (setup === undefined) return notify(`N cannot be ${replicaCount}. ${Object.values(problems).join(" ")}`);
+    const config = configForStage(setup, open);
+    const needsConsent = lesson !== undefined || warnings.length > 0 || inputs.commands.some(({ script }) => script);
+    if (needsConsent && config.shards === undefined) return await proposeNewRun(services, { replicaCount }, config);
+    const size = `${plural(replicaCount, "replica")}${config.shards === undefined ? "" : " per shard"}`;
+    await startRun(
+      services,
+      createRunInputs(config),
+      INITIAL_PLAYHEAD_TIME,
+      [`Started a new run with ${size}.`, ...warnings].join(" "),
+    );
+  });
 }

@@ -15,11 +15,10 @@ import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
-import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
-import { countListedWrites } from "../writeList/listCounts.ts";
+import { AllCounters } from "../../views/cluster/storyPanel/Counters.tsx";
 import { GuaranteeTable } from "./GuaranteeTable.tsx";
 
 type VerdictStatus = "broken" | "promised" | "happened" | "notPromised";
@@ -122,25 +121,18 @@ function VerdictList() {
 /** What the guarantees do not say about the requests. */
 function RequestOutcomes({ isByMode }: { readonly isByMode: boolean }) {
   const text = useView((state) =>
-    hasOpenQuestion(state)
-      ? ""
-      : [...(isByMode ? [] : [describeFailedWrites]), describeFailedQueries, explainLateLosses, describeRecoveredWrites]
-          .flatMap((describe) => describe(state) ?? [])
-          .join(" "),
+    [...(isByMode ? [] : [describeFailedWrites]), describeFailedQueries, explainLateLosses, describeRecoveredWrites]
+      .flatMap((describe) => describe(state) ?? [])
+      .join(" "),
   );
-  const openDialog = useView((state) => state.openDialog);
-  const list = useView((state) => {
-    const counts = countListedWrites(state);
-    return hasOpenQuestion(state) ? undefined : (["lost", "failed"] as const).find((name) => counts[name] > 0);
-  });
-  if (list === undefined) return text === "" ? null : <p>{text}</p>;
+  const isWithheld = useView(hasOpenQuestion);
+  if (isWithheld) return null;
   return (
-    <p>
-      {text === "" ? null : <span>{text} </span>}
-      <LinkButton onPress={() => openDialog({ kind: "writes", list })}>
-        {list === "lost" ? "List the writes that are lost or at risk" : "List the failed writes"}
-      </LinkButton>
-    </p>
+    <>
+      {isByMode ? <h3 className="strong">The whole run</h3> : null}
+      <AllCounters />
+      {text === "" ? null : <p>{text}</p>}
+    </>
   );
 }
 
@@ -157,7 +149,7 @@ export function VerdictsDialog() {
   const modes = useComparedModes();
   return (
     <DialogFrame
-      title="Guarantees"
+      title="Counts and guarantees"
       description="Guarantees depend on the replication mode, safety rules, read policy and faults so far. Each write or read is checked against the guarantees that applied at the time."
       wide
     >

@@ -1,4 +1,4 @@
-/** The main menu. Faults and lessons come first, and everything else is grouped in submenus. */
+/** The main menu. Sharing, views, faults and lessons come first, and everything else is grouped in submenus. */
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
@@ -10,6 +10,7 @@ import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
 import { Submenu } from "../../shared/controls/Submenu.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { ViewItems } from "./ViewMenu.tsx";
 
 const themes: readonly { readonly value: ThemeChoice; readonly label: string }[] = [
   { value: "light", label: "Light" },
@@ -22,7 +23,6 @@ function ThemeItems() {
   const theme = useView((state) => state.theme);
   return (
     <Menu.RadioGroup value={theme} onValueChange={(chosen: ThemeChoice) => store.setState({ theme: chosen })}>
-      <Menu.GroupLabel className="menu-heading">Theme</Menu.GroupLabel>
       {themes.map(({ value, label }) => (
         <Menu.RadioItem key={value} className="menu-item" value={value} closeOnClick>
           {label}
@@ -66,7 +66,11 @@ export default function MenuPopup(props: PopupProps) {
   const isInLesson = useView(({ lesson }) => lesson !== undefined);
   return (
     <PopupMenu {...props}>
-      <ActionItems ids={["palette"]} />
+      <ActionItems ids={["palette", "share"]} />
+      <Submenu name="View">
+        <ViewItems />
+      </Submenu>
+      <ActionItems ids={["timeline"]} />
       <Separator />
       <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
       <Separator />
@@ -84,9 +88,7 @@ export default function MenuPopup(props: PopupProps) {
       <Submenu name="Data">
         <ActionItems ids={["search", "answers", "load"]} />
       </Submenu>
-      <Submenu name="Display">
-        <ActionItems ids={["protocolMarks"]} />
-        <Separator />
+      <Submenu name="Theme">
         <ThemeItems />
       </Submenu>
       <Submenu name="Run">
@@ -94,7 +96,7 @@ export default function MenuPopup(props: PopupProps) {
         <Separator />
         <ActionItems ids={["rushHour", "badImport"]} />
         <Separator />
-        <ActionItems ids={["runs", "share"]} />
+        <ActionItems ids={["runs"]} />
         <Separator />
         <ActionItems ids={["addScene", "ownLesson"]} />
       </Submenu>

@@ -7,9 +7,10 @@ import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts
 import { getViewAction, openView } from "../../shared/actions/mainViewActions.ts";
 import { formatShortcut } from "../../shared/actions/performAction.ts";
 import { PANEL_ACTION_IDS } from "../../shared/actions/viewActions.ts";
+import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
-import { ActionItems, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
+import { ActionItems, CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./viewMenu.css";
 
@@ -35,19 +36,33 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
   );
 }
 
-export default function ViewMenu(props: PopupProps): ReactNode {
+/** The entries of the View menu, which the main menu repeats for toolbars that have no room for View. */
+export function ViewItems(): ReactNode {
+  const showsMarks = useView((state) => state.showsMarks);
+  const marks = useAction("protocolMarks");
   const shown = useView(({ picture }) => getViewName(picture));
   return (
-    <PopupMenu {...props} align="start">
+    <>
+      <CheckItem checked={showsMarks} onChange={marks.perform}>
+        {marks.name}
+      </CheckItem>
+      <Menu.Group className="rows halves gap-0" aria-label="Panels">
+        <ActionItems ids={PANEL_ACTION_IDS} />
+      </Menu.Group>
+      <Menu.Separator className="menu-line" />
       <Menu.RadioGroup className="view-menu" aria-label="Views" value={shown}>
         {VIEW_NAMES.map((name) => (
           <ViewItem key={name} name={name} />
         ))}
       </Menu.RadioGroup>
-      <Menu.Separator className="menu-line" />
-      <Menu.Group className="rows halves gap-0" aria-label="Panels">
-        <ActionItems ids={PANEL_ACTION_IDS} />
-      </Menu.Group>
+    </>
+  );
+}
+
+export default function ViewMenu(props: PopupProps): ReactNode {
+  return (
+    <PopupMenu {...props} align="start">
+      <ViewItems />
     </PopupMenu>
   );
 }

@@ -6,7 +6,7 @@ import { useView } from "../../shared/hooks/appContext.ts";
 
 const ViewMenu = lazyPopup("The list of views", () => import("./ViewMenu.tsx"));
 
-/** The button that names the view and opens the list of views. A crowded toolbar shows only the word "View". */
+/** Opens the list of views and panels. Unless `isShort` is set, its label names the current view. */
 export function ViewSwitcher({ isShort }: { readonly isShort: boolean }): ReactNode {
   const name = useView(({ picture }) => `View: ${VIEWS[getViewName(picture)].label}`);
   return (

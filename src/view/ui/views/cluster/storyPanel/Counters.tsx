@@ -1,24 +1,27 @@
-/** The stage's counters of acknowledged and lost writes. Failed writes and other counters appear when needed. */
+/** The counts of a run's writes and searches, for a presentation and for the verdict's dialog. */
 
 import { Check, X } from "lucide-react";
-import { useLayoutEffect, useRef } from "react";
+import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
+import type { ModeResult } from "../../../../../model/protocol/modeCounts.ts";
 import { countFailures } from "../../../../../model/protocol/requests.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeFailedWrites, summarizeFailedWrites } from "../../../../narration/counterText.ts";
+import { describeModeResult } from "../../../../narration/modeResultText.ts";
+import { MODE_TITLES } from "../../../../store/clusterKind.ts";
 import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
 import { countFailedSearches, selectWriteFailures } from "../../../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../../../store/format.ts";
-import { countLateLosses, countLostWrites, selectLossFigures } from "../../../../store/lostWrites.ts";
+import { countLateLosses, selectLossFigures } from "../../../../store/lostWrites.ts";
 import { isShardOverview } from "../../../../store/shardSelection.ts";
-import { selectVisibleMetrics } from "../../../../store/toolbarMetrics.ts";
 import type { WriteListName } from "../../../../store/uiState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { Tooltip } from "../../../shared/controls/Tooltip.tsx";
 import { observeRow } from "../../../shared/controls/useCollapseLevel.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../../shared/hooks/useComparedModes.ts";
-import { ModeCounter } from "./ModeCounter.tsx";
+import { ModeFigures } from "./ModeFigures.tsx";
+import "./counters.css";
 
 interface Counter {
   readonly name: string;
@@ -38,7 +41,9 @@ interface Counter {
   readonly omitsIsolated?: boolean;
   /** True if the counters of the modes replace this one. */
   readonly isByMode?: boolean;
-  /** The current count, or undefined to hide the counter. */
+  /** A presentation shows the counter only once this has been above zero, and keeps it when the user rewinds. */
+  readonly peak?: keyof ViewState["furthest"];
+  /** The current count, or undefined if the run has no such count. */
   readonly value: (state: ViewState) => number | undefined;
 }
 
@@ -47,21 +52,19 @@ const COUNTERS: readonly Counter[] = [
     name: "stale results",
     singular: "stale result",
     meaning: "Results that missed an acknowledged write: a product was absent, out of date or already deleted.",
-    value: (state) =>
-      selectVisibleMetrics(state).outdated && state.sharded === undefined ? (state.customers?.stale ?? 0) : undefined,
+    peak: "stale",
+    value: (state) => (state.sharded === undefined ? (state.customers?.stale ?? 0) : undefined),
   },
   {
     name: "failed searches",
     singular: "failed search",
     meaning: "Searches that found nothing or timed out, or were not sent because too many requests were waiting.",
     omitsIsolated: true,
-    value: (state) => {
-      const isShown =
-        state.sharded === undefined
-          ? selectVisibleMetrics(state).empty
-          : isShardOverview(state) && state.furthest.empty > 0;
-      return isShown ? (countDrillFailures(state)?.searches ?? countFailedSearches(state)) : undefined;
-    },
+    peak: "empty",
+    value: (state) =>
+      state.sharded === undefined || isShardOverview(state)
+        ? (countDrillFailures(state)?.searches ?? countFailedSearches(state))
+        : undefined,
   },
   {
     name: "writes",
@@ -79,7 +82,8 @@ const COUNTERS: readonly Counter[] = [
     parts: (state) => summarizeFailedWrites(selectWriteFailures(state)),
     list: "failed",
     isByMode: true,
-    value: (state) => (state.furthest.failedWrites > 0 ? countFailures(selectWriteFailures(state)) : undefined),
+    peak: "failedWrites",
+    value: (state) => countFailures(selectWriteFailures(state)),
   },
   {
     name: "recovered",
@@ -135,7 +139,7 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
   );
 }
 
-/** Clicking this counter opens the list of the writes that it counts or, without any, the guarantees. */
+/** Clicking this counter opens the list of the writes that it counts. */
 function LostCounter() {
   const { lost, omittedLate, atRisk } = useView(useShallow(selectLossFigures));
   // The shard overview does not know which replicas hold the writes.
@@ -150,6 +154,7 @@ function LostCounter() {
   );
   const openDialog = useView((state) => state.openDialog);
   const late = useView(countLateLosses);
+  const isRestored = useView(({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined);
   const isWarned = useView(({ shownStory }) => shownStory?.warnsOfLoss === true);
   const isOpen = lost === 0 && (atRisk > 0 || isWarned);
   const count = isOpen ? atRisk : lost;
@@ -166,21 +171,46 @@ function LostCounter() {
               ? `and ${formatCount(atRisk)} at risk`
               : `acknowledged ${lost === 1 ? "write" : "writes"}`,
         ];
-  const label = isWhole ? "Nothing lost" : `${formatCount(count)} ${name} ${note}`;
-  return (
-    <button
-      type="button"
-      className={`counters-lost to-right round ${isWhole ? "" : isOpen ? "warning" : "lost"}`}
-      aria-label={`${label}. ${count === 0 ? "Show the guarantees" : "List the writes"}`}
-      onClick={() => openDialog(count === 0 ? { kind: "verdicts" } : { kind: "writes", list: "lost" })}
-    >
+  // Beside a restore's counters, "nothing lost" would be understood as "everything is fine".
+  if (isRestored && count === 0) return null;
+  const className = `counters-lost round ${isWhole ? "" : isOpen ? "warning" : "lost"}`;
+  const content = (
+    <>
       <span className="counters-value row bold unbroken">
         {isWhole ? <Check aria-hidden="true" /> : isOpen ? null : <X aria-hidden="true" />}
         {isWhole ? null : formatCount(count)}
       </span>{" "}
       <span className="counters-name strong">{name}</span>
       {note === undefined ? null : <span className="counters-note small faint"> {note}</span>}
+    </>
+  );
+  if (count === 0) return <p className={className}>{content}</p>;
+  return (
+    <button
+      type="button"
+      className={className}
+      aria-label={`${formatCount(count)} ${name} ${note}. List the writes`}
+      onClick={() => openDialog({ kind: "writes", list: "lost" })}
+    >
+      {content}
     </button>
+  );
+}
+
+/** A click opens the details of all modes. */
+function ModeCounter({ result }: { readonly result: ModeResult }): ReactNode {
+  const { mode, atRisk, replay, isRecorded } = result;
+  const openDialog = useView((state) => state.openDialog);
+  return (
+    <Tooltip text={describeModeResult(result)}>
+      <button type="button" className="counters-mode round" onClick={() => openDialog({ kind: "verdicts" })}>
+        <span className="strong">
+          {MODE_TITLES[mode]}
+          {replay === "included" ? " (with replay)" : isRecorded && atRisk > 0 ? " (at the switch)" : ""}:
+        </span>{" "}
+        <ModeFigures result={result} />
+      </button>
+    </Tooltip>
   );
 }
 
@@ -197,26 +227,35 @@ function keepCountersInside(cell: HTMLElement): () => void {
   return observeRow(cell, () => requestAnimationFrame(measure), measure);
 }
 
-/** The counters at the upper right of the stage. */
-export function StageCounters() {
-  const isWhole = useView((state) => countLostWrites(state).total + selectLossFigures(state).atRisk === 0);
-  const hasRestoreCounter = useView(
-    ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
-  );
+/** The large counters beside a presented stage. After a switch, they are split by mode. */
+export default function PresentedCounters(): ReactNode {
   const modes = useComparedModes();
   const isSplit = modes.length > 0;
+  const relevant = useView(
+    useShallow(({ furthest }) => COUNTERS.filter(({ peak }) => peak === undefined || furthest[peak] > 0)),
+  );
   const cell = useRef<HTMLElement>(null);
   useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
   return (
-    <section className="counters line to-right" aria-label="Acknowledged and lost writes" ref={cell}>
-      {COUNTERS.filter(({ isByMode }) => !(isSplit && isByMode)).map((counter) => (
+    <section className="counters line" aria-label="Acknowledged and lost writes" ref={cell}>
+      {relevant
+        .filter(({ isByMode }) => !(isSplit && isByMode))
+        .map((counter) => (
+          <CounterItem key={counter.name} counter={counter} />
+        ))}
+      {isSplit ? modes.map((result) => <ModeCounter key={result.mode} result={result} />) : <LostCounter />}
+    </section>
+  );
+}
+
+/** The totals of the run, including those that are zero. */
+export function AllCounters(): ReactNode {
+  return (
+    <section className="counters line wrap" aria-label="Counts">
+      {COUNTERS.map((counter) => (
         <CounterItem key={counter.name} counter={counter} />
       ))}
-      {modes.map((result) => (
-        <ModeCounter key={result.mode} result={result} />
-      ))}
-      {/* Beside a restore's counters, "nothing lost" would be understood as "everything is fine". */}
-      {isSplit || (hasRestoreCounter && isWhole) ? null : <LostCounter />}
+      <LostCounter />
     </section>
   );
 }

@@ -1,4 +1,4 @@
-/** The popup for choosing the replication mode, failover, sharding, and N, W and R. */
+/** The cluster menu: N, W and R, the replication mode, sharding and failover. */
 
 import { Popover } from "@base-ui/react/popover";
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
@@ -27,8 +27,9 @@ import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
-import { ModeSelector, QuorumSteppers, QuorumWarningList } from "./ModeControls.tsx";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
+import { ModeSelector } from "./ModeSelector.tsx";
+import { QuorumSteppers, QuorumWarningList } from "./QuorumSteppers.tsx";
 import { ShardOptions } from "./ShardOptions.tsx";
 
 const FAILOVERS: readonly SegmentedChoice<Failover>[] = [
@@ -107,7 +108,7 @@ function ShardedChoice(props: ChoiceProps) {
   return <Choice {...props} unavailable={props.isChosen ? undefined : (locked ?? answer)} />;
 }
 
-export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps) {
+export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupProps) {
   const services = useServices();
   const cluster = useView((state) => state.config?.cluster);
   const shards = useView((state) => state.sharded?.config);
@@ -143,6 +144,11 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
   useEffect(() => {
     if (isOpen) resetWhatIfValues(services);
   }, [services, isOpen]);
+  // A step of N can ask for confirmation in a dialog.
+  const hasDialog = useView(({ dialog }) => dialog?.kind === "newRun");
+  useEffect(() => {
+    if (hasDialog) onOpen(false);
+  }, [hasDialog, onOpen]);
   if (cluster === undefined) return null;
   const chosenMode = shards === undefined ? cluster.mode : undefined;
   const open = (id: ActionId) => {
@@ -159,8 +165,14 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
             finalFocus={anchor}
             onKeyDown={onKeyDown}
           >
-            <Popover.Title className="only-read">Replication mode</Popover.Title>
-            <ul>
+            <Popover.Title className="only-read">Cluster</Popover.Title>
+            <div className="rows line-below pad-y-2 pad-x-4">
+              <div className="mode-quorums row wrap">
+                <QuorumSteppers cluster={cluster} />
+              </div>
+              <QuorumWarningList cluster={cluster} />
+            </div>
+            <ul className="pad-y-2">
               {MODE_DISPLAY_ORDER.map((kind, at) => (
                 <Choice
                   key={kind}
@@ -210,13 +222,8 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
               </div>
             )}
             {shards === undefined ? null : <ShardOptions shards={shards} />}
-            <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
-              <QuorumSteppers cluster={cluster} onLeave={() => onOpen(false)} />
-            </div>
-            <div className="mode-warnings raised pad-x-4">
-              <QuorumWarningList cluster={cluster} />
-            </div>
             <div className="row gap-4 wrap pad-y-2 pad-x-4">
+              <LinkButton onPress={() => open("settings")}>Settings</LinkButton>
               {canCompare ? <LinkButton onPress={() => open("view-compare")}>Compare modes</LinkButton> : null}
               <LinkButton onPress={() => open("databases")}>Equivalent database settings</LinkButton>
               <LinkButton onPress={() => open("worth")}>Benefit of sharding</LinkButton>

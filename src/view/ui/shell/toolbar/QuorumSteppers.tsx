@@ -1,38 +1,22 @@
-/** Controls for the replication mode, write quorum (W), read quorum (R) and replica count (N), with their warnings. */
+/** Controls for the replica count (N), write quorum (W) and read quorum (R), with their warnings. */
 
 import { Minus, Plus, TriangleAlert } from "lucide-react";
-import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config.ts";
+import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
 import { replicasToAcknowledge, waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
-import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
 import { getQuorumWarnings } from "../../../store/clusterSelectors.ts";
-import { useAction } from "../../shared/controls/ActionButton.tsx";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
-import { Button } from "../../shared/controls/Button.tsx";
-import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
-import { useServices } from "../../shared/hooks/appContext.ts";
-
-const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
-  { value: "asynchronous", label: "Async", tail: "hronous" },
-  { value: "quorum", label: "Quorum" },
-  { value: "synchronous", label: "Sync", tail: "hronous" },
-  { value: "leaderless", label: "Leaderless" },
-];
-
-/** In a sharded cluster, the chosen mode applies to every shard. */
-export function ModeSelector({ label, cluster }: { readonly label: string; readonly cluster: ClusterConfig }) {
-  const services = useServices();
-  const choose = (mode: ReplicationMode) => void setReplicationMode(services, mode);
-  return <SegmentedControl label={label} value={cluster.mode} choices={MODES} onChoose={choose} />;
-}
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 interface StepperProps {
   readonly letter: string;
   readonly name: string;
   readonly tip: string;
-  /** The label after the number. It is shown in the mode popup but hidden in the toolbar. */
+  /** The label after the number. */
   readonly word: string;
   readonly value: number;
   readonly max: number;
@@ -69,7 +53,7 @@ function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }
           <Plus size={14} aria-hidden="true" />
         </button>
       </span>
-      <span className="bar-quorum-word">{word}</span>
+      {word}
     </fieldset>
   );
 }
@@ -103,34 +87,33 @@ function formatAnswerCount(readQuorum: number): string {
 
 interface QuorumSteppersProps {
   readonly cluster: ClusterConfig;
-  /** Called before the cluster form opens. */
-  readonly onLeave?: (() => void) | undefined;
 }
 
-/** Shows N on a button that opens the cluster form. */
-function ReplicaCount({ cluster: { replicaCount }, onLeave }: QuorumSteppersProps) {
-  const { perform } = useAction("cluster");
-  const openForm = () => {
-    onLeave?.();
-    perform();
-  };
+function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
+  const services = useServices();
+  const isPuzzle = useView(isPuzzleOpen);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const step = (by: number): void =>
+    void notifyOnError(services, async () =>
+      (await import("../../shared/clusterForm/startCluster.ts")).stepReplicaCount(services, by),
+    );
   return (
-    <span className="row">
-      <Tooltip text="N: the number of replicas. Press the number to change the replicas, shards or zones.">
-        <button type="button" className="tip-sign" aria-label="What N means">
-          N
-        </button>
-      </Tooltip>
-      <Button aria-label={`N, replicas: ${replicaCount}`} aria-haspopup="dialog" onClick={openForm}>
-        {replicaCount}
-      </Button>
-      <span className="bar-quorum-word">replicas</span>
-    </span>
+    <Stepper
+      letter="N"
+      name="N, replicas"
+      tip={`N: the number of replicas. ${isPuzzle ? "You cannot change it here in a puzzle." : "Changing it starts a new run, which you can undo."}`}
+      word={`${replicaCount === 1 ? "replica" : "replicas"}${isSharded ? " per shard" : ""}`}
+      value={replicaCount}
+      max={Math.max(replicaCount, MAX_INTERFACE_REPLICAS)}
+      isOff={false}
+      isFixed={isPuzzle}
+      onStep={step}
+    />
   );
 }
 
-/** The controls for W, R and N. */
-export function QuorumSteppers({ cluster, onLeave }: QuorumSteppersProps) {
+/** The controls for N, W and R. */
+export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
   const services = useServices();
   const { readQuorum, replicaCount } = cluster;
   const isFixed = !waitsForW(cluster);
@@ -158,6 +141,7 @@ export function QuorumSteppers({ cluster, onLeave }: QuorumSteppersProps) {
     );
   return (
     <>
+      <ReplicaCount cluster={cluster} />
       <Stepper
         letter="W"
         name="W, write quorum"
@@ -180,7 +164,6 @@ export function QuorumSteppers({ cluster, onLeave }: QuorumSteppersProps) {
         isFixed={false}
         onStep={stepRead}
       />
-      <ReplicaCount cluster={cluster} onLeave={onLeave} />
     </>
   );
 }

@@ -1,0 +1,39 @@
+import { ChevronDown } from "lucide-react";
+import type { ReactNode } from "react";
+import { plural } from "../../../../base/formatText.ts";
+import { majorityOf } from "../../../../base/ids.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import { waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
+import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { useMatchingPreset } from "../../shared/hooks/useMatchingPreset.ts";
+
+const ClusterPopup = lazyPopup("The cluster menu", () => import("./ClusterPopup.tsx"));
+
+interface ClusterButtonProps {
+  readonly cluster: ClusterConfig;
+  /** What the label names. It includes the mode once the toolbar has no room for the mode buttons. */
+  readonly names: "size" | "modeAndSize" | "mode";
+}
+
+/** Opens the cluster menu. W and R join the label if they are not a majority. */
+export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode {
+  const { mode, replicaCount, writeQuorum, readQuorum } = cluster;
+  const shards = useView((state) => state.sharded?.config.count);
+  const title = useMatchingPreset()?.shortTitle ?? (names === "size" ? undefined : SHORT_MODE_TITLES[mode]);
+  const size = shards === undefined ? plural(replicaCount, "replica") : `${plural(shards, "shard")} × ${replicaCount}`;
+  const quorums = [
+    { letter: "W", value: writeQuorum, applies: waitsForW(cluster) },
+    { letter: "R", value: readQuorum, applies: waitsForR(cluster) },
+  ].filter(({ value }) => value !== majorityOf(replicaCount));
+  const formatLabel = (listed: typeof quorums): string =>
+    [title ?? [], size, listed.map(({ letter, value }) => `${letter} ${value}`)].flat().join(", ");
+  const label = formatLabel(quorums.filter(({ applies }) => applies));
+  return (
+    <PopupButton className="bar-cluster" name={`Cluster: ${label}`} opens="dialog" popup={ClusterPopup}>
+      <span data-longest={names === "size" ? formatLabel(quorums) : undefined}>{names === "mode" ? title : label}</span>
+      <ChevronDown size={16} aria-hidden="true" />
+    </PopupButton>
+  );
+}

@@ -1,0 +1,18 @@
+import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config.ts";
+import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+
+const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
+  { value: "asynchronous", label: "Async", tail: "hronous" },
+  { value: "quorum", label: "Quorum" },
+  { value: "synchronous", label: "Sync", tail: "hronous" },
+  { value: "leaderless", label: "Leaderless" },
+];
+
+/** In a sharded cluster, the chosen mode applies to every shard. */
+export function ModeSelector({ label, cluster }: { readonly label: string; readonly cluster: ClusterConfig }) {
+  const services = useServices();
+  const choose = (mode: ReplicationMode) => void setReplicationMode(services, mode);
+  return <SegmentedControl label={label} value={cluster.mode} choices={MODES} onChoose={choose} />;
+}

@@ -1,0 +1,78 @@
+/** The toolbar's verdict on the run. It opens all counts and guarantees. */
+
+import { Check, type LucideIcon, Minus, TriangleAlert, X } from "lucide-react";
+import { type ReactNode, useRef } from "react";
+import type { ModeResult } from "../../../../model/protocol/modeCounts.ts";
+import { type RunVerdict, selectVerdict } from "../../../narration/verdictText.ts";
+import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
+import { rankOtherModes } from "../../../store/modeResults.ts";
+import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";
+import { useEqualView, useView } from "../../shared/hooks/appContext.ts";
+import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
+import { ModeFigures } from "../../views/cluster/storyPanel/ModeFigures.tsx";
+
+/** The icon repeats the verdict's colour. */
+const ICONS: Readonly<Record<RunVerdict["state"], LucideIcon>> = {
+  intact: Check,
+  failed: TriangleAlert,
+  atRisk: TriangleAlert,
+  counted: Minus,
+  named: X,
+  broken: X,
+};
+
+/** The verdict adapts to the space that the other controls leave, so that its changing text moves none of them. */
+const COLLAPSE_LEVEL = { twoLines: 1, short: 2 };
+
+function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly isShort: boolean }): ReactNode {
+  return (
+    <span>
+      {SHORT_MODE_TITLES[result.mode]}: <ModeFigures result={result} isShort={isShort} />
+    </span>
+  );
+}
+
+/** After a switch, shows two results: the other mode that lost the most writes, and then the current mode. */
+export function Verdict(): ReactNode {
+  const { state, label, short, description } = useEqualView(selectVerdict);
+  const modes = useComparedModes();
+  const openDialog = useView((view) => view.openDialog);
+  const [current, [other]] = [modes.at(-1), rankOtherModes(modes)];
+  const isSplit = current !== undefined && other !== undefined && state !== "broken";
+  const slot = useRef<HTMLDivElement>(null);
+  const level = useCollapseLevel(slot, COLLAPSE_LEVEL.short, `${state} ${other?.mode} ${current?.mode}`);
+  const isShort = level >= COLLAPSE_LEVEL.short;
+  const Icon = ICONS[state];
+  return (
+    // The counts change several times a second, which is too often to announce.
+    <div
+      ref={slot}
+      className="bar-space row"
+      role="status"
+      aria-live={state === "broken" ? undefined : "off"}
+      aria-label={`Guarantees: ${isSplit ? "results by mode" : description}`}
+    >
+      <button
+        type="button"
+        className="bar-verdict button fixed"
+        data-kind="quiet"
+        data-state={isSplit ? "split" : state}
+        data-stacked={isSplit && level >= COLLAPSE_LEVEL.twoLines ? "" : undefined}
+        aria-haspopup="dialog"
+        title="Show all counts and guarantees"
+        onClick={() => openDialog({ kind: "verdicts" })}
+      >
+        {isSplit ? (
+          <>
+            <ModeLine result={other} isShort={isShort} /> <ModeLine result={current} isShort={isShort} />
+          </>
+        ) : (
+          <>
+            <Icon size="1.1em" aria-hidden="true" />
+            {isShort ? short : label}
+          </>
+        )}
+      </button>
+    </div>
+  );
+}

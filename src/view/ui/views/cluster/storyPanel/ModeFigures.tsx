@@ -1,0 +1,39 @@
+import { Check, X } from "lucide-react";
+import type { ReactNode } from "react";
+import type { ModeResult } from "../../../../../model/protocol/modeCounts.ts";
+import { countFailures } from "../../../../../model/protocol/requests.ts";
+import { formatCount } from "../../../../store/format.ts";
+import "./modeFigures.css";
+
+interface ModeFiguresProps {
+  readonly result: ModeResult;
+  /** True if only the most serious figure fits. */
+  readonly isShort?: boolean;
+}
+
+/** The lost, at-risk and failed writes of one replication mode. */
+export function ModeFigures({ result, isShort = false }: ModeFiguresProps): ReactNode {
+  const { lost, atRisk } = result;
+  const failed = countFailures(result.failures);
+  if (isShort) {
+    const [count, fate] =
+      lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, "at risk"] : [failed, "failed"];
+    return (
+      <span className={lost > 0 ? "lost" : count > 0 ? "warning" : "mode-intact"}>
+        {formatCount(count)} {fate}
+      </span>
+    );
+  }
+  return (
+    <span className="mode-figures">
+      {lost === 0 && atRisk > 0 ? null : (
+        <span className={lost > 0 ? "lost" : "mode-intact"}>
+          {lost > 0 ? <X aria-hidden="true" /> : <Check aria-hidden="true" />}
+          {formatCount(lost)} lost,
+        </span>
+      )}{" "}
+      {atRisk > 0 ? <span className="warning">{formatCount(atRisk)} at risk,</span> : null}{" "}
+      <span className={failed > 0 ? "warning" : "quiet"}>{formatCount(failed)} failed</span>
+    </span>
+  );
+}
