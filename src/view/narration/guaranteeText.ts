@@ -1,5 +1,5 @@
 /**
- * Summarizes the checkers' verdicts for the status chip. The chip turns red only if a guarantee was violated. Of the
+ * Summarizes the checkers' verdicts for the toolbar. The verdict turns red only if a guarantee was violated. Of the
  * anomalies that the settings allow, it names the first and counts the rest.
  */
 import { plural } from "../../base/formatText.ts";
@@ -10,7 +10,7 @@ import type { RunState } from "../store/runState.ts";
 import { RAFT_RULE_LABELS } from "./commandText.ts";
 
 /**
- * The chip's content. `broken`: a guarantee was violated. `named`: acknowledged writes were lost, which the settings
+ * The verdict. `broken`: a guarantee was violated. `named`: acknowledged writes were lost, which the settings
  * allow. `atRisk`: some are about to be lost, but none is yet. `counted`: some other allowed anomaly occurred.
  */
 export interface GuaranteeSummary {

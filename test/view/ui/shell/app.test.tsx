@@ -10,6 +10,7 @@ import { submitReplicaCount } from "../../../support/clusterForm.ts";
 import { aConfig, aFrame, healthyTrio, partitionOfFive, r1, r2 } from "../../../support/frames.ts";
 import { findPartitionPanel } from "../../../support/partitionPanel.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
+import { openClusterMenu, openCounts } from "../../../support/toolbar.ts";
 import { acknowledged, done, lost, rolledBack } from "../../store/eventFixtures.ts";
 
 describe("the page", () => {
@@ -29,8 +30,8 @@ describe("the page", () => {
   });
 
   it("shows counters for acknowledged writes and empty searches", async () => {
-    await renderApp({ frame: partitionOfFive });
-    const counters = within(screen.getByRole("region", { name: "Acknowledged and lost writes" }));
+    const { user } = await renderApp({ frame: partitionOfFive });
+    const counters = await openCounts(user);
     expect(counters.getByText("1,204")).toBeVisible();
     expect(counters.getByRole("button", { name: /failed searches$/ })).toHaveAccessibleDescription(
       /found nothing or timed out/,
@@ -47,15 +48,24 @@ describe("the page", () => {
 });
 
 describe("the toolbar", () => {
-  it("has a Details switch that starts off and follows the I key", async () => {
-    const { user } = await renderApp({ shows: "plain" });
-    const details = screen.getByRole("switch", { name: "Details" });
-    expect(details).not.toBeChecked();
-    await user.click(details);
-    expect(details).toBeChecked();
-    expect(screen.getByRole("button", { name: "Decrease W" })).toBeVisible();
+  it("has protocol marks under View, which start off and follow the I key", async () => {
+    const { user, store } = await renderApp({ shows: "plain" });
+    await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+    await user.click(await screen.findByRole("menuitemcheckbox", { name: "Protocol marks", checked: false }));
+    expect(store.getState()).toMatchObject({ showsMarks: true, sheetOpen: false, footOpen: false });
+    await user.keyboard("{Escape}");
+    await waitFor(() => expect(screen.queryByRole("menu")).toBeNull());
     await user.keyboard("i");
-    expect(details).not.toBeChecked();
+    expect(store.getState().showsMarks).toBe(false);
+  });
+
+  it("starts a new run with each step of N, and keeps W a majority", async () => {
+    const { user, session, store } = await renderApp();
+    const menu = await openClusterMenu(user);
+    await user.click(menu.getByRole("button", { name: "Increase N" }));
+    await waitFor(() => expect(store.getState().notice?.text).toBe("Started a new run with 4 replicas."));
+    expect(session.opened).toMatchObject([{ inputs: { config: { cluster: { replicaCount: 4, writeQuorum: 3 } } } }]);
+    expect(store.getState().undoRuns).toHaveLength(1);
   });
 
   it("sends a mode change, and shows the new mode only once the run reports it", async () => {
@@ -68,7 +78,8 @@ describe("the toolbar", () => {
   });
 
   it("steps W and R within the cluster, and warns in words", async () => {
-    const { user, session, emit } = await renderApp();
+    const { emit, session, user } = await renderApp();
+    await openClusterMenu(user);
     await user.click(screen.getByRole("button", { name: "Decrease W" }));
     expect(session.commands).toEqual([{ kind: "setQuorum", writeQuorum: 1, readQuorum: 2 }]);
     await emit({ config: aConfig(3, { writeQuorum: 1, readPolicy: "quorum" }) });
@@ -87,7 +98,8 @@ describe("the toolbar", () => {
     [1, "one replica", "Increase R"],
   ])("shows R as 1 until the first press enables quorum reads with R = %i", async (readQuorum, words, press) => {
     const off = { readPolicy: "any", readQuorum } as const;
-    const { user, session, store, emit } = await renderApp({ frame: aFrame({ config: aConfig(3, off) }) });
+    const { emit, session, store, user } = await renderApp({ frame: aFrame({ config: aConfig(3, off) }) });
+    await openClusterMenu(user);
     expect(screen.getByRole("status", { name: "R, read quorum of 3, off" })).toHaveTextContent("1");
     expect(screen.getByText(/^R is unused: any one replica answers/)).toBeVisible();
     expect(screen.getByRole("button", { name: "Decrease R" })).toHaveAttribute("aria-disabled", "true");
@@ -105,19 +117,21 @@ describe("the toolbar", () => {
 
   it("shows a scenario's N even if it exceeds the page's limit", async () => {
     await renderApp({ frame: aFrame({ config: aConfig(12) }) });
-    expect(screen.getByRole("button", { name: "N, replicas: 12" })).toHaveTextContent("12");
+    expect(screen.getByRole("button", { name: /^Cluster: 12 replicas/ })).toHaveTextContent("12");
   });
 
-  it("asks for confirmation before changing N", async () => {
+  it("asks for confirmation before the form changes N", async () => {
     const { user, session } = await renderApp();
-    await submitReplicaCount(user, 5, "N, replicas: 3");
+    await openClusterMenu(user);
+    await submitReplicaCount(user, 5);
     const anew = await screen.findByRole("button", { name: "From the beginning" });
     expect(anew).toHaveAccessibleDescription(/with 5 replicas\. Undo brings this run back/);
     expect(session.commands).toEqual([]);
   });
 
   it("explains that R applies only to quorum reads", async () => {
-    await renderApp();
+    const { user } = await renderApp();
+    await openClusterMenu(user);
     expect(screen.getByRole("button", { name: "What R means" })).toHaveAccessibleDescription(
       /applies only to quorum reads/,
     );
@@ -315,7 +329,8 @@ describe("a failure", () => {
 describe("the counters", () => {
   it("count stale reads and searches, but not approximate index misses", async () => {
     const searches = { right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0 };
-    const { emit } = await renderApp();
+    const { emit, user } = await renderApp();
+    await openCounts(user);
     await emit({ customers: { ...searches, lastRightAt: seconds(1), stale: 37 } });
     const name = screen.getByRole("button", { name: "37 stale results" });
     expect(name.closest("dl")).toHaveTextContent(/37$/);

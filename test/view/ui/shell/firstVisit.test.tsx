@@ -7,7 +7,7 @@ import { FIRST_LESSON_INPUT, recordEarlyInput } from "../../../../src/view/ui/sh
 import { aConfig, healthyTrio, r1 } from "../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
-import { done } from "../../store/eventFixtures.ts";
+import { openCounts } from "../../../support/toolbar.ts";
 
 beforeEach(mockDesktopViewport);
 afterEach(() => vi.restoreAllMocks());
@@ -38,21 +38,18 @@ describe("the first screen", () => {
     expect(controls.length).toBeLessThan(20);
   });
 
-  it("reveals W, R and N after a mode change, and keeps them when rewinding", async () => {
+  it("names an unusual W beside the cluster's size, but only while W applies", async () => {
     const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    expect(onBar().queryByText(/per write/)).toBeNull();
-    await emit({
-      config: aConfig(3, { mode: "asynchronous" }),
-      events: [done({ kind: "setMode", mode: "asynchronous" })],
-    });
-    expect(onBar().getByText(/per write/)).toBeVisible();
-    await emit({ config: aConfig(3) });
-    expect(onBar().getByText(/per write/)).toBeVisible();
+    const button = onBar().getByRole("button", { name: "Cluster: 3 replicas" });
+    await emit({ config: aConfig(3, { writeQuorum: 1 }) });
+    expect(button).toHaveTextContent(/^3 replicas, W 1$/);
+    await emit({ config: aConfig(3, { writeQuorum: 1, mode: "asynchronous" }) });
+    expect(button).toHaveTextContent(/^3 replicas$/);
   });
 
   it("labels each counter", async () => {
-    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    const counters = within(screen.getByRole("region", { name: "Acknowledged and lost writes" }));
+    const { emit, user } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    const counters = await openCounts(user);
     expect(counters.getByText("acknowledged")).toBeVisible();
     await emit({ counters: { ...healthyTrio.counters, acknowledgedWritesLost: 2, searchesEmpty: 1 } });
     expect(counters.getByRole("button", { name: /^2 lost/ })).toHaveTextContent("2 lost acknowledged writes");
@@ -62,8 +59,8 @@ describe("the first screen", () => {
   });
 
   it("counts discarded writes apart from lost writes", async () => {
-    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    const counters = within(screen.getByRole("region", { name: "Acknowledged and lost writes" }));
+    const { emit, user } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    const counters = await openCounts(user);
     await emit({ counters: { ...healthyTrio.counters, writesDiscarded: 69 } });
     expect(counters.getByRole("button", { name: "69 discarded" })).toBeVisible();
     expect(counters.queryByText("nothing lost")).toBeNull();
@@ -80,7 +77,8 @@ describe("the first screen", () => {
       doomedWrites: 4,
       pendingLosses: 4,
     };
-    await renderApp({ frame, shows: "plain" });
+    const { user } = await renderApp({ frame, shows: "plain" });
+    await openCounts(user);
     expect(screen.getByRole("button", { name: /^4 at risk only on r1/ })).toBeVisible();
   });
 
@@ -114,8 +112,10 @@ describe("the first screen", () => {
     await waitFor(() => expect(session.frame.virtualNow).toBe(end));
   });
 
-  it("reveals the stale counter after the first stale answer, and keeps it when rewinding", async () => {
-    const { emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
+  it("reveals a presentation's stale counter after the first stale answer, and keeps it when rewinding", async () => {
+    const { emit, store } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    act(() => store.setState({ presents: true, sheetOpen: false }));
+    await screen.findByRole("region", { name: "Acknowledged and lost writes" });
     expect(screen.queryByRole("button", { name: /stale results$/ })).toBeNull();
     const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };
     await emit({ customers: { ...none, wrong: 1, outdated: 1, lastRightAt: undefined, stale: 1 } });
@@ -124,11 +124,10 @@ describe("the first screen", () => {
     expect(screen.getByRole("button", { name: /stale results$/ })).toBeVisible();
   });
 
-  it("toggles all controls with I, and remembers the choice", async () => {
+  it("toggles protocol marks with I, and remembers the choice", async () => {
     const { user } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
     await user.keyboard("i");
-    expect(screen.getByRole("region", { name: "Search panel" })).toBeVisible();
+    expect(screen.getByRole("button", { name: /legend/i })).toBeVisible();
     expect(localStorage.getItem("replicascope-opened")).toContain("all");
     await user.keyboard("i");
     expect(localStorage.getItem("replicascope-opened")).not.toContain("all");
@@ -139,7 +138,7 @@ describe("the replication mode", () => {
   it("is chosen from a list with a digit key", async () => {
     const { user, session } = await renderApp({ frame: healthyTrio, shows: "plain" });
     await user.keyboard("c");
-    const list = within(await screen.findByRole("dialog", { name: "Replication mode" }));
+    const list = within(await screen.findByRole("dialog", { name: "Cluster" }));
     expect(list.getByRole("button", { name: /^Quorum/ })).toHaveAttribute("aria-pressed", "true");
     await user.keyboard("3");
     expect(session.commands).toEqual([{ kind: "setMode", mode: "synchronous" }]);

@@ -1,4 +1,4 @@
-// Checks that released controls and shortcuts stay reachable, on the first screen or after one key press.
+// Checks that released controls and shortcuts stay reachable, on the first screen or after one click.
 import { act, screen } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ZERO } from "../../../../src/base/units.ts";
@@ -39,45 +39,54 @@ const KEYS: Readonly<Record<string, string>> = {
   ...{ 7: "select-r7", 8: "select-r8", 9: "select-r9" },
 };
 
-/** The released controls, grouped by the key that reveals them. */
-const CONTROLS = {
-  "": ["Lessons", "Share", "Menu", /Kill the leader/, /^\d+ writes$/, /^Nothing lost/, /^Jump to a time/],
-  i: [
-    ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "What W means", "Decrease W"],
-    ...["Increase W", "What R means", "Decrease R", "Increase R", "What N means", /Show all guarantees$/],
-    ...["View: Cluster", /stale results$/, /failed searches$/, "Restart run"],
-    ...["Previous key event", "Step back one event", "Step forward one event"],
-    ...["Next key event", "Run to…", /^Branches/, "slow", "real", "Show a longer period"],
-    ...["Show a shorter period", "Lanes and values", /^Copy run hash/],
+const FIRST_CONTROLS = [
+  ...["Lessons", "Menu", /Kill the leader/, /^\d+ writes, nothing lost$/, /^Jump to a time/, "View: Cluster"],
+  ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "slow", "real", "Step back one event", "Step forward one event"],
+];
+
+/** The other released controls, after the button that reveals them. */
+const REVEALED_CONTROLS = [
+  [
+    /^Cluster: /,
+    ["N", "W", "R"].flatMap((letter) => [`What ${letter} means`, `Decrease ${letter}`, `Increase ${letter}`]),
   ],
-} as const;
+  [/nothing lost$/, [/^\d+ writes$/, /stale results$/, /failed searches$/]],
+  [
+    "Timeline",
+    [
+      ...["Restart run", "Previous key event", "Next key event", "Run to…", /^Branches/, "Show a longer period"],
+      ...["Show a shorter period", "Lanes and values", /^Copy run hash/],
+    ],
+  ],
+] as const;
 
 /** The released menu entries. */
 const MENU = {
   Cluster: ["Add a replica", "Rolling restart", "Equivalent database settings…"],
   Data: ["Search products", "Compare replicas’ results", "Import vectors…"],
-  Display: ["Details"],
+  Faults: ["Kill the leader", "Partition", "Heal", "Inject random"],
   Run: [
-    ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…", "Share…"],
+    ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…"],
     ...["Add a scene…", "Edit my lesson…", "Example run: Rush hour", "Example run: A bad import"],
   ],
   Help: ["Keyboard shortcuts", "About"],
 };
-const TOP_LEVEL = ["Kill the leader", "Partition", "Heal", "Inject random", "Lessons…", "Present", "Undo", "Redo"];
+const TOP_LEVEL = ["Commands…", "Share…", "View", "Timeline", "Theme", "Lessons…", "Present", "Undo", "Redo"];
 
 it("keeps every shortcut's action", () => {
   const now = Object.fromEntries(ACTIONS.flatMap(({ key, id }) => (key === undefined ? [] : [[key, id]])));
   expect(now).toMatchObject(KEYS);
 });
 
-it("shows every control, initially or after pressing I", async () => {
-  const { user } = await renderApp({ frame: healthyTrio, shows: "plain" });
-  for (const [press, names] of Object.entries(CONTROLS)) {
-    if (press !== "") await user.keyboard(press);
-    for (const name of names) expect(screen.getAllByRole("button", { name })[0], String(name)).toBeVisible();
+it("shows every control, initially or after one click", async () => {
+  const { user } = await renderApp({ frame: { ...healthyTrio, playing: false }, shows: "plain" });
+  for (const name of FIRST_CONTROLS) expect(screen.getAllByRole("button", { name })[0], String(name)).toBeVisible();
+  for (const [opener, names] of REVEALED_CONTROLS) {
+    await user.keyboard("{Escape}");
+    await user.click(await screen.findByRole("button", { name: opener }));
+    for (const name of names) expect(await screen.findByRole("button", { name })).toBeVisible();
   }
   for (const name of ["Speed", "Playhead"]) expect(screen.getByRole("slider", { name })).toBeVisible();
-  expect(screen.getByRole("button", { name: "N, replicas: 3" })).toBeVisible();
 });
 
 it("keeps every released view in the View switcher", async () => {

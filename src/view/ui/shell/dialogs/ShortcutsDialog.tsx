@@ -17,7 +17,7 @@ interface KeyRow {
   readonly name: string;
 }
 
-/** The `kind` action takes two keys: one opens the mode popup, and a digit chooses the mode. */
+/** The `kind` action takes two keys: one opens the cluster menu, and a digit chooses the mode. */
 function formatActionShortcut({ id, key = "" }: Action): string {
   return id === "kind" ? `${formatShortcut(key)}, then 1 – ${MODE_DISPLAY_ORDER.length + 1}` : formatShortcut(key);
 }

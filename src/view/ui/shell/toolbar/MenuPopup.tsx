@@ -1,4 +1,4 @@
-/** The main menu. Sharing, views, faults and lessons come first, and everything else is grouped in submenus. */
+/** The main menu. Sharing, views and lessons come first, and everything else is grouped in submenus. */
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
@@ -72,11 +72,12 @@ export default function MenuPopup(props: PopupProps) {
       </Submenu>
       <ActionItems ids={["timeline"]} />
       <Separator />
-      <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
-      <Separator />
       <ActionItems ids={["view-drill", "lessons", "present"]} />
       {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
       <Separator />
+      <Submenu name="Faults">
+        <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
+      </Submenu>
       <Submenu name="Cluster">
         <ActionItems ids={["cluster", "kind", "settings", "guarantees"]} />
         <Separator />

@@ -8,6 +8,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
 import { getQuorumWarnings } from "../../../store/clusterSelectors.ts";
 import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { stepReplicaCount } from "../../shared/clusterForm/startCluster.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
@@ -93,10 +94,7 @@ function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
   const services = useServices();
   const isPuzzle = useView(isPuzzleOpen);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
-  const step = (by: number): void =>
-    void notifyOnError(services, async () =>
-      (await import("../../shared/clusterForm/startCluster.ts")).stepReplicaCount(services, by),
-    );
+  const step = (by: number): void => void notifyOnError(services, () => stepReplicaCount(services, by));
   return (
     <Stepper
       letter="N"

@@ -1,13 +1,14 @@
 // Tests the cluster form on the page.
-import { act, screen, waitFor, within } from "@testing-library/react";
+import { act, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { buildPaletteGroups, searchPalette } from "../../../../../src/view/ui/shell/palette/paletteGroups.ts";
 import { fillClusterForm } from "../../../../support/clusterForm.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { openClusterMenu } from "../../../../support/toolbar.ts";
 
 async function openForm() {
   const app = await renderApp();
-  await app.user.click(screen.getByRole("button", { name: "N, replicas: 3" }));
+  await app.user.click((await openClusterMenu(app.user)).getByRole("button", { name: "Describe your cluster…" }));
   return { ...app, form: within(await fillClusterForm(app.user, {})) };
 }
 

@@ -29,7 +29,7 @@ afterEach(() => history.replaceState(null, "", before));
 async function openShare(lesson?: LoadedScenario) {
   const app = await renderApp({ frame: aFrame() });
   if (lesson !== undefined) act(() => app.store.setState({ lesson }));
-  await app.user.click(screen.getByRole("button", { name: "Share" }));
+  await app.user.keyboard("s");
   const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
   for (let picture = 0; picture < 3; picture += 1) await app.emit();
   await dialog.findAllByLabelText(/^Link/);
@@ -46,7 +46,7 @@ describe("a run that is still being computed", () => {
   it("gets its link only once it is ready", async () => {
     const opening = { reached: seconds(7), end: seconds(109) };
     const app = await renderApp({ frame: { ...aFrame(), virtualNow: seconds(0), opening } });
-    await app.user.click(screen.getByRole("button", { name: "Share" }));
+    await app.user.keyboard("s");
     const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
     for (let picture = 0; picture < 4; picture += 1) await app.emit();
     expect(dialog.getByRole("status")).toHaveTextContent(/still loading/);

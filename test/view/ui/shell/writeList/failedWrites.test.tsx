@@ -1,5 +1,5 @@
 // Failed, late and recovered writes in the counters and the toolbar, and write outages for screen readers.
-import { screen, within } from "@testing-library/react";
+import { act, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { NO_FAILURES, type RequestStatus } from "../../../../../src/model/protocol/requests.ts";
@@ -10,22 +10,27 @@ import { aRequestStatus, c1, calmCounters, calmRequests } from "../../../../supp
 import { healthyTrio } from "../../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { getVerdict, openCounts } from "../../../../support/toolbar.ts";
 
 beforeEach(mockDesktopViewport);
 afterEach(() => vi.restoreAllMocks());
 
 const counter = (name: string | RegExp) =>
-  within(screen.getByRole("region", { name: "Acknowledged and lost writes" })).queryByRole("button", { name });
+  within(screen.getByRole("region", { name: /^(Counts|Acknowledged and lost writes)$/ })).queryByRole("button", {
+    name,
+  });
 const withWrites = (writes: Partial<RequestStatus>) => ({
   requests: { ...calmRequests, writes: aRequestStatus(writes) },
 });
 
-it("counts each write once, and keeps the counter of failed writes when rewinding", async () => {
-  const { emit } = await renderApp({ frame: healthyTrio });
+it("counts each write once, and keeps a presentation's counter of failed writes when rewinding", async () => {
+  const { emit, store } = await renderApp({ frame: healthyTrio });
+  act(() => store.setState({ presents: true, sheetOpen: false }));
+  await screen.findByRole("region", { name: "Acknowledged and lost writes" });
   expect(counter(/failed write/)).toBeNull();
   await emit(withWrites({ succeeded: 1, failed: 1 }));
-  for (const name of ["1 write", "1 failed write. List the writes", /^Nothing lost/])
-    expect(counter(name)).toBeVisible();
+  for (const name of ["1 write", "1 failed write. List the writes"]) expect(counter(name)).toBeVisible();
+  expect(screen.getByText("nothing lost")).toBeVisible();
   await emit(withWrites({ succeeded: 9, failed: 4, succeededLate: 1, skipped: 2 }));
   expect(counter("9 writes")).toBeVisible();
   expect(counter(/^7 failed writes/)).toHaveAccessibleDescription(
@@ -53,17 +58,20 @@ it("says how many lost writes were acknowledged only after their timeout", async
     requests: { ...calmRequests, lostAfterTimeout: 2 },
   };
   const { user } = await renderApp({ frame });
+  await openCounts(user);
   await user.click(screen.getByRole("button", { name: /^5 lost \(2 acknowledged late\)/ }));
   await user.click(await screen.findByRole("button", { name: "Show the guarantees" }));
   expect(await screen.findByText(/^2 lost writes were acknowledged only after the timeout/)).toBeVisible();
 });
 
 it("does not call recovered writes lost", async () => {
-  const { emit } = await renderApp({ frame: healthyTrio });
+  const { emit, user } = await renderApp({ frame: healthyTrio });
+  await openCounts(user);
   await emit({ counters: { ...calmCounters, acknowledgedWritesLost: 6, writesRecovered: 4 } });
   for (const name of ["4 recovered", /^2 lost/]) expect(counter(name)).toBeVisible();
   await emit({ counters: { ...calmCounters, acknowledgedWritesLost: 4, writesRecovered: 4 } });
   expect(counter(/lost/)).toBeNull();
+  expect(screen.queryByText("nothing lost")).toBeNull();
 });
 
 it("describes write outages to screen readers", async () => {
@@ -89,6 +97,7 @@ it("shows nothing beyond the playhead when presenting", () => {
 
 it("tells refused writes from unknown outcomes, and accounts for writes that the list lacks", async () => {
   const { emit, user } = await renderApp({ frame: healthyTrio });
+  await openCounts(user);
   const failuresByClient = { c1: { ...NO_FAILURES, failed: 5 }, c2: { ...NO_FAILURES, unknown: 2 } };
   await emit(withWrites({ failed: 7, failuresByClient }));
   expect(screen.getByText("5 refused, 2 unknown")).toBeInTheDocument();
@@ -99,10 +108,26 @@ it("tells refused writes from unknown outcomes, and accounts for writes that the
   expect(describeUnlisted(MAX_LISTED_WRITES + 1, MAX_LISTED_WRITES)).toMatch(/newest 200\. 1 more write is not shown/);
 });
 
-it("shows the same number of writes at risk in the toolbar as on the stage", async () => {
-  await renderApp({
+it("shows the same number of writes at risk in the toolbar as in the counts", async () => {
+  const { user } = await renderApp({
     frame: { ...healthyTrio, doomedWrites: 3, pendingLosses: 3, stranded: { count: 2, holders: [] } },
   });
+  expect(getVerdict()).toHaveTextContent("5 writes at risk");
+  await openCounts(user);
   expect(counter(/^5 at risk/)).toBeVisible();
-  expect(screen.getByRole("button", { name: /5 acknowledged writes at risk\. List the writes$/ })).toBeVisible();
+});
+
+it("puts the most serious figures into the verdict", async () => {
+  const { emit } = await renderApp({ frame: healthyTrio });
+  await emit(withWrites({ succeeded: 25 }));
+  expect(getVerdict()).toHaveTextContent("25 writes, nothing lost");
+  const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };
+  await emit({ customers: { ...none, lastRightAt: undefined, stale: 3 } });
+  expect(getVerdict()).toHaveTextContent("3 stale results, nothing lost");
+  await emit(withWrites({ failed: 2 }));
+  expect(getVerdict()).toHaveTextContent("2 writes failed, 3 stale results");
+  await emit({ stranded: { count: 6, holders: [] } });
+  expect(getVerdict()).toHaveTextContent("6 writes at risk, 2 failed");
+  await emit({ stranded: undefined, counters: { ...calmCounters, acknowledgedWritesLost: 6 } });
+  expect(getVerdict()).toHaveTextContent("6 writes lost, 2 failed");
 });

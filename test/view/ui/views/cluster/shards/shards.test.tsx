@@ -31,6 +31,7 @@ import {
   shardedTestConfig,
 } from "../../../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../../../support/tinyDataset.ts";
+import { openClusterMenu, openCounts } from "../../../../../support/toolbar.ts";
 import { done } from "../../../../store/eventFixtures.ts";
 import "../../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
 import "../../../../../../src/view/ui/shell/panels/PartitionPanel.tsx";
@@ -83,13 +84,13 @@ describe("a sharded cluster", () => {
   });
 
   it("labels N as replicas per shard, not machines", async () => {
-    const { emit } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
+    const { emit, user } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await emit({
       config: { ...shardedTestConfig(1), cluster: { ...shardedTestConfig(1).cluster, mode: "asynchronous" } },
     });
-    const numbers = within(screen.getByRole("banner")).getByRole("button", { name: /replicas per shard/ });
-    expect(numbers).toHaveTextContent(/^N 3 replicas per shard/);
-    expect(numbers).not.toHaveTextContent(/machines|replicas(?! per shard)/);
+    expect(screen.getByRole("button", { name: "Cluster: 6 shards × 3" })).toBeVisible();
+    const numbers = (await openClusterMenu(user)).getByRole("group", { name: "N, replicas" });
+    expect(numbers).toHaveTextContent(/3replicas per shard$/);
   });
 
   it("kills the machine with the most leaders on K, and supports arrow-key navigation", async () => {
@@ -204,9 +205,10 @@ describe("a sharded cluster", () => {
     const shards = sharded.shards.map((shard, at) =>
       at === 3 ? { ...shard, doomedWrites: 2, pendingLosses: 2 } : shard,
     );
-    const { emit } = await renderApp({ frame: { ...frame, sharded: { ...sharded, shards } }, shows: "plain" });
+    const { emit, user } = await renderApp({ frame: { ...frame, sharded: { ...sharded, shards } }, shows: "plain" });
     await grid();
     await emit();
+    await openCounts(user);
     expect(await screen.findByRole("button", { name: /^2 at risk only on some replicas/ })).toBeVisible();
   });
 
@@ -550,7 +552,7 @@ describe("a sharded cluster", () => {
     const frame = { ...captureShardedFrame(shardedRunWith()), config: shardedTestConfig(1) };
     const { user, session } = await renderApp({ frame, shows: "plain" });
     await user.keyboard("c");
-    const list = within(await screen.findByRole("dialog", { name: "Replication mode" }));
+    const list = within(await screen.findByRole("dialog", { name: "Cluster" }));
     const chosen = within(list.getByRole("list")).getByRole("button", { pressed: true });
     expect(chosen).toHaveAccessibleName(/^Sharded cluster/);
     await user.click(within(list.getByRole("group", { name: "In each shard" })).getByRole("button", { name: /^Sync/ }));
@@ -567,7 +569,7 @@ describe("a sharded cluster", () => {
   it("can be selected from the mode list, with undo", async () => {
     const { user, session } = await renderApp({ frame: healthyTrio, shows: "plain" });
     await user.keyboard("c");
-    await screen.findByRole("dialog", { name: "Replication mode" });
+    await screen.findByRole("dialog", { name: "Cluster" });
     await user.keyboard("5");
     await waitFor(() =>
       expect(session.opened).toMatchObject([{ inputs: { config: { shards: { count: 6, machines: 6 } } } }]),
