@@ -262,7 +262,7 @@ export async function readSettledState(page: Page): Promise<{ readonly instant: 
 export async function openPanel(page: Page, name: "Search" | "Write" | "Events" | "Settings"): Promise<Locator> {
   const panel = page.getByRole("region", { name: `${name} panel` });
   if (await panel.isVisible()) return panel;
-  await viewSwitcher(page).click();
+  await openViewMenu(page);
   await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
   await expect(page.getByRole("menu")).toHaveCount(0);
   return panel;
@@ -278,18 +278,29 @@ export async function openSettings(page: Page, ...titles: readonly string[]): Pr
   return panel;
 }
 
-/** One of the counters over the stage. */
-export async function counter(page: Page, name: "acknowledged" | "lost" | "stale" | "empty"): Promise<number> {
-  const counters = page.getByRole("region", { name: "Acknowledged and lost writes" });
-  const labels = {
-    acknowledged: /^[\d,]+ writes?$/,
-    lost: /lost/i,
-    stale: /stale results?$/,
-    empty: /failed search(es)?$/,
-  };
-  const told = counters.getByRole("button", { name: labels[name] });
-  const label = (await told.getAttribute("aria-label")) ?? "";
-  return label.startsWith("Nothing") ? 0 : Number.parseInt(label.replaceAll(",", ""), 10);
+/** The button that shows the cluster's size, and opens the modes and N, W and R. */
+export function clusterButton(page: Page): Locator {
+  return page.getByRole("button", { name: /^Cluster: / });
+}
+
+export function verdict(page: Page): Locator {
+  return page.getByRole("status", { name: /^Guarantees: / }).getByRole("button");
+}
+
+/** Opens the verdict's dialog and returns its counters. */
+export async function openCounts(page: Page): Promise<Locator> {
+  await verdict(page).click();
+  return page.getByRole("region", { name: "Counts" });
+}
+
+/** Reads a counter in the verdict's dialog, and closes the dialog again. */
+export async function counter(page: Page, name: "acknowledged" | "lost"): Promise<number> {
+  const text = await (await openCounts(page)).innerText();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await verdict(page).blur();
+  const count = (name === "lost" ? /(nothing|[\d,]+)\s+lost/ : /writes?\s+acknowledged\s+([\d,]+)/).exec(text)?.[1];
+  return count === "nothing" ? 0 : Number(count?.replaceAll(",", ""));
 }
 
 /** The sentence over the stage. */
@@ -500,13 +511,19 @@ export function viewSwitcher(page: Page): Locator {
   return page.getByRole("button", { name: /^View: / });
 }
 
+/** A phone has View under Menu. */
+export async function openViewMenu(page: Page): Promise<void> {
+  await expect(page.getByRole("button", { name: "Menu", exact: true })).toBeVisible();
+  await ((await viewSwitcher(page).isVisible()) ? viewSwitcher(page).click() : chooseFromMainMenu(page, /^View$/));
+}
+
 /** The entry of the View switcher's open list whose name starts with `title`. */
 export function viewEntry(page: Page, title: string): Locator {
   return page.getByRole("menuitemradio", { name: new RegExp(`^${title}`) });
 }
 
 export async function chooseView(page: Page, title: string): Promise<void> {
-  await viewSwitcher(page).click();
+  await openViewMenu(page);
   await viewEntry(page, title).click();
   await expect(page.getByRole("menu")).toHaveCount(0);
 }

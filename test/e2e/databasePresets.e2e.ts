@@ -1,11 +1,21 @@
 // Starting from a database, partitioning it, and keeping the run through a link, a reload and undo.
-import { openPaused, partitionNetwork, replica, replicas, runHash, seekAndWait, waitForAutosave } from "./appDriver.ts";
+import {
+  chooseFromMainMenu,
+  clusterButton,
+  openPaused,
+  partitionNetwork,
+  replica,
+  replicas,
+  runHash,
+  seekAndWait,
+  waitForAutosave,
+} from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
 test("OpenSearch fails over, and the run survives undo, a reload and a link", async ({ page }) => {
   await openPaused(page);
-  await page.getByRole("button", { name: "All replication modes" }).click();
+  await clusterButton(page).click();
   await page.getByRole("button", { name: "Describe your cluster…" }).click();
   const form = page.getByRole("dialog", { name: "Describe your cluster" });
   await form.getByRole("combobox", { name: "Database or mode" }).selectOption("opensearch");
@@ -29,7 +39,7 @@ test("OpenSearch fails over, and the run survives undo, a reload and a link", as
   await page.reload();
   await expect(page.getByRole("button", { name: /^Copy run hash/ })).toHaveAccessibleName(new RegExp(hash));
 
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
   await page.goto("about:blank");
   await page.goto(`./?show=all${new URL(link).hash}`);

@@ -1,6 +1,7 @@
 // The app embedded in an iframe, as in lecture notes: it starts, plays and does not interfere with the host page.
 
 import type { FrameLocator, Page } from "@playwright/test";
+import { chooseFromMainMenu } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -73,7 +74,7 @@ test("an embedded link restores its run on every load, and opens the full app at
   tag: "@long",
 }, async ({ page, context }) => {
   await page.goto("./");
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const dialog = page.getByRole("dialog", { name: "Share this moment" });
   const link = await dialog.getByLabel("Link", { exact: true }).inputValue();
   const instant = /as it is at ([\d.]+ s)/.exec(await dialog.innerText())?.[1] ?? "";

@@ -1,10 +1,11 @@
 // Saves every view as an image, and compares the image with a screenshot.
+
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { type DecodedPng, decode } from "fast-png";
 import { seconds } from "../../src/base/units.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { chooseView, createPausedLink, dismiss, resize } from "./appDriver.ts";
+import { chooseFromMainMenu, chooseView, createPausedLink, dismiss, resize } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 /** In CSS pixels. Comparing whole tiles ignores antialiasing. */
@@ -59,7 +60,7 @@ async function expectFaithfulImage(page: Page, text: string): Promise<void> {
   // A view may still be computing, and then changes between the export and the screenshot.
   await expect(async () => {
     await setButtonOpacity(page, "0");
-    await page.getByRole("button", { name: "Share", exact: true }).click();
+    await chooseFromMainMenu(page, /^Share/);
     const svg = (await save(page, "SVG")).toString();
     const image = decode(await save(page, "PNG"));
     await page.keyboard.press("Escape");
@@ -153,7 +154,7 @@ test("the Share dialog has room for its commands, and shows why an export failed
   await page.evaluate(() => {
     HTMLCanvasElement.prototype.toBlob = (done) => done(null);
   });
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: "Image (PNG)" }).click();
   await expect(dialog.getByText("The file was not saved. The browser could not create the image.")).toBeInViewport();

@@ -68,7 +68,7 @@ async function searchLike(page: Page, words: string): Promise<Locator> {
 }
 
 async function share(page: Page): Promise<{ readonly address: string; readonly hash: string }> {
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const dialog = page.getByRole("dialog", { name: "Share this moment" });
   const address = await dialog.getByLabel("Link", { exact: true }).inputValue();
   const hash = /Run hash ([0-9a-f]{16})/.exec(await dialog.innerText())?.[1] ?? "";
@@ -206,7 +206,7 @@ test("a shared link asks for its vector file, rejects a different file, and matc
   await expect(other.getByText(/It matches the original exactly/)).toBeVisible();
   await expect.poll(async () => (await readSettledState(other)).hash).toBe(hash);
 
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const downloading = page.waitForEvent("download");
   await page
     .getByRole("button", { name: /^Download as a file|^File|scenario/i })

@@ -46,7 +46,7 @@ test("autosave, named saves and copying work over plain HTTP", async ({ page, ba
   await expect(runs.getByRole("button", { name: "Open For Monday" })).toBeVisible();
   await page.keyboard.press("Escape");
 
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const share = page.getByRole("dialog", { name: "Share this moment" });
   const link = await share.getByLabel("Link", { exact: true }).inputValue();
   await share.getByRole("button", { name: "Copy" }).first().click();

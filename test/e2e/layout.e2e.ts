@@ -176,7 +176,7 @@ test.describe("390x844, a phone", () => {
 /** Changes the mode and searches by touch. Expects a newly started run. */
 async function modeAndSearch(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Quorum" }).tap();
-  await expect(page.getByRole("dialog", { name: "Replication mode" })).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Cluster", exact: true })).toBeVisible();
   await expectAccessible(page, "replication modes");
   await page.getByRole("button", { name: /^Synchronous/ }).tap();
   // Wait for the list to close, because its option has the same name as the button.

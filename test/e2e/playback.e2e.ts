@@ -183,7 +183,7 @@ test("the theme changes by key and by menu", { tag: "@long" }, async ({ still: p
   await expect(html).toHaveAttribute("data-theme", "light");
   await page.keyboard.press("t");
   await expect(html).toHaveAttribute("data-theme", "dark");
-  await chooseFromMainMenu(page, "Display");
+  await chooseFromMainMenu(page, "Theme");
   await page.getByRole("menuitemradio", { name: "Light" }).click();
   await expect(html).toHaveAttribute("data-theme", "light");
 });

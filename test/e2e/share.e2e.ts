@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import {
+  chooseFromMainMenu,
   chooseReplicaAction,
   clock,
   leader,
@@ -41,7 +42,7 @@ interface Shared {
 
 /** Opens the share dialog and reads what it offers. */
 async function share(page: Page): Promise<Shared> {
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const dialog = page.getByRole("dialog", { name: "Share this moment" });
   const address = await dialog.getByLabel("Link", { exact: true }).inputValue();
   const text = await dialog.innerText();

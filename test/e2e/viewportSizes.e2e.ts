@@ -1,8 +1,10 @@
 // From a small phone to a projector, nothing is clipped, unreachable or overlapping in any common state.
+
 import type { Page } from "@playwright/test";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import {
   clock,
+  clusterButton,
   counter,
   disableFullscreen,
   healPartitionButton,
@@ -32,7 +34,7 @@ const WINDOWS = (
 
 async function setWriteQuorumToOne(page: Page): Promise<void> {
   const fewer = page.getByRole("button", { name: "Decrease W" });
-  if (!(await fewer.isVisible())) await page.locator(".mode-open").click();
+  if (!(await fewer.isVisible())) await clusterButton(page).click();
   if (await fewer.isEnabled()) await fewer.click();
   await expect(page.locator(".bar-warning", { hasText: /^W is below a majority/ })).toBeInViewport({ ratio: 1 });
 }

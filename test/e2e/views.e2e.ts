@@ -9,6 +9,7 @@ import { isPageView, VIEW_NAMES, VIEWS, type ViewName } from "../../src/view/sto
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { readScenario } from "../support/scenarioText.ts";
 import {
+  chooseFromMainMenu,
   chooseView,
   clock,
   createPausedLink,
@@ -96,7 +97,7 @@ async function copyLink(page: Page, name: ViewName): Promise<string> {
     await expect.poll(read).toContain("#drill=");
     return read();
   }
-  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await chooseFromMainMenu(page, /^Share/);
   const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await expect(page.getByRole("dialog")).toHaveCount(0);

@@ -1,10 +1,11 @@
 // What-if values with real workers, changed by mouse, keyboard, touch and presenter keys.
+
 import type { Locator, Page } from "@playwright/test";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
-import { createPausedLink, skipAhead } from "./appDriver.ts";
+import { clusterButton, createPausedLink, skipAhead } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
@@ -110,7 +111,7 @@ test("during a story's preview, presenter buttons and the mode picker act on the
   await expect(inSentence(page)).toBeVisible();
   await page.keyboard.press(">");
   await expect(root).toHaveAttribute("data-preview");
-  await page.locator(".mode-open").click();
+  await clusterButton(page).click();
   await expect(page.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.locator(".mode-list")).toHaveCount(0);

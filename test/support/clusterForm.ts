@@ -13,13 +13,9 @@ export async function fillClusterForm(user: UserEvent, fields: Readonly<Record<s
   return dialog;
 }
 
-/** Opens the form with the button `opener`, and submits it with another replica count. */
-export async function submitReplicaCount(
-  user: UserEvent,
-  count: number,
-  opener: string | RegExp = "Describe your cluster…",
-): Promise<void> {
-  await user.click(await screen.findByRole("button", { name: opener }));
+/** Opens the form from Settings or the cluster menu, and submits it with another replica count. */
+export async function submitReplicaCount(user: UserEvent, count: number): Promise<void> {
+  await user.click(await screen.findByRole("button", { name: "Describe your cluster…" }));
   const dialog = await fillClusterForm(user, { Replicas: String(count) });
   await user.click(within(dialog).getByRole("button", { name: "Start" }));
 }

@@ -1,5 +1,5 @@
 // Tests the simplified page of a first visit, and how it reveals more controls.
-import { screen, waitFor, within } from "@testing-library/react";
+import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { after, seconds } from "../../../../src/base/units.ts";
 import { OPENING_STORY } from "../../../../src/view/narration/openingStory.ts";
