@@ -16,6 +16,7 @@ import {
   replica,
   seekAndWait,
 } from "../e2e/appDriver.ts";
+import { openPartition, searchStaleReplica } from "../e2e/stalePartition.ts";
 import {
   showBackups,
   showConflicts,
@@ -102,26 +103,20 @@ async function showStaleSearch(page: Page): Promise<void> {
   await expect(page.getByText("not here yet").first()).toBeVisible();
 }
 
-async function recordFailover(page: Page, captureFrame: CaptureFrame): Promise<void> {
-  const record = async (fromMs: number, toMs: number) => {
-    for (let atMs = fromMs; atMs <= toMs; atMs += 8) {
-      await seekAndWait(page, atMs / 1_000);
-      await captureFrame(140);
-    }
-  };
-  await openFirstScreen(page);
-  await record(5_146, 5_218);
-  await killLeader(page);
-  await captureFrame(1_000);
-  await record(5_424, 5_584);
-  await expect(headline(page)).toContainText("r3 is the new leader");
-  await captureFrame(3_000);
+async function showStalePartition(page: Page): Promise<void> {
+  await openPartition(page);
+  await searchStaleReplica(page);
 }
 
-async function showDetails(page: Page): Promise<void> {
-  await openPaused(page);
-  await killLeader(page);
-  await seekAndWait(page, 8);
+/** Chooses a query that the partition will spoil, and then rewinds to before the partition. */
+async function recordStaleSearch(page: Page, captureFrame: CaptureFrame): Promise<void> {
+  await showStalePartition(page);
+  for (let atMs = 4_400; atMs <= 9_000; atMs += 200) {
+    await seekAndWait(page, atMs / 1_000);
+    await captureFrame(atMs < 5_000 ? 600 : 260);
+  }
+  await expect(page.getByRole("tab", { selected: true })).toHaveText(/stale$/);
+  await captureFrame(4_000);
 }
 
 async function showLessonCatalog(page: Page): Promise<void> {
@@ -179,7 +174,7 @@ export const DOC_IMAGES: readonly DocImage[] = [
   { file: "tutorial-6-lost-writes.png", show: showLostWrites },
   { file: "tutorial-7-quorum.png", show: showQuorumReplay },
   { file: "tutorial-8-stale-search.png", show: showStaleSearch },
-  { file: "interface.png", viewport: LARGE_VIEWPORT, show: showDetails },
+  { file: "interface.png", show: showStalePartition },
   { file: "view-logs.png", show: showLogs },
   { file: "view-history.png", show: showHistory },
   { file: "view-spacetime.png", show: showSpacetime },
@@ -200,5 +195,5 @@ export const DOC_IMAGES: readonly DocImage[] = [
     viewport: { width: 1366, height: 768 },
     show: (page) => showDrill(page, ["patroni", "patroni-sync", "opensearch"]),
   },
-  { file: "failover.gif", show: recordFailover },
+  { file: "stale-search.gif", show: recordStaleSearch },
 ];

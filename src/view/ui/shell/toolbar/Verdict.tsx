@@ -27,7 +27,8 @@ const COLLAPSE_LEVEL = { twoLines: 1, short: 2 };
 function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly isShort: boolean }): ReactNode {
   return (
     <span>
-      {SHORT_MODE_TITLES[result.mode]}: <ModeFigures result={result} isShort={isShort} />
+      {SHORT_MODE_TITLES[result.mode]}
+      {result.replay === "included" && !isShort ? " with replay" : ""}: <ModeFigures result={result} isShort={isShort} />
     </span>
   );
 }
