@@ -2,50 +2,11 @@
 import type { Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import {
-  chooseReplicaAction,
-  createPausedLink,
-  dismiss,
-  headline,
-  openPanel,
-  replica,
-  replicas,
-  resize,
-  runHash,
-  seekAndWait,
-} from "./appDriver.ts";
+import { createPausedLink, dismiss, headline, openPanel, replicas, resize, runHash, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
+import { openPartition, searchStaleReplica } from "./stalePartition.ts";
 import { listVisibleControls } from "./visibleControls.ts";
-
-const LINK = createPausedLink(
-  compileInputs({
-    cluster: { replicas: 5, mode: "async", leader: "r1" },
-    actions: [
-      {
-        at: "5s",
-        do: "partition",
-        groups: [
-          ["r1", "r2", "c2"],
-          ["r3", "r4", "r5", "c1", "c3"],
-        ],
-      },
-    ],
-  }),
-  seconds(9),
-);
-
-async function openPartition(page: Page): Promise<void> {
-  await page.goto(`./#${LINK}`);
-  await dismiss(page, "Opened a shared run");
-  await resize(page, 1366, 768);
-}
-
-async function searchStaleReplica(page: Page): Promise<void> {
-  await chooseReplicaAction(page, replica(page, "r2"), "Search here");
-  await page.getByRole("button", { name: "Search for the new write" }).click();
-  await expect(page.getByRole("tab", { selected: true })).toHaveText(/^r2 \d stale$/);
-}
 
 const measureStageShare = (page: Page) =>
   page
@@ -149,4 +110,16 @@ test("every page of the search and every section of the settings is accessible",
   await audit("folded settings");
   for (const toggle of await toggles.all()) await toggle.click();
   await audit("unfolded settings");
+});
+
+test("a phone enlarges the panel over the stage, until the panel closes", async ({ page }) => {
+  await openPartition(page);
+  await resize(page, 390, 844);
+  const panel = await openPanel(page, "Settings");
+  await panel.getByRole("button", { name: "Enlarge the panel" }).click();
+  expect((await panel.boundingBox())?.height).toBeGreaterThan(700);
+  await expect(replicas(page)).toHaveCount(0);
+  await panel.getByRole("button", { name: "Close the panel" }).click();
+  await openPanel(page, "Search");
+  await expect(replicas(page)).toHaveCount(5);
 });

@@ -1,6 +1,6 @@
 /** The frame of the panels, which is left of the picture or, on a phone, below it. */
-import { ChevronDown, X } from "lucide-react";
-import { type ComponentType, type FocusEvent, type ReactNode, useLayoutEffect, useRef } from "react";
+import { ChevronDown, Maximize2, Minimize2, X } from "lucide-react";
+import { type ComponentType, type FocusEvent, type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
 import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/partitionPanel.ts";
 import { isShardOverview } from "../../../store/shardSelection.ts";
@@ -34,6 +34,8 @@ export function SidePanel(): ReactNode {
   const isPartition = useView(isPartitionPanelOpen);
   const isOpen = useView((state) => state.sheetOpen);
   const close = (): void => (isPartition ? closePartitionPanel(store) : store.getState().closePanel());
+  const [isEnlarged, setEnlarged] = useState(false);
+  if (isEnlarged && !isOpen) setEnlarged(false);
   const side = useRef<HTMLElement>(null);
   /** The element that gets the focus back when the panel closes. */
   const opener = useRef<Element>(null);
@@ -64,9 +66,16 @@ export function SidePanel(): ReactNode {
       id="side"
       className="app-side"
       hidden={!isOpen}
+      data-enlarged={isEnlarged ? "" : undefined}
       aria-label={isPartition ? "Partition the network" : `${title} panel`}
     >
       <IconButton className="panel-close" name="Close the panel" Icon={X} onClick={close} />
+      <IconButton
+        className="panel-enlarge"
+        name={isEnlarged ? "Shrink the panel" : "Enlarge the panel"}
+        Icon={isEnlarged ? Minimize2 : Maximize2}
+        onClick={() => setEnlarged(!isEnlarged)}
+      />
       {isPartition ? (
         <ErrorBoundary name="This panel">
           <PartitionPanel />

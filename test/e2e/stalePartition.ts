@@ -1,0 +1,34 @@
+// Five replicas, four seconds after a partition has cut off the leader r1 and the follower r2.
+import { expect, type Page } from "@playwright/test";
+import { seconds } from "../../src/base/units.ts";
+import { compileInputs } from "../support/compileInputs.ts";
+import { chooseReplicaAction, createPausedLink, dismiss, replica, resize } from "./appDriver.ts";
+
+const LINK = createPausedLink(
+  compileInputs({
+    cluster: { replicas: 5, mode: "async", leader: "r1" },
+    actions: [
+      {
+        at: "5s",
+        do: "partition",
+        groups: [
+          ["r1", "r2", "c2"],
+          ["r3", "r4", "r5", "c1", "c3"],
+        ],
+      },
+    ],
+  }),
+  seconds(9),
+);
+
+export async function openPartition(page: Page): Promise<void> {
+  await page.goto(`./#${LINK}`);
+  await dismiss(page, "Opened a shared run");
+  await resize(page, 1366, 768);
+}
+
+export async function searchStaleReplica(page: Page): Promise<void> {
+  await chooseReplicaAction(page, replica(page, "r2"), "Search here");
+  await page.getByRole("button", { name: "Search for the new write" }).click();
+  await expect(page.getByRole("tab", { selected: true })).toHaveText(/^r2 \d stale$/);
+}
