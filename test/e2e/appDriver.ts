@@ -311,8 +311,11 @@ export function headline(page: Page): Locator {
 /** The whole run hash. */
 export async function runHash(page: Page): Promise<string> {
   const stamp = page.getByRole("button", { name: /^Copy run hash/ });
-  // The hash is hidden until all controls are shown.
-  if (!(await stamp.isVisible())) await page.keyboard.press("i");
+  // Only the expanded timeline shows the hash.
+  await expect(page.getByRole("button", { name: "Menu", exact: true })).toBeVisible();
+  const toggle = page.getByRole("button", { name: "Timeline", exact: true });
+  if (!(await toggle.isVisible())) await chooseFromMainMenu(page, "Timeline");
+  else if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.dispatchEvent("click");
   const label = await stamp.getAttribute("aria-label");
   return /[0-9a-f]{16}/.exec(label ?? "")?.[0] ?? "";
 }
