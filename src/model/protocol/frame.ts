@@ -507,6 +507,8 @@ export interface ShardedClusterFrame {
   readonly answers: readonly MergedAnswer[];
   /** The last search that lacked a shard, however long ago; undefined if none has. */
   readonly lastLacking: MergedAnswer | undefined;
+  /** The newest ended search that a command sent, however long ago. */
+  readonly lastCommanded?: MergedAnswer | undefined;
   readonly served: ShardedSearchCounts;
   /** The requests to all shards. A search of several shards counts once. */
   readonly requests: RequestsFrame;

@@ -215,6 +215,7 @@ export function buildShardedFrame(
       commands: listMarkedCommands(sharded, inputs),
       answers: answers.slice(-MAX_ANSWERS_PER_FRAME),
       lastLacking: sharded.state.lastLacking,
+      lastCommanded: sharded.state.lastCommanded,
       served,
       requests: buildRequestsFrame(
         collectRequestStreams(sharded),

@@ -169,6 +169,8 @@ export interface ShardedState extends MachinesState {
   readonly answers: MergedAnswer[];
   /** The last search that lacked a shard. */
   lastLacking: MergedAnswer | undefined;
+  /** The newest ended search that a command sent. */
+  lastCommanded?: MergedAnswer;
   served: ShardedSearchCounts;
   /** The account of whole searches. Each shard's monitor sees only its own part of a search. */
   readonly mergedRequests: RequestAccount;

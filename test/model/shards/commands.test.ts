@@ -120,6 +120,22 @@ describe("replica routing", () => {
     expect(explainUnsupportedCommand(alone, { kind: "setRouting", routing: "random" })?.field).toBe("routing");
   });
 
+  it("keeps the answer to a commanded search after the workload's searches have displaced it", () => {
+    const run = new ShardedRun(shardedTestConfig(1), tinyDataset);
+    run.runUntil(seconds(1));
+    run.command({
+      kind: "search",
+      client: clientId(2),
+      values: present(tinyDataset.items[0], "an item").embedding.values,
+      k: 3,
+    });
+    run.runUntil(seconds(15));
+    run.hash();
+    const { answers, lastCommanded } = run.sharded.state;
+    expect(lastCommanded).toMatchObject({ client: clientId(2), askedAt: seconds(1), outcome: "whole" });
+    expect(answers).not.toContain(lastCommanded);
+  });
+
   it("avoids partial answers once hedged reads are enabled", () => {
     const lacking = (askAgainAfter: Micros) => {
       const run = new ShardedRun(shardedTestConfig(1, {}, { workload: { askAgainAfter: ZERO } }), tinyDataset);

@@ -22,7 +22,9 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
   const own = useView(selectUserSearch);
   const held = useView((state) => state.heldAnswer);
   const now = useView((state) => state.virtualNow);
-  const found = answers?.find(({ client, askedAt }) => client === own?.client && askedAt === own.at);
+  const commanded = useView((state) => state.sharded?.lastCommanded);
+  const found =
+    own && [commanded, ...(answers ?? [])].find((one) => one?.client === own.client && one.askedAt === own.at);
   // Frames carry only the last few searches, so save the result of the user's own.
   useEffect(() => {
     if (found === undefined) return;
