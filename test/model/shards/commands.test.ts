@@ -126,7 +126,7 @@ describe("replica routing", () => {
     run.command({
       kind: "search",
       client: clientId(2),
-      values: present(tinyDataset.items[0], "an item").embedding.values,
+      values: Float32Array.of(1, 0),
       k: 3,
     });
     run.runUntil(seconds(15));
