@@ -4,6 +4,7 @@ import type { Page } from "@playwright/test";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { translateTexts } from "../support/translator.ts";
 import { clock, createPausedLink, dismiss, goTo, openPaused, replica, resize, skipAhead } from "./appDriver.ts";
+import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
 
@@ -11,6 +12,11 @@ import { findLayoutProblems } from "./layoutProblems.ts";
 async function translateFromNowOn(page: Page): Promise<void> {
   await page.evaluate(`{ const translate = ${translateTexts}; setInterval(() => translate(document.body), 100); }`);
 }
+
+test("the audit rejects an accessible name that lacks the visible label", async ({ page }) => {
+  await page.setContent('<main><button aria-label="Crash">Kill the leader</button></main>');
+  await expect(expectAccessible(page, "a button", { within: "main" })).rejects.toThrow("label-content-name-mismatch");
+});
 
 test("a translated page keeps updating its story and keeps the focus there", { tag: "@long" }, async ({ page }) => {
   await openPaused(page, "./");
@@ -27,8 +33,11 @@ test("a translated page keeps updating its story and keeps the focus there", { t
   await expect(step).toHaveText(/^«Restart r1»/);
   await expect(page.locator(".only-read[aria-live]")).toHaveText(/r[23] is the new leader.*\?/);
   await page.keyboard.press("c");
-  await page.getByRole("button", { name: /^«Asynchronous»/ }).click();
-  await expect(page.locator(".mode-button")).toHaveText("«Asynchronous»");
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: /^«Asynchronous»/ })
+    .click();
+  await expect(page.locator(".bar-settings [aria-pressed=true]")).toHaveText(/^«Async/);
 });
 
 test("text typed before the search field loads does not trigger shortcuts", async ({ page }) => {
@@ -97,7 +106,7 @@ test.describe("on a phone", () => {
     const shop = page.getByRole("region", { name: "Search panel" });
     await expect(shop).toBeVisible();
     await page.getByRole("button", { name: "Menu" }).tap();
-    for (const name of [/^Run$/, /^Share/]) await page.getByRole("menuitem", { name }).tap();
+    await page.getByRole("menuitem", { name: /^Share/ }).tap();
     await page.getByRole("button", { name: "Send…" }).tap();
     expect(await page.evaluate(() => sessionStorage.getItem("sent"))).toMatch(/#run=/);
     await page.goBack();

@@ -1,15 +1,18 @@
 // The demo that a lecturer improvises in free play, performed with the mouse. The run stays paused, and the test moves
-// the clock instead of waiting. It types only those times, the number of replicas and the presenter's keys.
+// the clock instead of waiting. It types only those times and the presenter's keys.
 import type { Locator, Page } from "@playwright/test";
 import {
+  chooseFromMainMenu,
   chooseReplicaAction,
   clock,
+  clusterButton,
   disableFullscreen,
   goTo,
   headline,
   openPaused,
   replica,
   replicas,
+  verdict,
 } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
@@ -19,8 +22,7 @@ test.use({ viewport: { width: 1280, height: 720 } });
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole("button", { name, exact: true });
 const story = (page: Page) => page.getByRole("region", { name: "What happens" });
 const counters = (page: Page) => page.getByRole("region", { name: "Acknowledged and lost writes" });
-const modeCounter = (page: Page, mode: string) => button(counters(page), new RegExp(`^${mode}`));
-const openModes = (page: Page) => page.locator(".mode-button").click();
+const modeResults = (page: Page) => verdict(page).locator("> span");
 
 async function readSeconds(page: Page): Promise<number> {
   return (await clock(page).innerText()).split(":").reduce((sum, part) => 60 * sum + Number.parseFloat(part), 0);
@@ -36,9 +38,9 @@ async function skip(page: Page, seconds: number): Promise<void> {
 }
 
 async function chooseMode(page: Page, mode: string): Promise<void> {
-  await openModes(page);
-  await button(page.getByRole("dialog", { name: "Replication mode" }), new RegExp(`^${mode}`)).click();
-  await expect(page.locator(".mode-button")).toContainText(mode);
+  const choice = button(page.getByRole("group", { name: "Replication mode" }), new RegExp(`^${mode}`));
+  await choice.click();
+  await expect(choice).toHaveAttribute("aria-pressed", "true");
 }
 
 async function readNumber(locator: Locator, pattern: RegExp): Promise<number> {
@@ -102,27 +104,28 @@ async function heal(page: Page): Promise<void> {
 test("the class sees what a slow follower and a partition cost in each mode", async ({ page, otherUserPage }) => {
   await disableFullscreen(page);
   await openPaused(page, "./");
-  await openModes(page);
-  await button(page, "Describe your cluster…").click();
-  await page.getByRole("textbox", { name: "Replicas" }).fill("5");
-  await button(page.getByRole("dialog"), /^Start/).click();
-  await button(page, "From the beginning").click();
-  await expect(replicas(page)).toHaveCount(5);
+  await clusterButton(page).click();
+  for (const count of [4, 5]) {
+    await button(page, "Increase N").click();
+    await expect(replicas(page)).toHaveCount(count);
+  }
 
-  await chooseMode(page, "Asynchronous");
+  await chooseMode(page, "Async");
   await slowAndRestore(page, QUEUE);
   await partitionInHalves(page);
   await expect(headline(page)).toHaveText("r1 lacks a majority but still acknowledges writes.");
-  await expect(button(counters(page), /^\d+ at risk/)).toHaveClass(/ warning/);
+  await expect(verdict(page)).toHaveText(/^[1-9]\d* writes at risk/);
+  await expect(verdict(page)).toHaveAttribute("data-state", "atRisk");
   expect(await readLabel(replica(page, "r1"), QUEUE)).toBeGreaterThan(0);
   await heal(page);
   const lost = await readNumber(headline(page), /^(\d+) acknowledged writes were lost\.$/);
-  await expect(button(counters(page), new RegExp(`^${lost} lost`))).toHaveClass(/ lost/);
+  await expect(verdict(page)).toHaveText(new RegExp(`^${lost} writes lost`));
+  await expect(verdict(page)).toHaveAttribute("data-state", "named");
 
   await chooseMode(page, "Quorum");
   const switchedAt = await readSeconds(page);
-  await expect(modeCounter(page, "Asynchronous")).toContainText(`: ${lost} lost,`);
-  const asynchronous = (await modeCounter(page, "Asynchronous").textContent()) ?? "";
+  await expect(modeResults(page).first()).toContainText(`Async: ${lost} lost,`);
+  const asynchronous = (await modeResults(page).first().textContent()) ?? "";
   await slowAndRestore(page, QUEUE);
   await partitionInHalves(page);
   await expect(headline(page)).toHaveText(/^r\d lacks a majority and cannot acknowledge writes\.$/);
@@ -130,15 +133,15 @@ test("the class sees what a slow follower and a partition cost in each mode", as
   const failed = await readNumber(headline(page), /^Quorum mode lost nothing, but (\d+) writes failed\.$/);
   await expect(story(page)).toContainText(`Asynchronous mode lost ${lost} writes`);
   const quorum = `Quorum: 0 lost, ${failed} failed`;
-  await expect(modeCounter(page, "\\w+:")).toHaveText([asynchronous, quorum]);
+  await expect(modeResults(page)).toHaveText([asynchronous, quorum]);
   const end = await readSeconds(page);
   await skipTo(page, switchedAt + 1);
-  await expect(modeCounter(page, "\\w+:")).toHaveText([asynchronous, "Quorum: 0 lost, 0 failed"]);
+  await expect(modeResults(page)).toHaveText([asynchronous, "Quorum: 0 lost, 0 failed"]);
   await skipTo(page, end);
 
   await chooseMode(page, "Leaderless");
   await expect(headline(page)).toHaveText("There is no leader. Any replica accepts writes.");
-  await expect(modeCounter(page, "Leaderless")).toHaveText("Leaderless: 0 lost, 0 failed");
+  await expect(modeResults(page).last()).toHaveText("Leaderless: 0 lost, 0 failed");
   await expect(story(page)).toContainText("In a replay of all the earlier faults, leaderless mode lost nothing, but");
   await slowAndRestore(page, /^(\d+) stale$/);
   // The minority stores the writes that fail there, so each side lacks something.
@@ -146,19 +149,20 @@ test("the class sees what a slow follower and a partition cost in each mode", as
   await expect(headline(page)).toHaveText("r1 and r5 are isolated. r1's client cannot write.");
   await heal(page);
   const last = await readNumber(headline(page), /^Leaderless mode lost nothing, but (\d+) writes failed\.$/);
-  const results = [asynchronous, quorum, `Leaderless: 0 lost, ${last} failed`];
-  await expect(modeCounter(page, ".+:")).toHaveText(results);
+  const leaderless = `Leaderless: 0 lost, ${last} failed`;
+  await expect(modeResults(page)).toHaveText([asynchronous, leaderless]);
   await expectAccessible(page, "the results of three modes");
 
   await page.keyboard.press("f");
   await expect(page.locator("[data-presenter]")).toBeAttached();
-  await expect(modeCounter(page, ".+:")).toHaveText(results);
-  for (const one of await modeCounter(page, ".+:").all()) await expect(one).toBeInViewport({ ratio: 0.99 });
+  const presented = button(counters(page), /^.+:/);
+  await expect(presented).toHaveText([asynchronous.replace("Async", "Asynchronous"), quorum, leaderless]);
+  for (const one of await presented.all()) await expect(one).toBeInViewport({ ratio: 0.99 });
   await page.keyboard.press("Escape");
 
-  await button(page, /^Share/).click();
+  await chooseFromMainMenu(page, /^Share/);
   await otherUserPage.goto(await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue());
-  await expect(modeCounter(otherUserPage, ".+:")).toHaveText(results);
+  await expect(modeResults(otherUserPage)).toHaveText([asynchronous, leaderless]);
   await otherUserPage.setViewportSize({ width: 390, height: 844 });
   await button(otherUserPage, `Async: ${lost} lost Leaderless: ${last} failed`).click();
   await expect(otherUserPage.getByRole("dialog")).toContainText(`and lost none of them. ${failed} writes failed:`);

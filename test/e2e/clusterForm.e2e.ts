@@ -1,5 +1,5 @@
 // Describes a sharded cluster with the keyboard alone.
-import { openPaused, replicas } from "./appDriver.ts";
+import { clusterButton, openPaused, replicas } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -25,7 +25,7 @@ test("the form explains an impossible cluster, starts a possible one, and Undo t
   await expect(machines).toBeFocused();
   await press("ControlOrMeta+a", "4", "Enter");
   await expect(form).toHaveCount(0);
-  await expect(page.getByRole("button", { name: "N, replicas: 2" })).toBeVisible();
+  await expect(clusterButton(page)).toContainText("3 shards × 2");
   await expect(page.getByRole("rowheader", { name: /^Open shard/ })).toHaveCount(3);
   await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeVisible();
   await press("ControlOrMeta+z");

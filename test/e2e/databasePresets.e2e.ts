@@ -44,6 +44,5 @@ test("OpenSearch fails over, and the run survives undo, a reload and a link", as
   await page.goto("about:blank");
   await page.goto(`./?show=all${new URL(link).hash}`);
   await expect(page.getByRole("button", { name: /^Copy run hash/ })).toHaveAccessibleName(new RegExp(hash));
-  await page.getByRole("switch", { name: "Details" }).click();
-  await expect(page.getByRole("button", { name: "OpenSearch", exact: true })).toBeVisible();
+  await expect(clusterButton(page)).toHaveText("OpenSearch, 2 replicas");
 });

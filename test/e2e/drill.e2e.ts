@@ -87,11 +87,6 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await pause(page);
   await goTo(page, `${compiled.value.until} us`);
   await expect.poll(() => runHash(page)).toBe(report.runHash);
-  // Reading the hash turned on Details, whose panel closes first.
-  const panel = page.getByRole("region", { name: "Search panel" });
-  await expect(panel).toBeVisible();
-  await page.goBack();
-  await expect(panel).toBeHidden();
   await page.goBack();
   await expect(watch(page)).toBeFocused();
   await page.reload();

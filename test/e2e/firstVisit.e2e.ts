@@ -37,9 +37,9 @@ test("opens a running cluster with one worker per replica, without errors or thi
 
   await test.step("passes the accessibility audit", () => expectAccessible(page, "the first picture"));
 
-  // Show all controls, which the assertions below need.
+  // Protocol marks include the number of vectors.
   await page.keyboard.press("i");
-  await expect(page.getByRole("button", { name: /^Copy run hash/ })).toBeVisible();
+  await expect(leader(page)).toContainText("vectors");
   const names = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name)));
   expect(names.sort()).toEqual(["event loop", "r1", "r2", "r3"]);
   expect(await virtualNow(page)).toBeGreaterThanOrEqual(5);

@@ -1,8 +1,16 @@
-// The footer's basic controls fit every viewport, and stay in place whatever the run does.
+// The footer's basic controls fit every viewport, and stay in place whatever the run does. Its charts are labelled.
 import type { Locator } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { createPausedLink, dismiss, play } from "./appDriver.ts";
+import {
+  createPausedLink,
+  dismiss,
+  healPartitionButton,
+  openPaused,
+  partitionNetwork,
+  play,
+  seekAndWait,
+} from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -74,3 +82,21 @@ for (const { width, height, tag } of [
     await expectAccessible(page, "expanded timeline");
   });
 }
+
+test("the timeline labels its charts' axes with units, and a peak with its replica", async ({ page }) => {
+  await page.addInitScript(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    const texts = new Set<string>();
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
+      document.documentElement.dataset.painted = [...texts.add(text)].join(";");
+      fillText.call(this, text, ...place);
+    };
+  });
+  await openPaused(page);
+  await partitionNetwork(page, "Leader alone");
+  await seekAndWait(page, 10);
+  await healPartitionButton(page).click();
+  await seekAndWait(page, 15);
+  for (const text of [/;5 s(;|$)/, /;\d+ entries(;|$)/, /;r1: [\d.]+ s(;|$)/, /;r1: \d+ entries(;|$)/])
+    await expect(page.locator("html")).toHaveAttribute("data-painted", text);
+});

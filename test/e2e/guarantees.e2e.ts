@@ -1,6 +1,17 @@
 // The guarantees dialog: it names what went wrong, jumps to that event and returns to the unchanged run.
 
-import { clock, openPanel, openPaused, pause, readSettledState, replica, runHash, seekAndWait } from "./appDriver.ts";
+import {
+  clock,
+  openCounts,
+  openPanel,
+  openPaused,
+  pause,
+  readSettledState,
+  replica,
+  runHash,
+  seekAndWait,
+  verdict,
+} from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 /** Opens a scenario and seeks past the point where its writes are lost. */
@@ -9,7 +20,7 @@ async function openAfterLostWrites(page: import("@playwright/test").Page): Promi
   await pause(page);
   // Until r1 has followed the new leader, most of the writes are still in its log.
   await seekAndWait(page, 15.5);
-  await expect(page.getByRole("button", { name: /: 40 acknowledged writes lost\. List the writes/ })).toBeVisible();
+  await expect(verdict(page)).toHaveText(/^40 writes lost/);
 }
 
 test("a loss that the mode allows is counted and shown, and returning restores the run hash", {
@@ -17,13 +28,12 @@ test("a loss that the mode allows is counted and shown, and returning restores t
 }, async ({ page }) => {
   await openAfterLostWrites(page);
   const { instant, hash } = await readSettledState(page);
-  const chip = page.getByRole("banner").getByRole("button", { name: /List the writes/ });
-  await expect(chip).toHaveAccessibleName(
-    /^40 lost: not guaranteed by asynchronous replication: 40 acknowledged writes lost/,
+  await expect(page.getByRole("banner").getByRole("status")).toHaveAccessibleName(
+    "Guarantees: not guaranteed by asynchronous replication: 40 acknowledged writes lost",
   );
-  await chip.click();
+  await (await openCounts(page)).getByRole("button", { name: /^40 lost .*List the writes/ }).click();
   await page.getByRole("dialog", { name: "Lost writes" }).getByRole("button", { name: "Show the guarantees" }).click();
-  const dialog = page.getByRole("dialog", { name: "Guarantees" });
+  const dialog = page.getByRole("dialog", { name: "Counts and guarantees" });
   await expect(dialog.getByText(/40 acknowledged writes are lost: only r1 had them/)).toBeVisible();
   await dialog.getByRole("button", { name: "Show me: Acknowledged writes lost" }).click();
   await expect(dialog).toHaveCount(0);
@@ -51,8 +61,8 @@ test("the dialog says whether each property is guaranteed, and compares the mode
   tag: "@long",
 }, async ({ page }) => {
   await openPaused(page);
-  await page.getByRole("button", { name: /Show all guarantees/ }).click();
-  const dialog = page.getByRole("dialog", { name: "Guarantees" });
+  await verdict(page).click();
+  const dialog = page.getByRole("dialog", { name: "Counts and guarantees" });
   await expect(dialog.getByRole("listitem")).toHaveCount(13);
   await expect(dialog.getByText("Guaranteed, and has held so far").first()).toBeVisible();
   await expect(dialog.getByText("Not guaranteed: the read policy any").first()).toBeVisible();

@@ -4,6 +4,7 @@ import type { Locator, Page } from "@playwright/test";
 import { caseCount } from "../support/cases.ts";
 import {
   answers,
+  clusterButton,
   headline,
   healPartitionButton,
   leader,
@@ -15,6 +16,7 @@ import {
   resize,
   search,
   seekAndWait,
+  verdict,
 } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
@@ -31,7 +33,7 @@ async function expectNoPageScroll(page: Page): Promise<void> {
 /** The fraction of the viewport that the cluster drawing occupies. */
 const shareOfStage = (page: Page) => shareOf(page, page.getByRole("region", { name: "Stage" }));
 
-/** The fraction that the stage occupies together with its story, counters and legend, but without the side panel. */
+/** The fraction that the stage occupies together with its story and legend, but without the side panel. */
 async function shareOfMainArea(page: Page): Promise<number> {
   const panel = page.getByRole("region", { name: / panel$/ });
   return (await shareOf(page, page.getByRole("main"))) - ((await panel.isVisible()) ? await shareOf(page, panel) : 0);
@@ -84,10 +86,6 @@ test("menus and dialogs pass the accessibility audit", { tag: "@long" }, async (
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog")).toBeVisible();
   await expectAccessible(page, "keys");
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("p");
-  await expect(page.getByRole("region", { name: "Partition the network" })).toBeVisible();
-  await expectAccessible(page, "partition panel");
 });
 
 test("the page passes the accessibility audit with doomed and with lost writes", { tag: "@long" }, async ({
@@ -113,7 +111,7 @@ test.describe("1024x768", () => {
     await expectNoPageScroll(page);
     await expect(page.getByRole("region", { name: "Search panel" })).toBeHidden();
     await test.step("the search opens beside the stage on the first screen", async () => {
-      await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
+      await page.getByRole("group", { name: "Actions" }).getByRole("button", { name: "Search" }).click();
       const shop = page.getByRole("region", { name: "Search panel" });
       await expect(shop.getByRole("listitem").first()).toBeVisible();
       await expectNoPageScroll(page);
@@ -121,7 +119,7 @@ test.describe("1024x768", () => {
       await page.keyboard.press("Escape");
       await page.keyboard.press("i");
     });
-    await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
+    await page.getByRole("group", { name: "Actions" }).getByRole("button", { name: "Search" }).click();
     await expect(page.getByRole("region", { name: "Search panel" })).toBeVisible();
     await search(page, "tent for two");
     await expectAccessible(page, "sheet with results");
@@ -133,9 +131,9 @@ test.describe("1024x768", () => {
 
     await test.step("the panel opens beside the stage, and a quorum warning does not shift the layout", async () => {
       await search(page, "tent for two");
-      await page.getByRole("heading", { name: "Replicascope" }).click();
+      await page.locator(":focus").blur();
       const panel = page.getByRole("region", { name: "Search panel" });
-      await expectNoOverlap(page, [headline(page), counters(page), panel, ...(await glyphs(page).all())]);
+      await expectNoOverlap(page, [headline(page), verdict(page), panel, ...(await glyphs(page).all())]);
       const stage = page.getByRole("region", { name: "Stage" });
       const before = await boxOf(stage);
       await page.keyboard.press("c");
@@ -175,13 +173,12 @@ test.describe("390x844, a phone", () => {
 
 /** Changes the mode and searches by touch. Expects a newly started run. */
 async function modeAndSearch(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "Quorum" }).tap();
+  await clusterButton(page).tap();
   await expect(page.getByRole("dialog", { name: "Cluster", exact: true })).toBeVisible();
   await expectAccessible(page, "replication modes");
   await page.getByRole("button", { name: /^Synchronous/ }).tap();
-  // Wait for the list to close, because its option has the same name as the button.
   await expect(page.getByRole("dialog")).toHaveCount(0);
-  await expect(page.getByRole("button", { name: "Synchronous", exact: true })).toBeVisible();
+  await expect(clusterButton(page)).toHaveText(/^Sync/);
   await expect(headline(page)).toContainText("all three replicas");
   await search(page, "coffee grinder");
   // The shrunken stage still shows the cluster.
@@ -192,7 +189,7 @@ async function modeAndSearch(page: Page): Promise<void> {
   await expectAccessible(page, "phone with results");
   await expectNoPageScroll(page);
   await page.getByRole("group", { name: "Actions" }).getByRole("button", { name: "Partition the network" }).tap();
-  await expectAccessible(page, "phone with the dialog");
+  await expectAccessible(page, "phone with the partition panel");
   await page
     .getByRole("region", { name: "Partition the network" })
     .getByRole("button", { name: "Partition the network" })
@@ -217,7 +214,6 @@ function overlap(a: Rectangle, b: Rectangle): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-const counters = (page: Page) => page.getByRole("region", { name: "Acknowledged and lost writes" });
 const glyphs = (page: Page) => page.locator(".stage-replica");
 
 /** Checks that every replica is clickable and that no two of `parts` overlap. */
@@ -255,9 +251,7 @@ test.describe("smaller windows", () => {
         expect(await shareOfStage(page)).toBeGreaterThanOrEqual(share);
         await expectNoPageScroll(page);
         const time = page.getByRole("region", { name: "Time" });
-        // A small window has no counters: its bar says whether something is lost.
-        const counted = (await counters(page).isVisible()) ? [counters(page)] : [];
-        await expectNoOverlap(page, [headline(page), ...counted, time, ...(await glyphs(page).all())]);
+        await expectNoOverlap(page, [headline(page), verdict(page), time, ...(await glyphs(page).all())]);
       });
     }
   });

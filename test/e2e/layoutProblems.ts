@@ -35,7 +35,7 @@ const PARTS = [
 ].join(", ");
 
 /** Parts that are read at a glance: two lines at most. */
-const CHIPS = ".bar button, .bar-warning, .lesson button, .stage-tag, .random-faults, .stage-legend li";
+const CHIPS = ".app-bar .button, .bar-warning, .lesson button, .stage-tag, .random-faults, .stage-legend li";
 
 /** Controls that must fit inside their containers without scrolling. */
 const FRAMED = ".card button, .counters button, .steps-button";
