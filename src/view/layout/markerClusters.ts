@@ -9,17 +9,18 @@ export interface MarkCluster<Mark> {
 
 /**
  * Groups time-ordered markers. A group's `chief` is its lowest-ranked marker, and chiefs are at least `reach`
- * microseconds apart.
+ * microseconds apart. A marker that `continues` a group joins it from any distance.
  */
 export function clusterMarks<Mark extends { readonly at: number }>(
   marks: readonly Mark[],
   reach: number,
   rank: (mark: Mark) => number,
+  continues: (mark: Mark, cluster: MarkCluster<Mark>) => boolean = () => false,
 ): readonly MarkCluster<Mark>[] {
   const clusters: { chief: Mark; marks: Mark[] }[] = [];
   for (const mark of marks) {
     const last = clusters.at(-1);
-    if (last === undefined || mark.at - last.chief.at >= reach) {
+    if (last === undefined || (mark.at - last.chief.at >= reach && !continues(mark, last))) {
       clusters.push({ chief: mark, marks: [mark] });
       continue;
     }

@@ -51,13 +51,13 @@ const ROW_HEIGHTS = {
   /** Collapsed, in a single row of buttons. */
   inline: { band: 17, outages: 6, lanes: 0, ruler: 0 },
   /** Collapsed, beside a block of buttons. */
-  compact: { band: 24, outages: 15, lanes: 24, ruler: 17 },
+  compact: { band: 30, outages: 15, lanes: 18, ruler: 17 },
   /** Expanded, in a short viewport. */
   low: { band: 17, outages: 6, lanes: 18, ruler: 17 },
   /** Expanded, above the buttons. */
   stacked: { band: 17, outages: 15, lanes: 56, ruler: 17 },
   /** Expanded, beside a block of buttons. */
-  full: { band: 24, outages: 15, lanes: 104, ruler: 17 },
+  full: { band: 30, outages: 15, lanes: 98, ruler: 17 },
 };
 
 export type AxisSize = keyof typeof ROW_HEIGHTS;

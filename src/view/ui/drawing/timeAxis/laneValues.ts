@@ -144,7 +144,7 @@ export function readLanesAtPlayhead(
   };
   return {
     at: now,
-    term: leaderships.length > 1 ? termsOf(leaderships) : alive.length === 0 ? "no leader" : String(highest),
+    term: leaderships.length > 0 ? termsOf(leaderships) : alive.length === 0 ? "no leader" : String(highest),
     leaderships,
     ...valuesOf(rows, replica),
     write: lastSampleAt(lanes.writes, now),

@@ -6,12 +6,16 @@ import { clusterMarks, type MarkCluster } from "../../../layout/markerClusters.t
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { type TimeWindow, timeToX } from "../../../layout/timeWindow.ts";
 import { withShownNames } from "../../../names/shownNames.ts";
+import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import type { LaneMark } from "../../../store/viewStore.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { MARKER_LABELS, MARKER_SHAPES } from "./markerShapes.ts";
 
 /** Shortest distance between two marks in CSS pixels: their width and a gap. Marks that are closer form a group. */
 const MIN_SPACING_PX = 15;
+
+/** Lost or at-risk writes that follow each other within this many CSS pixels share one mark. */
+const MAX_SERIES_GAP_PX = 90;
 
 /** Largest distance in CSS pixels from the centre of a mark at which it can be pressed. */
 const HIT_RADIUS_PX = 22;
@@ -112,6 +116,10 @@ export class MarkerLayer {
       near,
       (MIN_SPACING_PX / width) * window.span,
       (mark) => MARKER_SHAPES[mark.kind].rank,
+      ({ kind, at }, { chief, marks }) =>
+        (kind === "lost" || kind === "atRisk") &&
+        kind === chief.kind &&
+        at - (marks.at(-1) ?? chief).at < (MAX_SERIES_GAP_PX / width) * window.span,
     );
     const places = this.#clusters.map((cluster) => timeToX(window, width, cluster.chief.at));
     this.#words = [];
@@ -133,7 +141,8 @@ export class MarkerLayer {
         const before = x - (places[at - 1] ?? Number.NEGATIVE_INFINITY);
         const after = (places[at + 1] ?? Number.POSITIVE_INFINITY) - x;
         const characterWidth = CHARACTER_WIDTH_SHARE * row.height;
-        this.#words.push(drawMarker(select(element), cluster, { x, before, after, width, characterWidth }));
+        const free = Math.min(before, x - (this.#words.at(-1)?.right ?? 0));
+        this.#words.push(drawMarker(select(element), cluster, { x, before: free, after, width, characterWidth }));
         const [left, right] = [Math.min(before / 2, HIT_RADIUS_PX), Math.min(after / 2, HIT_RADIUS_PX)];
         const hit = select(element).select(".time-mark-hit");
         hit.attr("x", -left).attr("width", left + right);
@@ -206,13 +215,19 @@ function hasFocus(element: Element): boolean {
   return element === document.activeElement;
 }
 
-/** The place of a mark, the distances to its neighbours and the width of the axis, in CSS pixels. */
+/** The place of a mark, the free space on each side and the width of the axis, in CSS pixels. */
 interface MarkerSpace {
   readonly x: number;
   readonly before: number;
   readonly after: number;
   readonly width: number;
   readonly characterWidth: number;
+}
+
+function nameMark({ kind, event: { fact } }: LaneMark): string {
+  return fact.kind === "commandDone" && fact.command.kind === "setMode"
+    ? SHORT_MODE_TITLES[fact.command.mode]
+    : MARKER_LABELS[kind];
 }
 
 /** Draws the sign and the word of a mark. */
@@ -226,13 +241,12 @@ function drawMarker(
   const count = alike > 1 && after > 34 ? `×${alike}` : "";
   const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
   // One membership change's label would be wrong for a group of several.
-  const word = (chief.kind === "members" && alike > 1 ? undefined : label) ?? MARKER_LABELS[chief.kind];
-  const needed = 24 + characterWidth * (word.length + count.length + 1);
-  // If the word would extend beyond the end of the axis, it is on the left of its mark.
-  const isAtEnd = width - x < needed;
-  const hasRoom = (isAtEnd ? before - needed : after) > needed;
-  // A count alone stays on the right, since the mark before may have its own on the left.
-  const isLeft = isAtEnd && hasRoom;
+  const word = (chief.kind === "members" && alike > 1 ? undefined : label) ?? nameMark(chief);
+  const needed = 12 + characterWidth * (word.length + count.length + 1);
+  const fitsRight = Math.min(after, width - x) > needed;
+  // A word on the left keeps its distance from the previous mark, to which it would otherwise seem to belong.
+  const isLeft = !fitsRight && before > needed + MIN_SPACING_PX;
+  const hasRoom = fitsRight || isLeft;
   element
     .select(".time-mark-shape")
     .attr("d", filled ?? stroked ?? "")

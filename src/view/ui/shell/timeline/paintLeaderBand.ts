@@ -27,7 +27,7 @@ export function paintLeaderBand(context: CanvasRenderingContext2D, picture: Axis
     const right = Math.min(picture.xOf(until), picture.xOf(piece.to), picture.width + 2);
     const box = { left, right, top: row.top, height: row.height };
     if (piece.leaderships.length === 0) paintGap(context, ink, box);
-    else paintLeaders(context, ink, hues, piece, box);
+    else paintLeaders(context, picture, hues, piece, box);
   }
 }
 
@@ -95,7 +95,7 @@ function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right
 
 function paintLeaders(
   context: CanvasRenderingContext2D,
-  ink: Palette,
+  { ink, rows }: AxisPaintData,
   hues: TermHues,
   piece: LeaderInterval,
   box: Box,
@@ -113,9 +113,10 @@ function paintLeaders(
     context.lineWidth = 1;
     context.strokeRect(box.left + 0.5, top + 0.5, width - 1, height - 1);
   }
-  const [only, another] = piece.leaderships;
-  if (only !== undefined && another === undefined) paintName(context, ink, only, hues(only.term), box);
-  else paintNumbers(context, ink, piece.leaderships, box);
+  if (piece.leaderships.length > 1 && height < rows.labelHeight) paintNumbers(context, ink, piece.leaderships, box);
+  else
+    for (const [place, one] of piece.leaderships.entries())
+      paintName(context, ink, one, hues(one.term), { ...box, top: box.top + place * height, height });
 }
 
 /** Writes term and leader in the longest form that fits. It has no verb, because the leader may have changed. */
@@ -131,8 +132,9 @@ function paintName(
   const leader = nameLeader(leadership);
   context.font = ink.strong;
   const text = [
-    `term ${leadership.term} · leader ${leader}`,
-    `${leadership.term} · ${leader}`,
+    `term ${leadership.term}, leader ${leader}`,
+    `term ${leadership.term}, ${leader}`,
+    `term ${leadership.term}`,
     `${leadership.term}`,
   ].find((one) => textWidth(context, ink, "strong", one) + (one.length > 4 ? 2 * TEXT_MARGIN : 4) <= room);
   if (text === undefined) return;
@@ -141,7 +143,7 @@ function paintName(
   context.fillText(text, left + margin, box.top + box.height / 2 + 1);
 }
 
-/** Labels concurrent leaders. Their stripes are too thin for text, so the names share one box, top stripe first. */
+/** Labels concurrent leaders whose stripes are too thin for text. The names share one box, top stripe first. */
 function paintNumbers(
   context: CanvasRenderingContext2D,
   ink: Palette,

@@ -4,13 +4,15 @@ import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { stableTermHues } from "../../../drawing/figures/termHues.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
-/** The write that will correct a result, as a square in the colour that the write has on the stage. */
+/** A protocol mark: the write that will correct a result, as a square in its colour on the stage. */
 export function AwaitedWrite({ version: { stamp, term } }: { readonly version: Version }): ReactNode {
   const hue = useView(({ config, lanes }) =>
     stamp === undefined || config === undefined
       ? stableTermHues(lanes.leaderships)(term)
       : coordinatorHue(stamp.coordinator, config.cluster),
   );
+  const showsMarks = useView((state) => state.showsMarks);
+  if (!showsMarks) return null;
   return (
     <span
       className="result-write"

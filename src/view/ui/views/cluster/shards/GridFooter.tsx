@@ -86,7 +86,7 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
     ["asked", "queried", answers.length > 0],
     ["found", "product found", answers.length > 0 && !isCompared],
     ["missed", "near, but missed", !isOpen && answers.some(hasMissed)],
-    ["waited", "no response", answers.some(hasWaited)],
+    ["waited", "time without a reply", answers.some(hasWaited)],
     ["new", rings.join(", or "), rings.length > 0],
     [
       "pile",

@@ -71,7 +71,7 @@ interface DotsProps {
 
 function Dots({ count, sign, words }: DotsProps) {
   return (
-    <span className="shards-found unbroken">
+    <span className="shards-found unbroken" data-count={count === 0 ? "" : `${count} ${words}`}>
       <span aria-hidden="true">{count > MAX_DOTS ? `${count} ${sign}` : sign.repeat(count)}</span>
       <span className="only-read">{count === 0 ? "" : `, ${count} ${words}`}</span>
     </span>
@@ -128,7 +128,7 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
           <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>
-        <span className={waited > 0 ? "shards-took if-space warning strong" : "shards-took if-space"}>
+        <span className={isSilent ? "shards-took if-space warning strong" : "shards-took if-space"}>
           <span>
             {first}
             {later.map((name) => (
@@ -136,18 +136,19 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
                 , <span className="shards-more">then </span>
                 {name}
               </Fragment>
-            ))}{" "}
+            ))}
             <span className={later.length > 0 ? "shards-more" : undefined}>
+              {first === undefined ? "" : ": "}
               {part.outcome === "answered"
                 ? describeDuration(took)
                 : part.outcome === "silent"
-                  ? "silent"
+                  ? "no reply"
                   : "not queried"}
             </span>
           </span>
         </span>
       </div>
-      <Dots count={found} sign="●" words="found" />
+      <Dots count={found} sign="●" words={found === 1 ? "result" : "results"} />
     </div>
   );
 }

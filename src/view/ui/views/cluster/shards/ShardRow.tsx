@@ -160,7 +160,7 @@ export function ShardRow(row: RowProps) {
     <tr
       className="shards-row"
       data-unasked={answer !== undefined && part === undefined ? "" : undefined}
-      data-stuck={trouble?.why === undefined ? undefined : ""}
+      data-stuck={trouble?.why && (copies.some(({ alive }) => alive) ? "writes" : "down")}
       onClick={onClick}
     >
       <th scope="row">

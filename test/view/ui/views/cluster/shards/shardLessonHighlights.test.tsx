@@ -60,13 +60,13 @@ it.runIf(isLongSuite)("shows a search that waits for a crashed machine beside on
   await show(2, "asking");
   expect(await marks()).toEqual(["m4 | down"]);
   await show(2, "answered");
-  expect(await marks()).toContainEqual(expect.stringMatching(/^[BCD] \| m4 silent$/));
+  expect(await marks()).toContainEqual(expect.stringMatching(/^[BCD] \| m4: no reply$/));
   await show(4, "asking");
-  expect(await marks()).toEqual(["m4 | down", "Before: 2.0 s | 5 of 6 shards", expect.stringMatching(/m4 silent$/)]);
+  expect(await marks()).toEqual(["m4 | down", "Before: 2.0 s | 5 of 6 shards", expect.stringMatching(/m4: no reply$/)]);
   expect(screen.getByText("Now: ?")).toBeVisible();
   await show(4, "answered");
   expect(await marks()).toEqual(
-    expect.arrayContaining([expect.stringMatching(/m4 silent$/), expect.stringMatching(/m4, then m\d \d\d ms$/)]),
+    expect.arrayContaining([expect.stringMatching(/m4: no reply$/), expect.stringMatching(/m4, then m\d: \d\d ms$/)]),
   );
   expect(screen.getByText(/^6 of 6/)).toBeVisible();
 });
