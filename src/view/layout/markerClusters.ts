@@ -19,8 +19,9 @@ export function clusterMarks<Mark extends { readonly at: number }>(
 ): readonly MarkCluster<Mark>[] {
   const clusters: { chief: Mark; marks: Mark[] }[] = [];
   for (const mark of marks) {
-    const last = clusters.at(-1);
-    if (last === undefined || (mark.at - last.chief.at >= reach && !continues(mark, last))) {
+    const series = clusters.findLast((cluster) => continues(mark, cluster));
+    const last = series ?? clusters.at(-1);
+    if (last === undefined || (mark.at - last.chief.at >= reach && series === undefined)) {
       clusters.push({ chief: mark, marks: [mark] });
       continue;
     }

@@ -22,12 +22,13 @@ export function paintLeaderBand(context: CanvasRenderingContext2D, picture: Axis
   const until = Math.min(now, window.start + window.span);
   const stable = stableTermHues(picture.lanes.leaderships);
   const hues: TermHues = (term) => (picture.greyTerms?.includes(term) ? GREY_HUE : stable(term));
+  const named = new Set<number>();
   for (const piece of leaderIntervalsBetween(picture.pieces, window.start, until)) {
     const left = Math.max(-2, picture.xOf(piece.from));
     const right = Math.min(picture.xOf(until), picture.xOf(piece.to), picture.width + 2);
     const box = { left, right, top: row.top, height: row.height };
     if (piece.leaderships.length === 0) paintGap(context, ink, box);
-    else paintLeaders(context, picture, hues, piece, box);
+    else paintLeaders(context, picture, hues, piece, box, named);
   }
 }
 
@@ -93,12 +94,14 @@ function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right
   context.setLineDash([]);
 }
 
+/** `named` collects the terms whose label is complete, so that a later interval does not repeat it. */
 function paintLeaders(
   context: CanvasRenderingContext2D,
   { ink, rows }: AxisPaintData,
   hues: TermHues,
   piece: LeaderInterval,
   box: Box,
+  named: Set<number>,
 ): void {
   const height = box.height / piece.leaderships.length;
   for (const [place, { term }] of piece.leaderships.entries()) {
@@ -115,18 +118,20 @@ function paintLeaders(
   }
   if (piece.leaderships.length > 1 && height < rows.labelHeight) paintNumbers(context, ink, piece.leaderships, box);
   else
-    for (const [place, one] of piece.leaderships.entries())
-      paintName(context, ink, one, hues(one.term), { ...box, top: box.top + place * height, height });
+    for (const [place, one] of piece.leaderships.entries()) {
+      const stripe = { ...box, top: box.top + place * height, height };
+      if (!named.has(one.term) && paintName(context, ink, one, hues(one.term), stripe)) named.add(one.term);
+    }
 }
 
-/** Writes term and leader in the longest form that fits. It has no verb, because the leader may have changed. */
+/** Writes term and leader in the longest form that fits. Returns true if that form names the leader. */
 function paintName(
   context: CanvasRenderingContext2D,
   ink: Palette,
   leadership: Leadership,
   hue: number,
   box: Box,
-): void {
+): boolean {
   const left = Math.max(0, box.left);
   const room = box.right - left;
   const leader = nameLeader(leadership);
@@ -137,10 +142,11 @@ function paintName(
     `term ${leadership.term}`,
     `${leadership.term}`,
   ].find((one) => textWidth(context, ink, "strong", one) + (one.length > 4 ? 2 * TEXT_MARGIN : 4) <= room);
-  if (text === undefined) return;
+  if (text === undefined) return false;
   const margin = Math.min(TEXT_MARGIN, (room - textWidth(context, ink, "strong", text)) / 2);
   context.fillStyle = ink.on[hue] ?? ink.ink;
   context.fillText(text, left + margin, box.top + box.height / 2 + 1);
+  return text.endsWith(leader);
 }
 
 /** Labels concurrent leaders whose stripes are too thin for text. The names share one box, top stripe first. */
