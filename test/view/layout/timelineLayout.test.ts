@@ -309,3 +309,14 @@ describe("speeds", () => {
     expect(rateToSliderPosition(100)).toBe(2);
   });
 });
+
+it("gathers a series of markers into one group, even across another marker", () => {
+  const marks = ["lost", "lost", "heal", "lost"].map((kind, place) => ({ kind, at: 100 * place }));
+  const clusters = clusterMarks(
+    marks,
+    10,
+    () => 0,
+    ({ kind }, { chief }) => kind === "lost" && chief.kind === "lost",
+  );
+  expect(clusters.map((cluster) => cluster.marks.map(({ at }) => at))).toEqual([[0, 100, 300], [200]]);
+});
