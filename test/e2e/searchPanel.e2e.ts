@@ -5,6 +5,7 @@ import { compileInputs } from "../support/compileInputs.ts";
 import { createPausedLink, dismiss, headline, openPanel, replicas, resize, runHash, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
+import { findLayoutProblems } from "./layoutProblems.ts";
 import { openPartition, searchStaleReplica } from "./stalePartition.ts";
 import { listVisibleControls } from "./visibleControls.ts";
 
@@ -32,6 +33,14 @@ test("a stale search moves no replica, clips no name and leaves the stage its sh
   await expectAccessible(page, "a stale search");
   await resize(page, 390, 844);
   expect(await measureStageShare(page)).toBeGreaterThanOrEqual(0.4);
+});
+
+test("a short window offers the search's next step below the panel", async ({ page }) => {
+  await openPartition(page);
+  await resize(page, 683, 384);
+  await searchStaleReplica(page);
+  await expect(page.locator(".result-name").first()).toBeInViewport({ ratio: 0.99 });
+  await expect.poll(() => findLayoutProblems(page)).toEqual([]);
 });
 
 test("previews leave the run hash alone, and a sent search changes it", async ({ page, otherUserPage }) => {
