@@ -164,6 +164,7 @@ test("the class sees what a slow follower and a partition cost in each mode", as
   await otherUserPage.goto(await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue());
   await expect(modeResults(otherUserPage)).toHaveText([asynchronous, leaderless]);
   await otherUserPage.setViewportSize({ width: 390, height: 844 });
-  await button(otherUserPage, `Async: ${lost} lost Leaderless: ${last} failed`).click();
+  await expect(verdict(otherUserPage)).toBeInViewport({ ratio: 0.99 });
+  await button(otherUserPage, `${asynchronous} ${leaderless}`).click();
   await expect(otherUserPage.getByRole("dialog")).toContainText(`and lost none of them. ${failed} writes failed:`);
 });

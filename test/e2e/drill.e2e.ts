@@ -87,6 +87,9 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await pause(page);
   await goTo(page, `${compiled.value.until} us`);
   await expect.poll(() => runHash(page)).toBe(report.runHash);
+  // Reading the hash expanded the timeline, which closes first.
+  await page.goBack();
+  await expect(page.getByRole("button", { name: "Timeline", exact: true })).toHaveAttribute("aria-expanded", "false");
   await page.goBack();
   await expect(watch(page)).toBeFocused();
   await page.reload();

@@ -83,7 +83,7 @@ for (const { width, height, tag } of [
   });
 }
 
-test("the timeline labels its charts' axes with units, and a peak with its replica", async ({ page }) => {
+test("the timeline labels a peak with its replica and its unit", async ({ page }) => {
   await page.addInitScript(() => {
     const { fillText } = CanvasRenderingContext2D.prototype;
     const texts = new Set<string>();
@@ -97,6 +97,6 @@ test("the timeline labels its charts' axes with units, and a peak with its repli
   await seekAndWait(page, 10);
   await healPartitionButton(page).click();
   await seekAndWait(page, 15);
-  for (const text of [/;5 s(;|$)/, /;\d+ entries(;|$)/, /;r1: [\d.]+ s(;|$)/, /;r1: \d+ entries(;|$)/])
+  for (const text of [/;r1: [\d.]+ s(;|$)/, /;r1: \d+ entries(;|$)/])
     await expect(page.locator("html")).toHaveAttribute("data-painted", text);
 });

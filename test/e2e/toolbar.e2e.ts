@@ -56,6 +56,8 @@ function readButtonBoxes(page: Page): Promise<readonly string[]> {
 }
 
 async function expectToolbarFits(page: Page): Promise<void> {
+  // The tooltip of a focused control would cover its neighbours.
+  for (const control of await page.locator(":focus").all()) await control.blur();
   await expect.poll(() => findLayoutProblems(page, ".app-bar button")).toEqual([]);
   for (const button of await page.getByRole("banner").getByRole("button").all())
     await expect(button).toBeInViewport({ ratio: 0.99 });
@@ -82,6 +84,9 @@ for (const { width, height, tag } of [
     const boxes = await readButtonBoxes(page);
     const expectUnmovedBy = async (text: RegExp): Promise<void> => {
       await expect(verdict(page)).toHaveText(text);
+      // After a seek, the clock's tooltip covers the button above it.
+      await page.mouse.move(0, 0);
+      await page.getByRole("button", { name: "Jump to a time" }).blur();
       await expectToolbarFits(page);
       expect(await readButtonBoxes(page), text.source).toEqual(boxes);
     };
@@ -93,7 +98,8 @@ for (const { width, height, tag } of [
       await toolbarButton(page, mode).click();
       await expect(toolbarButton(page, mode)).toHaveAttribute("aria-pressed", "true");
       await seekAndWait(page, 10 + index);
-      await expectUnmovedBy(new RegExp(`: .* ${mode}.*: `));
+      // The verdict is split only while another mode has lost or failed writes.
+      await expectUnmovedBy(mode === "Async" ? /^\d+ (writes )?lost/ : new RegExp(`^Async: .* ${mode}.*: `));
     }
   });
 }
