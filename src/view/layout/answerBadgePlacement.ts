@@ -1,7 +1,7 @@
 /** Places the badge of the replica that would answer a search. The badge moves nothing. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { listBadgeCandidates } from "./badgeCandidates.ts";
-import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
+import { findBestFreeBox, isBoxFree, withBoxes } from "./freeSpace.ts";
 import { type Box, inflateBox } from "./geometry.ts";
 import { replicaDisc } from "./labelPlacement.ts";
 import { STATUS_ICON_OVERHANG, type StageLayout } from "./stageLayout.ts";
@@ -9,7 +9,7 @@ import type { StageSize } from "./stageSizes.ts";
 
 /** The badge's two words on one line or two. */
 const BADGE_SIZES: readonly StageSize[] = [
-  { width: 108, height: 24 },
+  { width: 100, height: 18 },
   { width: 64, height: 34 },
 ];
 
@@ -29,8 +29,7 @@ export function placeAnswerBadge(
   const taken = withBoxes(layout.taken, [...labels, ...statusIcons, ...countdowns, ...(inSync?.labels ?? [])]);
   const glyph = replicaDisc(replica, layout.sizes);
   const candidates = BADGE_SIZES.map((size) => listBadgeCandidates(glyph, size, taken));
-  // The badge is opaque, so as a last resort it covers a part of a partition line.
-  return [taken, { ...taken, walls: [] }]
-    .flatMap((obstacles) => candidates.flatMap((boxes) => findBestFreeBox(boxes, obstacles) ?? []))
-    .at(0);
+  // The badge is easiest to read on one line above its replica, even if it covers a link there.
+  const above = candidates[0]?.find((box) => box.y < glyph.y - glyph.radius && isBoxFree(box, taken));
+  return above ?? candidates.flatMap((boxes) => findBestFreeBox(boxes, taken) ?? []).at(0);
 }

@@ -145,7 +145,11 @@ function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: 
   const beside = reach + cardGap + card.width;
   const stacked = reach + cardGap + card.height;
   const wide = [Math.max(shop, beside), shop];
-  const narrow = [beside, reach + card.width / 2, Math.max(reach, card.width / 2), reach];
+  // A phone's stage has no margin of its own.
+  const edge = isTerse && sizes.backlogLines === 2 ? 8 : 0;
+  const narrow = [beside, reach + card.width / 2, Math.max(reach, card.width / 2), reach].map((side) =>
+    Math.max(side, reach + edge),
+  );
   const sides = new Set(seating === "beside" ? wide : shape === "ring" ? narrow : [...wide, ...narrow]);
   // Reserve space below a plain card for a note on lost writes.
   const spare = detail === "plain" && !isTerse && shape !== "row" ? [2 * CARD_LINE_HEIGHT] : [];

@@ -210,7 +210,9 @@ export function placeCard(
     isTerse ? size.width : LOG_CELLS * cellWidth,
   );
   // Where replicas stand above each other, a tall card below one would take the space of the next one's client.
-  const prefersBeside = sizes.backlogLines === 2 && !isTerse && arrangement.stands.length > 3;
+  // In a large ring, any card there would force a partition line to wind around it.
+  const prefersBeside =
+    sizes.detail === "plain" && !isTerse && arrangement.stands.length > (sizes.backlogLines === 2 ? 3 : 7);
   const isOutwards = (spot: Box): boolean => Math.sign(spot.x - owner.x) === outwardDirection(owner, arrangement.field);
   const beside = spots.filter((spot) => prefersBeside && spot.side === "beside" && isOutwards(spot));
   const first = (isOnLinks: boolean) =>
@@ -252,10 +254,10 @@ export function placeClient(
     for (const side of sides) {
       const heading = { x: side * Math.cos(angle), y: down * Math.sin(angle) };
       const half = Math.min(sizes.pill.width / Math.abs(heading.x), sizes.pill.height / Math.abs(heading.y)) / 2;
-      const pill = boxCentredAt(
-        movePoint(owner, heading, sizes.reach + Math.max(20, length * clientLinkLength(sizes)) + half),
-        sizes.pill,
-      );
+      const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * clientLinkLength(sizes)) + half);
+      // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
+      const top = Math.abs(heading.y) < 0.5 ? Math.ceil(field.y + STATUS_ICON_HEIGHT + sizes.pill.height / 2) : y;
+      const pill = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);
       const client = { clientId, owner, pill, label: sizes.hasClientWords ? clientLabelBox(pill, owner) : undefined };
       if (pill.y < field.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
       if (card === undefined || !segmentIntersectsBox(clientLinkSegment(client), inflateBox(card, SAME_REPLICA_GAP)))

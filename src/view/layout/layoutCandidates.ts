@@ -22,6 +22,8 @@ export interface LayoutCandidate {
 /** Score multipliers. For example, a ring beats a region map only if it can be drawn about three times as large. */
 const PENALTY_FACTORS = {
   tight: 0.85,
+  /** A lagging replica's card has no line left for its role. */
+  noRole: 0.85,
   between: 0.8,
   cramped: 0.7,
   row: 0.8,
@@ -40,7 +42,8 @@ export function listLayoutCandidates(members: StageMembers): readonly LayoutCand
   const forms = STAGE_SCOPES[members.scope ?? "all"].forms.filter((form) => !(isLarge && hasBacklogSpace(form)));
   const plans = forms.flatMap((form) =>
     arrangementsFor(members).flatMap(([shape, seating, share]): readonly LayoutCandidate[] => {
-      const plan: LayoutCandidate = { form, shape, seating, spacing: "airy", worth: form.worth * share };
+      const roleShare = hasBacklogSpace(form) ? 1 : PENALTY_FACTORS.noRole;
+      const plan: LayoutCandidate = { form, shape, seating, spacing: "airy", worth: form.worth * share * roleShare };
       if (shape === "map") return [plan, { ...plan, spacing: "cramped", worth: plan.worth * PENALTY_FACTORS.cramped }];
       if (form.isTerse) return [{ ...plan, spacing: "tight" }];
       return isLarge || (form.detail === "plain" && form.textSize === SMALL_TEXT_SIZE)

@@ -102,7 +102,7 @@ function continuousBoundary(
   // The line ends beyond the stage's edge, or just short of the client columns.
   const stage = inflateBox({ x: 0, y: 0, width: size.width, height: size.height }, 3 * step);
   const frame = fit.seating === "columns" ? { ...stage, x: field.x + 4, width: field.width - 8 } : stage;
-  const { lines, room } = traceVoronoiBorder(sites, frame, step, 2 * sizes.air);
+  const { lines, room } = traceVoronoiBorder(sites, frame, step, widest / 2 + PARTITION_EDGE_WIDTH);
   const walls = lines.flatMap(segmentsOf);
   const width = Math.min(widest, 2 * room - PARTITION_EDGE_WIDTH);
   const isRight =

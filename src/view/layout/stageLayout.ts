@@ -41,7 +41,7 @@ import { partitionGroupIndex } from "./partitionGroups.ts";
 import type { placeRegions, RegionOutline } from "./regionOutlines.ts";
 import type { StageInput } from "./stageInput.ts";
 import type { StageSize } from "./stageSizes.ts";
-import type { placePartitionLabel } from "./tagPlacement.ts";
+import type { PartitionLabel, placePartitionLabel } from "./tagPlacement.ts";
 
 export interface ReplicaLayout extends ReplicaPosition {
   readonly card: CardPlacement;
@@ -78,7 +78,7 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
   readonly links: readonly LinkLayout[];
   readonly wall: PartitionBoundary | undefined;
   /** Box for the partition's label. Undefined if it would cover something. */
-  readonly tag: Box | undefined;
+  readonly tag: PartitionLabel | undefined;
   /** The line of a partition that has healed. */
   readonly healed: PartitionBoundary | undefined;
   readonly regions: readonly RegionOutline[];
@@ -123,8 +123,11 @@ export function computeStageLayout(
   };
   const wall = late?.wallBetween(cast.groups, placed, bare, standing);
   const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
-  const signs = shops.map(({ pill }) => inflateBox(pill, STATUS_ICON_OVERHANG));
-  const tag = wall && late?.placePartitionLabel(wall.lines, withBoxes(standing, signs));
+  const signs = shops.map(({ pill }) => ({
+    ...inflateBox(pill, STATUS_ICON_OVERHANG),
+    height: 2 * STATUS_ICON_OVERHANG,
+  }));
+  const tag = wall && late?.placePartitionLabel(wall.lines, withBoxes(standing, signs), sizes);
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = createPathLookup(size, placed, lines, cast.groups);

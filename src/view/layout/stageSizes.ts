@@ -151,12 +151,16 @@ const CELLS: Readonly<Record<CardDetail, readonly [usual: number, least: number,
 const BACKLOG_WIDTH_EM = 11;
 /** A plain card's cells grow to this width, at a scale of 1, if the text leaves space for them. */
 const WIDE_CELL_WIDTH = 16;
+/** The tallest terse card omits the log's label, so that its cells are wide enough for a cross. */
+const TERSE_LOG_WIDTH = 80;
 /** What a line of a plain card needs in addition to its font size, including the gap to the next line. */
 const LINE_SPACING = 8;
 
 export function stageSizes(scope: StageScope, form: DisplayVariant, scale: number, showsIndex = false): StageSizes {
   const [usual, least, most, tall] = CELLS[form.detail];
-  const logSpace = form.detail === "plain" && !form.isTerse ? BACKLOG_WIDTH_EM * form.textSize - LOG_LABEL_WIDTH : 0;
+  const terseSpace = form.backlogLines === 2 ? TERSE_LOG_WIDTH : 0;
+  const logSpace =
+    form.detail === "plain" && !form.isTerse ? BACKLOG_WIDTH_EM * form.textSize - LOG_LABEL_WIDTH : terseSpace;
   const widened = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));
   const cellWidth = Math.round(clampBetween(least, Math.max(usual * scale, widened), most));
   const cellHeight = Math.round(cellWidth * tall);
@@ -192,7 +196,7 @@ function cardSize(
   if (detail === "mini") return { width: Math.max(log, 78), height: cellHeight + 26 };
   if (isTerse)
     return {
-      width: Math.max(log + (backlogLines === 1 ? 0 : LOG_LABEL_WIDTH), 78),
+      width: Math.max(log + (backlogLines > 0 ? 0 : LOG_LABEL_WIDTH), 78),
       height: cellHeight + 21 + 15 * backlogLines,
     };
   if (detail === "plain")

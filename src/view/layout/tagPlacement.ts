@@ -1,14 +1,17 @@
 /** Positions a tag on a line, such as a partition boundary. The tag shrinks to fit, or is omitted. */
-import { findBestFreeBox, type Obstacles } from "./freeSpace.ts";
-import { type Box, boxCentredAt, clampBetween, type Point, pointsAlong, segmentsOf } from "./geometry.ts";
-import type { StageSize } from "./stageSizes.ts";
-
-/** Fits the word "partition" and an age. */
-export const PARTITION_LABEL_WIDTH = 124;
-const PARTITION_LABEL_SIZES: readonly StageSize[] = [
-  { width: PARTITION_LABEL_WIDTH, height: 22 },
-  { width: 64, height: 22 },
-];
+import { countLinksUnder, findBestFreeBox, isBoxFree, type Obstacles } from "./freeSpace.ts";
+import {
+  type Box,
+  boxCentredAt,
+  clampBetween,
+  direction,
+  distanceToBox,
+  inflateBox,
+  type Point,
+  pointsAlong,
+  segmentsOf,
+} from "./geometry.ts";
+import type { StageSize, StageSizes } from "./stageSizes.ts";
 
 /** Distance between the places that are tried along a line, and from the line to the places beside it. */
 const STEP = 16;
@@ -47,10 +50,59 @@ export function placeTag(
   return undefined;
 }
 
-/** The label stands beside its partition line, and covers the line only as a last resort. */
-export function placePartitionLabel(lines: readonly (readonly Point[])[], taken: Obstacles): Box | undefined {
-  return (
-    placeTag(lines, { ...taken, walls: lines.flatMap(segmentsOf) }, PARTITION_LABEL_SIZES) ??
-    placeTag(lines, taken, PARTITION_LABEL_SIZES)
-  );
+export interface PartitionLabel extends Box {
+  readonly hasAge: boolean;
+  readonly textSize: number;
+  /** The side of the box that faces the line. */
+  readonly align: "start" | "center" | "end";
+}
+
+/** Widths of the word "partition" with and without an age, in multiples of the font size. */
+const LABEL_WIDTHS_EM = [8.6, 4.6];
+const LABEL_HEIGHT = 18;
+const LINE_GAPS = [13, 20];
+/** Any nearer to a card or a client, the label would seem to belong to it. */
+const FIGURE_GAP = 8;
+/** Leaves the places next to a replica to its badges. */
+const GLYPH_GAP = 20;
+
+/** Places on both sides of `lines`, starting from their upper ends. */
+function listPlacesBeside(lines: readonly (readonly Point[])[], size: StageSize): readonly Box[] {
+  const places = lines.flatMap((line) => {
+    const pieces = segmentsOf(pointsAlong(line, STEP / 2));
+    return pieces.map((piece, at) => ({ ...piece, rank: STEP * Math.min(at, pieces.length - at) + piece.a.y }));
+  });
+  return places
+    .sort((one, other) => one.rank - other.rank)
+    .flatMap(({ a, b }) => {
+      const { x, y } = direction(a, b);
+      const reach = (Math.abs(y) * size.width + Math.abs(x) * size.height) / 2;
+      const offsets = LINE_GAPS.flatMap((gap) => [reach + gap, -reach - gap]);
+      return offsets.map((by) => boxCentredAt({ x: a.x - y * by, y: a.y + x * by }, size));
+    });
+}
+
+/** The label stands beside its line, near an end. It drops its age before it covers a link or, at worst, the line. */
+export function placePartitionLabel(
+  lines: readonly (readonly Point[])[],
+  taken: Obstacles,
+  { scope, isTerse }: StageSizes,
+): PartitionLabel | undefined {
+  const textSize = scope === "presented" || isTerse ? 13 : 15;
+  const sizes = LABEL_WIDTHS_EM.map((em) => ({ width: Math.ceil(em * textSize), height: LABEL_HEIGHT }));
+  const walled = { ...taken, walls: lines.flatMap(segmentsOf) };
+  const spacious = {
+    ...walled,
+    discs: taken.discs.map((disc) => ({ ...disc, radius: disc.radius + GLYPH_GAP })),
+    boxes: taken.boxes.map((box) => inflateBox(box, FIGURE_GAP)),
+  };
+  const places = sizes.flatMap((size) => listPlacesBeside(lines, size));
+  const box =
+    places.find((place) => countLinksUnder(place, taken) === 0 && isBoxFree(place, spacious)) ??
+    findBestFreeBox(places, walled) ??
+    placeTag(lines, taken, sizes);
+  if (box === undefined) return undefined;
+  const [nearest = box] = lines.flat().sort((a, b) => distanceToBox(a, box) - distanceToBox(b, box));
+  const align = nearest.x < box.x ? "start" : nearest.x > box.x + box.width ? "end" : "center";
+  return { ...box, textSize, align, hasAge: box.width === sizes[0]?.width };
 }

@@ -1,16 +1,7 @@
 /** The border between the Voronoi cells of points that belong to different sides, as smooth lines. */
 import { Delaunay } from "d3";
-import {
-  type Box,
-  contains,
-  cornersOf,
-  distance,
-  inflateBox,
-  interpolatePoint,
-  midpoint,
-  type Point,
-  pointsAlong,
-} from "./geometry.ts";
+import { type Box, contains, cornersOf, distance, inflateBox, type Point, pointsAlong } from "./geometry.ts";
+import { type CorridorPoint, smoothCurve } from "./smoothCurve.ts";
 
 /** A point on the outline of something that belongs to one side. */
 export interface VoronoiSite extends Point {
@@ -20,12 +11,8 @@ export interface VoronoiSite extends Point {
 /** The side assigned to four distant sentinel points, which make every border finite. */
 const OUTSIDE = -1;
 
-/** Each pass moves every point towards the midpoint of its neighbours `stride` steps away, `rounds` times. */
-const SMOOTHING = [
-  { stride: 6, rounds: 14 },
-  { stride: 3, rounds: 14 },
-  { stride: 1, rounds: 14 },
-];
+/** The share of the free space around the border that smoothing may use. The rest is left for labels. */
+const SLACK_SHARE = 0.8;
 
 export interface VoronoiBorder {
   readonly lines: readonly (readonly Point[])[];
@@ -51,9 +38,21 @@ export function traceVoronoiBorder(
     nearest = delaunay.find(point.x, point.y, nearest);
     return distance(point, sites[nearest] ?? point);
   };
+  const inner = inflateBox(frame, -step);
+  const toCorridorPoint = ({ x, y }: Point, at: number, line: readonly Point[]): CorridorPoint => {
+    // An end slides along the edge of the frame, or stays where it meets other lines.
+    const isEnd = at === 0 || at === line.length - 1;
+    return {
+      x,
+      y,
+      slack: SLACK_SHARE * Math.max(0, clearanceAt({ x, y }) - clearance),
+      locksX: isEnd && contains(inner, { x: inner.x, y }),
+      locksY: isEnd && (contains(inner, { x, y }) || !contains(inner, { x: inner.x, y })),
+    };
+  };
   const lines = edgesBetween(delaunay, sites)
     .flatMap((line) => partsIn(frame, pointsAlong(startOutside(frame, line), step)))
-    .map((line) => smoothed(line, clearanceAt, clearance));
+    .map((line) => smoothCurve(line.map(toCorridorPoint)));
   return { lines, room: Math.min(...lines.flat().map(clearanceAt)) };
 }
 
@@ -102,23 +101,4 @@ function partsIn(frame: Box, line: readonly Point[]): readonly (readonly Point[]
     else if (parts.at(-1)?.length !== 0) parts.push([]);
   }
   return parts.filter(({ length }) => length > 1);
-}
-
-/** Smooths the line. No point crosses a site, or moves closer to one once it is within `clearance`. */
-function smoothed(line: readonly Point[], clearanceAt: (point: Point) => number, clearance: number): readonly Point[] {
-  const points = line.map((at) => ({ at, room: clearanceAt(at) }));
-  for (const { stride, rounds } of SMOOTHING) {
-    for (let round = 0; round < rounds; round += 1) {
-      for (const [slot, point] of points.entries()) {
-        const span = Math.min(stride, slot, points.length - 1 - slot);
-        const aim = midpoint((points[slot - span] ?? point).at, (points[slot + span] ?? point).at);
-        const far = distance(point.at, aim);
-        if (far < 0.05) continue;
-        const at = interpolatePoint(point.at, aim, Math.min(0.5, point.room / 2 / far));
-        const room = clearanceAt(at);
-        if (room >= Math.min(clearance, point.room)) Object.assign(point, { at, room });
-      }
-    }
-  }
-  return points.map(({ at }) => at);
 }

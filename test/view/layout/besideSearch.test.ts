@@ -4,7 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { placeAnswerBadge } from "../../../src/view/layout/answerBadgePlacement.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
-import { distanceToBox, encloses, overlapArea } from "../../../src/view/layout/geometry.ts";
+import { distanceToBox, encloses, overlapArea, segmentIntersectsBox } from "../../../src/view/layout/geometry.ts";
 import { findProjectorGrowth } from "../../../src/view/layout/projectorGrowth.ts";
 import { convertToStageUnits, hasBacklogSpace } from "../../../src/view/layout/stageSizes.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -61,6 +61,7 @@ describe.each(STAGES)("at $width x $height", (stage) => {
       if (stage.width > 800 && count <= 5) expect(badge, `r${replica.replicaId}`).toBeDefined();
       if (badge === undefined) continue;
       expect(encloses({ x: 0, y: 0, ...stage }, badge)).toBe(true);
+      expect(layout.taken.walls.filter((wall) => segmentIntersectsBox(wall, badge))).toEqual([]);
       expect(boxes.filter((box) => box && overlapArea(box, badge) > 0)).toEqual([]);
       expect(distanceToBox(replica, badge)).toBeGreaterThan(sizes.reach);
       expect(Math.min(...replicas.map((one) => distanceToBox(one, badge)))).toBe(distanceToBox(replica, badge));

@@ -10,7 +10,9 @@ import {
   type LessonProgress,
   selectLessonProgress,
 } from "../../../store/lessonProgress.ts";
+import { isPreviewShown } from "../../../store/searchPanel.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
+import { useCustomer } from "../../shared/hooks/useCustomer.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
 import { getAnswerPins, getNumberPins, placePins } from "./replicaPins.ts";
@@ -87,8 +89,12 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   // The markers describe the lesson's own run, so hide them during a preview.
   const isPreview = useView(({ preview }) => preview !== undefined);
-  const ring =
-    progress === undefined || isSharded || isPreview ? undefined : ringAround(layout, getHighlightedMember(progress));
+  // Beside the search panel, the answering replica has a badge, and the lesson's text has the what-if values.
+  const isSearching = useView(isPreviewShown);
+  const customer = useCustomer();
+  const member = progress && getHighlightedMember(progress);
+  const hasBadge = isSearching && customer?.answer !== undefined && !customer.isInstead && customer.server === member;
+  const ring = isSharded || isPreview || hasBadge ? undefined : ringAround(layout, member);
   useRootAttribute("ringed", ring === undefined ? undefined : "");
   if (progress === undefined || isSharded) return null;
   return (
@@ -115,7 +121,7 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
           {say}
         </span>
       ))}
-      <NumberPins layout={layout} />
+      {isSearching ? null : <NumberPins layout={layout} />}
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { findRecentConflict } from "../../../../narration/conflictText.ts";
 import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { useCustomer } from "../../../shared/hooks/useCustomer.ts";
-import { getAnswerPins, getNumberPins, placePins } from "../../../teaching/lessons/replicaPins.ts";
+import { getAnswerPins, placePins } from "../../../teaching/lessons/replicaPins.ts";
 import { placeConflictTag } from "./conflictTagPlacement.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 import "./answerBadge.css";
@@ -21,21 +21,18 @@ interface AnswerBadgeProps {
 export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps): ReactElement | null {
   const customer = useCustomer();
   const progress = useView(selectLessonProgress);
-  const numbers = useView(({ dragging }) => dragging?.drag.numbers);
   const linkLabels = useView(getLinkLabels);
   const conflict = useView(findRecentConflict);
   const server = customer?.answer === undefined || customer.isInstead ? undefined : customer.server;
   const box = useMemo(() => {
     if (server === undefined) return undefined;
-    const pins = progress
-      ? [...placePins(layout, getAnswerPins(progress)), ...placePins(layout, getNumberPins(numbers))]
-      : [];
+    const pins = progress ? placePins(layout, getAnswerPins(progress)) : [];
     return placeAnswerBadge(layout, server, [
       ...(linkLabels ?? []),
       ...pins.map(({ room }) => room),
       placeConflictTag(layout, conflict),
     ]);
-  }, [layout, server, progress, numbers, linkLabels, conflict]);
+  }, [layout, server, progress, linkLabels, conflict]);
   if (box === undefined) return null;
   return (
     <span className="answer-badge strong" style={computeTagStyle(box)} aria-hidden="true">

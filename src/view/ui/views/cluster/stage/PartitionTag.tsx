@@ -1,7 +1,6 @@
 /** The label of a partition line, with the partition's age. */
 import { micros } from "../../../../../base/units.ts";
 import type { StageLayout } from "../../../../layout/stageLayout.ts";
-import { PARTITION_LABEL_WIDTH } from "../../../../layout/tagPlacement.ts";
 import { describeDuration, formatNames } from "../../../../store/format.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { computeTagStyle } from "./tagStyle.ts";
@@ -15,12 +14,12 @@ export function PartitionTag({ layout }: { readonly layout: StageLayout | undefi
   if (layout === undefined || tag === undefined || partitionedAt === undefined) return null;
   const sides = groups.map((group) => formatNames(group)).join(" from ");
   // A duration below a second is not shown, because it is not interesting yet.
-  const hasAge = age >= 1_000_000 && tag.width >= PARTITION_LABEL_WIDTH;
+  const hasAge = age >= 1_000_000 && tag.hasAge;
   const text = hasAge ? `partition, ${describeDuration(micros(age))}` : "partition";
   return (
     <span
-      className="stage-tag partition-tag small strong unbroken quiet digits"
-      style={computeTagStyle(tag)}
+      className="stage-tag partition-tag strong unbroken quiet digits"
+      style={{ ...computeTagStyle(tag), fontSize: tag.textSize, justifyContent: tag.align }}
       role="img"
       aria-label={`${text}: ${sides}`}
     >
