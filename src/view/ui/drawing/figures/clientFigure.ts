@@ -128,6 +128,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   const sign = appendSvg(element, "svg", "stage-sign", { ...seen, viewBox: "-9 -9 18 18", "stroke-linecap": "round" });
   const signPath = appendSvg(sign, "path", "", { "stroke-width": 1.8 });
   let isPlaced = false;
+  let isPlain = false;
   let wordedAt = Number.NEGATIVE_INFINITY;
 
   const place = ({ pill, label, align, touch }: ClientLayout, sizes: StageSizes) => {
@@ -137,7 +138,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeStyle(element, "transform", `translate(${Math.round(pill.x)}px, ${Math.round(pill.y)}px)`);
     writeStyle(element, "--touch", `${touch}px`);
     writeBox(element, { width: pill.width, height: pill.height });
-    const isPlain = sizes.detail === "plain";
+    isPlain = sizes.detail === "plain";
     const hasFullName = pill.width >= CLIENT_NAME_WIDTHS.small;
     const isSmall = pill.height < MIN_HEIGHTS.name || (hasFullName && pill.width < CLIENT_NAME_WIDTHS.normal);
     writeAttributes(element, {
@@ -166,7 +167,8 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
     writeText(what, story.what);
     writeText(outcome, story.words);
-    setVisible(sign, story.sign !== "none");
+    // A tick only means that a reply arrived, but beside stale results it would read as "correct".
+    setVisible(sign, story.sign !== "none" && !(isPlain && story.sign === "good"));
     writeAttribute(signPath, "d", STATUS_ICONS[story.sign]);
   };
 

@@ -301,8 +301,11 @@ export class ClusterFigure {
     });
     const readable = tooQuick ? linksShowingRate(links, findLiveLeader(frame)) : undefined;
     const isWhole = createSolidLinkTest(links);
+    const leads = new Map<Address, boolean>();
+    for (const { replicaId, alive, status } of frame.replicas)
+      if (alive) leads.set(replicaId, status.role === "leader");
     for (const link of links) {
-      const { key, state, perSecond } = link;
+      const { key, from, to, state, perSecond } = link;
       const tellsRate = readable?.has(link) === true;
       if (!this.#labelledLinks.has(key) && (tellsRate || linkLabel(state) !== "")) {
         this.#labelledLinks.add(key);
@@ -311,6 +314,7 @@ export class ClusterFigure {
       this.#links.of(key)?.draw({
         state,
         isWhole: isWhole(link),
+        isOfLeader: leads.get(from) ? leads.has(to) : leads.has(from) && leads.get(to) === true,
         carries: tooQuick ? perSecond > 0 : busy.has(key),
         perSecond,
         tellsRate,

@@ -1,6 +1,6 @@
 /**
- * One link: a thin line that becomes darker while it carries a message, with dots, dashes, bars and an arrow for its
- * faults. When messages are too quick to follow, the line is wider and has a number.
+ * One link: a thin line that is darker at a leader or while it carries a message, with dots, dashes, bars and an arrow
+ * for its faults. When messages are too quick to follow, the line is wider and has a number.
  */
 
 import { type Address, isClient } from "../../../../base/ids.ts";
@@ -30,6 +30,8 @@ interface LinkView {
   /** Draws the link solid even if it is slow. */
   readonly isWhole: boolean;
   readonly carries: boolean;
+  /** True between a leader and another running replica. */
+  readonly isOfLeader: boolean;
   /** Messages per virtual second; 0 when there are none, or while single messages are drawn. */
   readonly perSecond: number;
   /** Whether there is space to show the message rate. */
@@ -83,6 +85,7 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     writeAttributes(element, {
       "data-style": style,
       "data-carries": view.carries ? "" : undefined,
+      "data-of-leader": view.isOfLeader ? "" : undefined,
       "data-selected": view.isSelected ? "" : undefined,
       "data-threatened": view.isThreatened ? "" : undefined,
       tabindex: view.isFocusStop ? 0 : -1,
@@ -116,7 +119,7 @@ function keyOf(view: LinkView): string {
   const flags = [walled, isWhole, carries, tellsRate, isSelected, isFocusStop, isThreatened, forth.cut, back.cut]
     .map(Number)
     .join("");
-  return `${flags} ${rate} ${forth.slowness} ${forth.loss} ${back.slowness} ${back.loss}`;
+  return `${flags} ${view.isOfLeader} ${rate} ${forth.slowness} ${forth.loss} ${back.slowness} ${back.loss}`;
 }
 
 type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathElement>>;

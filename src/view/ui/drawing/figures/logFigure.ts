@@ -1,13 +1,14 @@
 /**
- * Draws ten log entries, at the same indices on every replica, with a zigzag where indices are skipped.
+ * Draws ten log entries: the newest ones, and those where the replicas' logs end or begin to differ.
  *
  * A cell is filled if committed, hollow if only appended, dotted if only another replica has it, grey if it is in the
  * snapshot, and crossed out if it was acknowledged but will be lost. A membership change is round, shows the voter
  * count, and is dashed until committed. The detailed view adds a bar at the commit index, a triangle at the last
- * applied entry and a digit at the start of each term.
+ * applied entry, a digit at the start of each term and a zigzag where indices are skipped.
  */
 import type { LogIndex } from "../../../../base/ids.ts";
 import type { LogCell } from "../../../../model/protocol/frame.ts";
+import { clampBetween } from "../../../layout/geometry.ts";
 import { entryCentreX, entryEndX, type LogCellLayout, layoutLogCells } from "../../../layout/logCells.ts";
 import { MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
@@ -22,6 +23,8 @@ export interface LogFigureView {
   readonly lastApplied: number;
   /** Cells up to this index that have no term are in the snapshot. */
   readonly lastLogIndex: number;
+  /** Acknowledged writes that will be rolled back, including those at skipped indices. */
+  readonly doomedCount: number;
   /** For each cell, the highest term that some replica has at this index; 0 if none has an entry there. */
   readonly terms: readonly number[];
   readonly hues: TermHues;
@@ -39,7 +42,7 @@ export function createLogFigure(parent: Element) {
   const row = appendSvg(element, "g");
   const marks = {
     fold: appendSvg(element, "path", "quiet"),
-    rule: appendSvg(element, "path", "lost", { "stroke-width": 4 }),
+    rule: appendSvg(element, "path", "lost", { "stroke-width": 3 }),
     commit: appendSvg(element, "path", "", { "stroke-width": 3.5 }),
     applied: appendSvg(element, "path", "filled"),
   };
@@ -56,14 +59,16 @@ export function createLogFigure(parent: Element) {
   };
 
   /** Draws the log. With `glides`, its cells move to their new positions in 180 ms. */
-  const draw = (view: LogFigureView, glides: boolean) => {
+  const draw = (log: LogFigureView, glides: boolean) => {
     if (sizes === undefined) return;
     // A log changes in few frames, and comparing its data is much faster than reading its DOM attributes.
-    const hues = view.cells.map(({ term }) => view.hues(term));
-    if (drawn !== undefined && isSameLog(drawn.view, view) && isSameList(drawn.hues, hues)) return;
-    drawn = { view, hues };
+    const hues = log.cells.map(({ term }) => log.hues(term));
+    if (drawn !== undefined && isSameLog(drawn.view, log) && isSameList(drawn.hues, hues)) return;
+    drawn = { view: log, hues };
+    const isPlain = sizes.detail === "plain";
+    const view = isPlain ? withSkippedLosses(log) : log;
     while (cells.length < view.cells.length) cells.push(createCell(row));
-    const places = layoutLogCells(view.indices, sizes.cellWidth);
+    const places = layoutLogCells(isPlain ? [...view.indices.keys()] : view.indices, sizes.cellWidth);
     if (placed?.folded.join() !== places.folded.join()) {
       for (const [at, cell] of cells.entries()) placeCell(cell, places.lefts[at] ?? 0, places.cellWidth, sizes);
       placed = places;
@@ -79,12 +84,28 @@ export function createLogFigure(parent: Element) {
     }
     drawMarks(view, places, sizes, marks);
     // If indices are omitted, some cells stay while others change, so the drawing does not move as a whole.
-    const start = places.folded.length === 0 ? view.indices[0] : undefined;
+    const start = isContiguous(log) ? view.indices[0] : undefined;
     if (glides && lastStart !== undefined && start !== undefined) slideCells(row, start - lastStart, sizes.cellWidth);
     lastStart = start;
   };
 
   return { element, rule: marks.rule, resize, draw };
+}
+
+function isContiguous({ indices }: LogFigureView): boolean {
+  return indices.at(-1) === (indices[0] ?? 0) + indices.length - 1;
+}
+
+/** Without a zigzag, users count the crosses. Skipped losses therefore take the cells after the end of the log. */
+function withSkippedLosses(view: LogFigureView): LogFigureView {
+  const { cells, indices, terms, doomedCount, lastLogIndex } = view;
+  const last = cells.findLastIndex(({ doomed }) => doomed);
+  if (last < 0) return view;
+  const spare = indices.filter((index, at) => index > lastLogIndex && terms[at]).length;
+  const added = clampBetween(0, doomedCount - cells.filter(({ doomed }) => doomed).length, spare);
+  const stretch = <Item>(items: readonly Item[]): readonly Item[] =>
+    items.map((item, at) => items[clampBetween(at - added, last, at)] ?? item);
+  return { ...view, cells: stretch(cells), indices: stretch(indices) };
 }
 
 function isSameList(one: readonly number[], other: readonly number[]): boolean {
@@ -99,6 +120,7 @@ function isSameLog(one: LogFigureView, other: LogFigureView): boolean {
   };
   return (
     one.commitIndex === other.commitIndex &&
+    one.doomedCount === other.doomedCount &&
     one.lastApplied === other.lastApplied &&
     one.lastLogIndex === other.lastLogIndex &&
     isSameList(one.indices, other.indices) &&
@@ -112,7 +134,7 @@ function createCell(row: SVGGElement) {
   const group = appendSvg(row, "g", "stage-cell");
   const box = appendSvg(group, "rect");
   const digit = appendSvg(group, "text", "stage-cell-digit centred");
-  const strike = appendSvg(group, "path", "stage-cell-strike", { "stroke-width": 2.2 });
+  const strike = appendSvg(group, "path", "stage-cell-strike");
   /** Free space in CSS pixels at each side of the box; -1 until the box is drawn. */
   const space = -1;
   return { group, box, digit, strike, space, left: 0 };
@@ -125,16 +147,12 @@ function placeCell(cell: CellFigure, left: number, width: number, { cellHeight: 
   cell.left = Math.round(left);
   writeAttributes(box, { y: 0.5, height: height - 1 });
   writeAttributes(digit, { x: cell.left + width / 2, y: height / 2 });
-  const inset = Math.min(4, width * 0.24);
-  const [start, end, top, bottom] = [cell.left + inset, cell.left + width - inset, inset + 1, height - inset - 1];
-  writeAttribute(strike, "d", `M${start} ${top}L${end} ${bottom}M${end} ${top}L${start} ${bottom}`);
-}
-
-/** Whether this is the no-op entry that a leader appends at the start of its term. */
-function isTermStart({ cells, indices, terms }: LogFigureView, at: number): boolean {
-  const index = indices[at] ?? 0;
-  const termAt = (slot: number) => cells[slot]?.term || terms[slot] || 0;
-  return index === 1 || (indices[at - 1] === index - 1 && termAt(at) > termAt(at - 1));
+  const arm = width * 0.22;
+  const [x, y] = [cell.left + width / 2, height / 2];
+  writeAttributes(strike, {
+    d: `M${x - arm} ${y - arm}L${x + arm} ${y + arm}M${x + arm} ${y - arm}L${x - arm} ${y + arm}`,
+    "stroke-width": width / 8,
+  });
 }
 
 function drawCell(
@@ -155,9 +173,10 @@ function drawCell(
   writeAttribute(cell.group, "data-state", state);
   writeAttribute(cell.group, "data-hue", term > 0 ? view.hues(term) : undefined);
   setVisible(cell.strike, doomed);
-  // In the simple view users count cells as writes, so draw a no-op as a thin bar. Other cells get a small gap to keep
-  // dark colours apart.
-  const space = isPlain && !cellDigits && voters === undefined && isTermStart(view, at) ? width * 0.36 : 1;
+  // While the whole log is visible, users count its cells as writes, so the initial no-op is a thin bar. Other cells
+  // get a gap to keep dark colours and dashed outlines apart.
+  const isBar = isPlain && !cellDigits && view.indices[at] === 1 && isContiguous(view);
+  const space = isBar ? width * 0.36 : state === "elsewhere" ? 1.5 : 1;
   if (space === cell.space) return;
   cell.space = space;
   writeAttributes(cell.box, { x: cell.left + space, width: width - 2 * space });
@@ -190,7 +209,7 @@ function drawMarks(
   writeAttribute(marks.applied, "d", applied === undefined ? "" : `M${applied} ${cellHeight + 4}l6 8h-12Z`);
   const doomed = view.cells.flatMap((cell, at) => (cell.doomed ? [cells.lefts[at] ?? 0] : []));
   const [first, last = 0] = [doomed[0], doomed.at(-1)];
-  writeAttribute(marks.rule, "d", first === undefined ? "" : `M${first} ${cellHeight + 2}H${last + cells.cellWidth}`);
+  writeAttribute(marks.rule, "d", first === undefined ? "" : `M${first} ${cellHeight + 3}H${last + cells.cellWidth}`);
 }
 
 /** Slides a row in from `cells` cells to the right. `width` is one cell's width in CSS pixels. */

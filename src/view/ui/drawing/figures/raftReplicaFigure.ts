@@ -2,7 +2,7 @@
 import { SMALL_CLUSTER_SIZE } from "../../../layout/layoutCandidates.ts";
 import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
 import type { StageSizes } from "../../../layout/stageSizes.ts";
-import { appendSvg, setVisible, writeAttributes } from "./domUpdates.ts";
+import { writeAttributes } from "./domUpdates.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
 import { createLogFigure, type LogFigureView } from "./logFigure.ts";
 import { createReplicaCard } from "./replicaCard.ts";
@@ -20,7 +20,6 @@ interface Placement {
 export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   const body = createReplicaElement(parent, replicaId, createReplicaGlyph);
   const card = createReplicaCard(body.element, createLogFigure);
-  const queueLine = appendSvg(card.drawing, "path");
   const lagDwell = new FlickerFilter();
   const queueDwell = new FlickerFilter();
   let at: Placement | undefined;
@@ -36,22 +35,15 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   const draw = (story: ReplicaViewModel, strip: LogFigureView, attention: ReplicaUiState) => {
     if (at === undefined) return;
     const { sizes, replica, namesFollower } = at;
-    const { detail, isTerse, backlogLines, textSize, hasNote, cellWidth, cellHeight } = sizes;
+    const { detail, isTerse, backlogLines, textSize, hasNote, cellWidth } = sizes;
     const { realNow, isUnhurried, glides, isOpen, gone } = attention;
     const isPlain = detail === "plain";
     // A learner's ring fills up as it catches up.
     body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined);
     card.cells.draw(strip, glides);
-    writeAttributes(card.cells.rule, { class: story.isLossPending ? "warning" : "lost" });
+    writeAttributes(card.cells.rule, { class: story.isLossPending ? "stage-at-risk" : "lost" });
     const lag = lagDwell.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";
     const queueDepth = queueDwell.isSettled(story.queueDepth > 0, realNow, isUnhurried) ? story.queueDepth : 0;
-    const missing = strip.cells.flatMap(({ term }, slot) => (term === 0 && (strip.terms[slot] ?? 0) > 0 ? [slot] : []));
-    const [first, last = 0] = [missing[0], missing.at(-1)];
-    // Underline the entries that are queued for this replica, in amber if they are overdue.
-    const isLate = story.late !== "";
-    setVisible(queueLine, isPlain && queueDepth > 0 && first !== undefined);
-    const d = `M${(first ?? 0) * cellWidth + 1} ${cellHeight + 4}H${(last + 1) * cellWidth - 1}`;
-    writeAttributes(queueLine, { d, class: isLate ? "warning" : "faint", "stroke-width": isLate ? 4 : 3 });
     const said = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone} ${story.apart?.isRemoved}`;
     if (!body.wordsWait(said, attention)) {
       // The name of the log follows its last cell, which is not always at the end of the row.
@@ -64,7 +56,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
             ...facts,
             backlogLines,
             textSize,
-            missing: missing.length,
+            missing: strip.cells.filter(({ term }, slot) => term === 0 && strip.terms[slot]).length,
             gone,
             hasGoneLine,
             namesFollower,

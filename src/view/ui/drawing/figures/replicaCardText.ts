@@ -37,9 +37,11 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
   };
   const isGoneTold = gone > 0 && !hasGoneLine;
   const loss = isGoneTold ? lostWritesSpan(story.name, gone, true) : buildLossSpan(story);
-  // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority.
-  const isLossFirst = (isGoneTold || (isTerse && !hasMajority(story))) && loss.text !== "";
   const state = stateOf(story);
+  // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority, or an old
+  // leader whose writes are only at risk.
+  const keepsRole = hasMajority(story) || (state === "old leader" && story.isLossPending);
+  const isLossFirst = (isGoneTold || (isTerse && !keepsRole)) && loss.text !== "";
   // A small title has space for about two facts, and a follower's problems matter more than its role.
   const hidesState =
     isLossFirst || (state === "follower" && (!facts.namesFollower || (loss.text !== "" && !hasQueueLine(facts))));

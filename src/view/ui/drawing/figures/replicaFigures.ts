@@ -90,8 +90,8 @@ export class ReplicaFigures {
     const terms = indices.map((_, at) => Math.max(...replicas.map(({ strip }) => strip[at]?.term ?? 0)));
     for (const replica of replicas) {
       const { commitIndex, lastApplied } = replica.status;
-      const { strip: cells, lastLogIndex } = replica;
-      const strip = { cells, indices, commitIndex, lastApplied, lastLogIndex, terms, hues: cluster.hues };
+      const { strip: cells, lastLogIndex, doomedCount } = replica;
+      const strip = { cells, indices, commitIndex, lastApplied, lastLogIndex, doomedCount, terms, hues: cluster.hues };
       const story = buildReplicaViewModel(replica, cluster, virtualNow);
       this.#followers.of(replica.replicaId)?.draw(story, strip, attentionOf(replica.replicaId));
     }

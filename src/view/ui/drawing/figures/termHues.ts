@@ -25,6 +25,12 @@ export function nextFreeHue(wanted: number, taken: readonly number[]): number {
 /** A term avoids the colours of this many preceding leaders. With more, most terms would lose their default colour. */
 const RECENT_TERMS_TO_AVOID = 3;
 
+/**
+ * Up to this term, leaders alternate between dark (odd) and light (even) hues. Alternation depends on every earlier
+ * leader, and a very long run forgets its first ones.
+ */
+const LAST_ALTERNATING_TERM = 500;
+
 type LedTerm = Pick<Leadership, "term" | "logEndTerms">;
 
 /**
@@ -37,8 +43,15 @@ export function stableTermHues(leaderships: readonly LedTerm[]): TermHues {
   const chooseHue = (term: number, earlierCount: number): number => {
     const recent = led.slice(Math.max(0, earlierCount - RECENT_TERMS_TO_AVOID), earlierCount);
     const taken = recent.map((one) => hues.get(one.term) ?? 0);
-    for (const held of recent.at(-1)?.logEndTerms ?? []) if (held < term) taken.push(hues.get(held) ?? 0);
-    return nextFreeHue(defaultTermHue(term), taken);
+    const previous = recent.at(-1);
+    const previousHue = taken.at(-1) ?? 0;
+    for (const held of previous?.logEndTerms ?? []) if (held < term) taken.push(hues.get(held) ?? 0);
+    const usual = nextFreeHue(defaultTermHue(term), taken);
+    if (previous === undefined || term > LAST_ALTERNATING_TERM) return usual;
+    const contrasting = [1, 3, 5]
+      .map((step) => defaultTermHue(previousHue + step))
+      .filter((hue) => !taken.includes(hue));
+    return contrasting[(term - previous.term - 1) % contrasting.length] ?? usual;
   };
   for (const [at, { term }] of led.entries()) hues.set(term, chooseHue(term, at));
   return (term) =>

@@ -55,6 +55,20 @@ it("keeps the usual colours of the first six terms", () => {
   expect(terms.map(distinctHues(terms, ledIn(terms)))).toEqual(terms.map(defaultTermHue));
 });
 
+it("alternates dark and light leaders, however many elections fail in between", () => {
+  fc.assert(
+    fc.property(someTerms, (led) => {
+      const shades = led.toSorted((a, b) => a - b).map((one) => stableTermHues(ledIn(led))(one) % 2);
+      expect(shades.join("")).not.toMatch(/00|11/);
+    }),
+  );
+});
+
+it("keeps the newest colour when a long run forgets its first leader", () => {
+  const led = ledIn([1, ...Array.from({ length: 1_024 }, (_, at) => at + 3 + Math.floor(at / 7))]);
+  expect(stableTermHues(led.slice(1))(2_000)).toBe(stableTermHues(led)(2_000));
+});
+
 it("gives terms 2 and 14 different colours", () => {
   const inTerm = (number: number) => ({ status: { currentTerm: term(number) } });
   const hues = stageHues(aFrame({ replicas: [aReplica(r1, inTerm(2)), aReplica(r2, inTerm(14))] }));
@@ -65,7 +79,7 @@ it("gives each legend cell the most common colour of the cells it explains", () 
   const strip = [1, 1, 2, 3].map((number) => ({ term: term(number), doomed: false }));
   const replicas = [aReplica(r1, { strip, status: { commitIndex: logIndex(3) } })];
   const frame = aFrame({ replicas, stripIndices: [1, 2, 3, 4].map(logIndex) });
-  expect(buildLegendContent(frame, new Map(), false).cellHues).toMatchObject({ committed: 1, appended: 3 });
+  expect(buildLegendContent(frame, new Map(), false).cellHues).toMatchObject({ committed: 1, appended: 4 });
 });
 
 it("explains grey cells where a replica has entries only in its snapshot", () => {

@@ -83,7 +83,7 @@ function explainMember(role: MemberRole) {
 
 const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
 const BAR = "M-10-4h20v8h-20Z";
-function crossedCell(tone: "warning" | "lost"): ReactNode {
+function crossedCell(tone: "stage-at-risk" | "lost"): ReactNode {
   return (
     <>
       {logCell("committed", "M-4-5L4 5M4-5L-4 5")}
@@ -118,15 +118,6 @@ const MARKS: Readonly<
     name: "in-sync set",
     sign: <rect className="stage-in-sync" x={-10} y={-7} width={20} height={14} rx={6} />,
   },
-  queueLine: {
-    name: "queued",
-    sign: (
-      <>
-        {logCell("elsewhere")}
-        <path className="faint" strokeWidth={3} d="M-8 12H8" />
-      </>
-    ),
-  },
   committed: { name: "committed", sign: logCell("committed") },
   appended: { name: "uncommitted", sign: logCell("appended") },
   olderTerm: { name: "older term", sign: logCell("committed") },
@@ -137,7 +128,7 @@ const MARKS: Readonly<
   waiting: { name: "queued", sign: <path className="filled quiet" d={BOX} /> },
   owed: { name: "waiting for a leader", sign: <path className="quiet" d={BOX} /> },
   dropped: { name: "dropped", sign: <path strokeWidth={2} d={burstPath(0.5)} /> },
-  atRisk: { name: "acknowledged, at risk", sign: crossedCell("warning") },
+  atRisk: { name: "acknowledged, at risk", sign: crossedCell("stage-at-risk") },
   doomed: { name: "acknowledged, but lost", sign: crossedCell("lost") },
   members: {
     name: "membership change",

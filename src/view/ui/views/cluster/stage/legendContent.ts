@@ -23,7 +23,6 @@ export type LegendMark =
   | "learner"
   | "joining"
   | "inSync"
-  | "queueLine"
   | "committed"
   | "appended"
   | "olderTerm"
@@ -163,11 +162,14 @@ function marksOf(frame: Frame, tooQuick: boolean, isDetailed: boolean): readonly
   if (replicas.some((replica) => replica.doomedCount > 0))
     marks.push(classifyLosses(frame).pending > 0 ? "atRisk" : "doomed");
   if (listGreyTerms(frame).length > 0) marks.push("olderTerm");
-  if (describeOmittedEntries(frame.stripIndices) !== "") marks.push("folded");
+  if (isDetailed && describeOmittedEntries(frame.stripIndices) !== "") marks.push("folded");
   if (!tooQuick && frame.flights.some(({ lostAt }) => lostAt !== undefined && lostAt <= frame.virtualNow))
     marks.push("dropped");
-  if (replicas.some(({ alive, status, queueDepth }) => alive && status.role === "follower" && queueDepth > 0)) {
-    marks.push(!isDetailed ? "queueLine" : hasLeader ? "waiting" : "owed");
+  if (
+    isDetailed &&
+    replicas.some(({ alive, status, queueDepth }) => alive && status.role === "follower" && queueDepth > 0)
+  ) {
+    marks.push(hasLeader ? "waiting" : "owed");
   }
   if (frame.controller) marks.push("inSync");
   else if (frame.group !== undefined && hasLeader) marks.push("voters");

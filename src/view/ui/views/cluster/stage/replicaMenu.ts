@@ -45,7 +45,11 @@ export function buildReplicaMenu(
   const looking: MenuEntry = {
     id: "search",
     name: "Search here",
-    perform: (services) => searchOnReplica(services, replicaId),
+    perform: (services) => {
+      // The search marks its own replica, which changes with the panel's tabs.
+      services.store.getState().select(undefined);
+      return searchOnReplica(services, replicaId);
+    },
   };
   const writing: MenuEntry = {
     id: "write",

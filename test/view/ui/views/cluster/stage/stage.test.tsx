@@ -174,9 +174,28 @@ describe("a log strip", () => {
     );
     expect(struck).toHaveLength(7);
   });
+
+  it("has equal cells without protocol marks, and a cross for each loss at a skipped index", async () => {
+    const strip = aStrip("1111").map((cell, at) => ({ ...cell, doomed: at > 0 && at < 4 }));
+    const replicas = [
+      aReplica(r1, { strip, doomedCount: 7, lastLogIndex: logIndex(8) }),
+      ...[r2, r3].map((id) => aReplica(id, { strip: aStrip("122222222") })),
+    ];
+    const stripIndices = [1, 2, 3, 8, 9, 10, 11, 12, 13, 14].map(logIndex);
+    await renderApp({ frame: aFrame({ replicas, stripIndices }), shows: "plain" });
+    expect(figure(/^replica r1/).querySelectorAll('.stage-cell-strike:not([display="none"])')).toHaveLength(7);
+    const boxes = [...figure(/^replica r2/).querySelectorAll(".stage-cell rect")];
+    expect(new Set(boxes.map((box) => box.getAttribute("width"))).size).toBe(1);
+  });
 });
 
 describe("links and clients", () => {
+  it("emphasises the links between the leader and running replicas", async () => {
+    const replicas = [aReplica(r1), aReplica(r2, { status: leading([r1, r3]) }), aReplica(r3, { alive: false })];
+    await renderStage({ frame: aFrame({ replicas }) });
+    expect([...document.querySelectorAll("[data-of-leader]")]).toEqual([figure(/^link r1 to r2/)]);
+  });
+
   it("names a link by its ends and what is wrong with it", async () => {
     const { network } = aConfig(3);
     const slow = {
@@ -574,6 +593,6 @@ describe("another run", () => {
     });
     expect(screen.getAllByRole("button", { name: /^replica r/ })).toHaveLength(1);
     // Term 1 led earlier and has the first colour.
-    expect(inside(figure(/replica r1/), ".stage-glyph")).toHaveAttribute("data-hue", "2");
+    expect(inside(figure(/replica r1/), ".stage-glyph")).toHaveAttribute("data-hue", "6");
   });
 });
