@@ -12,22 +12,10 @@ import {
   search,
   seekAndWait,
   startOtherRun,
+  verdict,
 } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
-
-/** Words on the stage that a counter covers. */
-function findTextUnderCounters(): readonly string[] {
-  const counters = [...document.querySelectorAll(".counters > *")].map((one) => one.getBoundingClientRect());
-  if (counters.length === 0) throw new Error("there are no counters");
-  const isUnder = (words: Element) => {
-    const { left, right, top, bottom, width } = words.getBoundingClientRect();
-    return width > 0 && counters.some((c) => left < c.right && c.left < right && top < c.bottom && c.top < bottom);
-  };
-  const words = [...document.querySelectorAll(".stage text, .stage .stage-words")];
-  if (words.length === 0) throw new Error("there are no words on the stage");
-  return words.filter(isUnder).map(({ textContent }) => textContent ?? "");
-}
 
 test("the search panel shows a customer's results, and flags them as wrong once the replica is isolated", {
   tag: "@long",
@@ -43,9 +31,7 @@ test("the search panel shows a customer's results, and flags them as wrong once 
   await expect(words.getByRole("heading", { name: /r2 is missing \d+ writes?/ })).toBeVisible();
   await expect(shop.getByRole("tab", { name: /^r2.*\d+ stale/ })).toBeVisible();
   await expectAccessible(page, "a preview with a wrong answer");
-  // With this counter, all counters are visible.
-  await expect(page.getByRole("button", { name: /^\d+ stale results?$/ })).toBeVisible();
-  expect(await page.evaluate(findTextUnderCounters)).toEqual([]);
+  await expect(verdict(page)).toHaveText(/\d+ stale results?/);
   await shop.getByRole("tab", { name: /^r1/ }).click();
   await expect(words.getByRole("heading", { name: "r1’s results are correct." })).toBeVisible();
   // A notice closes first.

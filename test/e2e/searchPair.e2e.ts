@@ -30,6 +30,7 @@ test("the Search panel leads to two searches side by side, which the keyboard op
   await second.press("ArrowDown");
   await expect(side(page, "r3")).toContainText(/r3 finds \d of the 5 best matches/);
   await expect(second).toBeFocused();
+  await page.getByRole("button", { name: "Close the panel" }).press("Enter");
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator(".target-sides")).toHaveAttribute("data-arrangement", "stacked");
   await expectAccessible(page, "two searches on a phone", { within: ".map" });

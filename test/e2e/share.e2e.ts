@@ -122,7 +122,10 @@ async function createAutosavedRun(page: Page) {
   const victim = await killLeaderAndAdvance(page);
   await readSettledState(page);
   await waitForAutosave(page, 1);
-  return { victim, at: await clock(page).innerText(), hash: await runHash(page) };
+  const hash = await runHash(page);
+  // Back would first collapse the timeline, which was expanded to read the hash.
+  await page.getByRole("button", { name: "Timeline", exact: true, expanded: true }).click();
+  return { victim, at: await clock(page).innerText(), hash };
 }
 
 async function expectRestored(
@@ -150,7 +153,7 @@ test("Back restores the changed run even though its URL specifies a seed", { tag
 test("after pasting a link, Back returns to the previous run and Forward to the linked run", {
   tag: "@long",
 }, async ({ page }) => {
-  await openPaused(page);
+  await openPaused(page, "./");
   const { address } = await share(page);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);

@@ -1,6 +1,15 @@
 // The picture keeps its places during faults, and its words agree with what has happened so far.
 import type { Page } from "@playwright/test";
-import { headline, openPaused, partitionNetwork, replica, resize, seekAndWait } from "./appDriver.ts";
+import {
+  headline,
+  openCounts,
+  openPaused,
+  partitionNetwork,
+  replica,
+  resize,
+  seekAndWait,
+  verdict,
+} from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 function measurePlaces(page: Page): Promise<readonly string[]> {
@@ -31,16 +40,18 @@ for (const address of ["./", "./?show=all"]) {
 }
 
 test("writes are at risk until the rollback, and the what-if then asks about a majority", async ({ page }) => {
-  await openPaused(page);
+  await openPaused(page, "./");
   await page.getByRole("button", { name: /^Async/ }).click();
-  await page.keyboard.press("i");
   await partitionNetwork(page, "Leader and its clients");
   await seekAndWait(page, 9);
-  await expect(page.getByRole("button", { name: /^\d+ at risk only on r1/ })).toBeVisible();
+  await expect(verdict(page)).toHaveText(/^\d+ writes at risk/);
+  await expect(await openCounts(page)).toContainText(/\d+ at risk only on r1/);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   await expect(replica(page, "r1")).toContainText(/\d+ at risk/);
   await page.keyboard.press("h");
   await seekAndWait(page, 11);
-  await expect(page.getByRole("button", { name: /^\d+ lost acknowledged/ })).toBeVisible();
+  await expect(verdict(page)).toHaveText(/^\d+ writes lost/);
   const quorum = page.getByRole("slider", { name: "Write quorum" });
   await expect(quorum).toHaveAttribute("aria-valuetext", "2");
   await page.getByRole("button", { name: "Show the answer" }).click();

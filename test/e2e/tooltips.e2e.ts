@@ -1,6 +1,6 @@
 // Escape hides what appears on hover or focus, and only the next Escape closes the layer beneath (WCAG 1.4.13).
 import type { Locator, Page } from "@playwright/test";
-import { disableFullscreen, openPaused, resize, startOtherRun } from "./appDriver.ts";
+import { disableFullscreen, openCounts, openPaused, resize, startOtherRun } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 async function expectEscapeToHide(page: Page, tooltip: Locator, layer: Locator): Promise<void> {
@@ -45,7 +45,11 @@ test("Escape hides a hovered or focused tooltip before it closes the view", asyn
 
 test("a counter keeps its tooltip after a click, and a field gets its Escape", async ({ page }) => {
   await openPaused(page);
-  await page.locator(".counters-item:not([data-list]) button").first().click();
+  const counts = await openCounts(page);
+  await counts.getByRole("button", { name: /stale results?$/ }).click();
+  await expectEscapeToHide(page, page.getByRole("tooltip"), counts);
+  await expectEscapeToClose(page, counts);
+  await page.getByRole("button", { name: "Step forward one event" }).hover();
   await expect(page.getByRole("tooltip")).toBeVisible();
   await page.keyboard.press("j");
   const field = page.getByRole("textbox", { name: "Jump to time" });

@@ -1,6 +1,7 @@
 // From a small phone to a projector, nothing is clipped, unreachable or overlapping in any common state.
 
 import type { Page } from "@playwright/test";
+import { CRAMPED_VIEWPORT } from "../../src/view/ui/shared/browser/breakpoints.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import {
   clock,
@@ -8,7 +9,7 @@ import {
   counter,
   disableFullscreen,
   healPartitionButton,
-  openPanel,
+  partitionNetwork,
   pause,
   replica,
   resize,
@@ -34,9 +35,23 @@ const WINDOWS = (
 
 async function setWriteQuorumToOne(page: Page): Promise<void> {
   const fewer = page.getByRole("button", { name: "Decrease W" });
-  if (!(await fewer.isVisible())) await clusterButton(page).click();
+  await clusterButton(page).click();
   if (await fewer.isEnabled()) await fewer.click();
   await expect(page.locator(".bar-warning", { hasText: /^W is below a majority/ })).toBeInViewport({ ratio: 1 });
+}
+
+/** Resizes the window, and opens or closes the search panel as `?show=all` does in a window of that size. */
+async function resizeWithEverythingShown(page: Page, width: number, height: number): Promise<void> {
+  await page.setViewportSize({ width, height });
+  const fits = await page.evaluate((query) => !matchMedia(query).matches, CRAMPED_VIEWPORT);
+  const close = page.getByRole("button", { name: "Close the panel" });
+  if (fits !== (await close.isVisible()))
+    await (fits ? page.getByRole("button", { name: "Search products" }) : close).click();
+  await expect(close).toBeVisible({ visible: fits });
+  // The pointer or the focus could rest on a button and open its tooltip.
+  await page.mouse.move(0, 0);
+  for (const focused of await page.locator(":focus").all()) await focused.blur();
+  await resize(page, width, height);
 }
 
 test("no text is clipped and nothing overlaps at any viewport size", async ({ still: page }) => {
@@ -47,9 +62,7 @@ test("no text is clipped and nothing overlaps at any viewport size", async ({ st
       const found = async (state: string) => {
         expect.soft(await findLayoutProblems(page), `${width}x${height}, ${theme}, ${state}`).toEqual([]);
       };
-      // After resizing, the pointer could rest on a button and open its tooltip.
-      await page.mouse.move(0, 0);
-      await resize(page, width, height);
+      await resizeWithEverythingShown(page, width, height);
       await found("as it opens");
       // The last button of the row is out of sight where the row is wider than the window.
       await expect
@@ -60,8 +73,8 @@ test("no text is clipped and nothing overlaps at any viewport size", async ({ st
       await setWriteQuorumToOne(page);
       const bar = await page.getByRole("banner").boundingBox();
       expect.soft(bar?.height, `${width}x${height}: the bar is one line`).toBeLessThan(60);
-      // Without the list of modes, Escape would close the side panel.
-      if (await page.getByRole("dialog").isVisible()) await page.keyboard.press("Escape");
+      await page.keyboard.press("Escape");
+      await expect(page.getByRole("dialog")).toHaveCount(0);
       for (const open of [replica(page, "r2"), page.getByRole("button", { name: "Menu", exact: true })]) {
         await open.click();
         const items = page.getByRole("menu").getByRole("menuitem");
@@ -106,12 +119,16 @@ const REPRESENTATIVE_SIZES: readonly Size[] = (
 ).slice(-caseCount(7, 3));
 
 /** Returns a function that checks the layout at each size, and that the stage has not moved since earlier calls. */
-function createLayoutChecker(page: Page): (state: string) => Promise<void> {
+function createLayoutChecker(
+  page: Page,
+  setSize: typeof resize = resize,
+  sizes: readonly Size[] = REPRESENTATIVE_SIZES,
+): (state: string) => Promise<void> {
   const places = new Map<string, unknown>();
   return async (state) => {
-    for (const [width, height] of REPRESENTATIVE_SIZES) {
+    for (const [width, height] of sizes) {
       const window = `${width}x${height}`;
-      await resize(page, width, height);
+      await setSize(page, width, height);
       expect.soft(await findLayoutProblems(page), `${window}, ${state}`).toEqual([]);
       const place = await page.getByRole("region", { name: "Stage" }).boundingBox();
       expect.soft(place?.height, `${window}, ${state}: the height of the stage`).toBeGreaterThanOrEqual(160);
@@ -167,13 +184,14 @@ const TESTED_STATES = STATES.filter(([state]) => isLongSuite || state === "cut")
 for (const replicas of [3, 5, 9]) {
   for (const show of ["", "&show=all"]) {
     const name = `${replicas} replicas${show === "" ? "" : " with everything shown"}`;
+    const setSize = show === "" ? resize : resizeWithEverythingShown;
 
     test(`${name} fit in every state`, { tag: name === "9 replicas" ? [] : "@long" }, async ({ page }) => {
       await page.route("**/states.json", (route) =>
         route.fulfill({ json: createAllStatesScenario(replicas, "async") }),
       );
       await openScenario(page, `states.json${show}`);
-      const inspect = createLayoutChecker(page);
+      const inspect = createLayoutChecker(page, setSize);
       for (const [state, instant, hasCome] of TESTED_STATES) {
         await seekByKeyboard(page, instant);
         await hasCome(page);
@@ -189,7 +207,7 @@ for (const replicas of [3, 5, 9]) {
         route.fulfill({ json: createAllStatesScenario(replicas, "leaderless") }),
       );
       await openScenario(page, `states.json${show}`);
-      const inspect = createLayoutChecker(page);
+      const inspect = createLayoutChecker(page, setSize);
       for (const [, instant] of STATES) {
         await seekByKeyboard(page, instant);
         await inspect(instant);
@@ -215,10 +233,17 @@ test("a notification does not move the stage, and the search panel fits beside i
   await page.keyboard.press("Enter");
   await page.keyboard.press("/");
   await expect(page.getByRole("list", { name: "Results" }).getByRole("listitem").first()).toBeVisible();
-  await createLayoutChecker(page)("search");
+  await createLayoutChecker(
+    page,
+    resize,
+    REPRESENTATIVE_SIZES.filter(([width]) => width > 320),
+  )("search");
+  // In the smallest window, the panel replaces the stage.
+  await page.setViewportSize({ width: 320, height: 256 });
+  await expect.poll(() => findLayoutProblems(page)).toEqual([]);
 });
 
-test("the counters, card and story button fit with the search panel open", {
+test("the card and story button fit with the search panel open", {
   tag: "@long",
 }, async ({ page }) => {
   await page.route("**/states.json", (route) => route.fulfill({ json: createAllStatesScenario(5, "async") }));
@@ -227,10 +252,8 @@ test("the counters, card and story button fit with the search panel open", {
     await openScenario(page, `states.json${show}`);
     await seekByKeyboard(page, "5.000 s");
     await resize(page, 901, 700);
-    await expect(opened).toBeHidden();
     await page.keyboard.press("/");
     await expect(opened).toBeVisible();
-    // None of these sizes opens the side panel automatically, so it stays as the user left it.
     for (const [width, height] of [
       [901, 700],
       [700, 600],
@@ -280,7 +303,7 @@ test("the random faults badge overlaps nothing, even beside the side panel in a 
   tag: "@long",
 }, async ({ still: page }) => {
   await startRandomFaults(page);
-  await resize(page, 844, 390);
+  await resizeWithEverythingShown(page, 844, 390);
   expect.soft(await findLayoutProblems(page), "844x390").toEqual([]);
   await page.keyboard.press("/");
   await expect(page.getByRole("region", { name: "Search panel" })).toBeVisible();
@@ -359,8 +382,12 @@ test("on a large screen, stage text is at least 18 px and a lane is at least 40 
 });
 
 test("the legend counts the entries that do not fit, and its button shows them all", async ({ still: page }) => {
-  await resize(page, 640, 570);
-  await openPanel(page, "Search");
+  // Writes at risk behind a partition add entries.
+  await resize(page, ...DESKTOP);
+  await page.getByRole("button", { name: /^Async/ }).click();
+  await partitionNetwork(page, "Leader and its clients");
+  await seekByKeyboard(page, "8.000 s");
+  await resize(page, 604, 570);
   const button = page.getByRole("button", { name: /^\+\d+: full legend$/ });
   await button.click();
   const whole = page.getByRole("dialog", { name: "Full legend" }).getByRole("listitem");

@@ -112,9 +112,10 @@ test("during a story's preview, presenter buttons and the mode picker act on the
   await page.keyboard.press(">");
   await expect(root).toHaveAttribute("data-preview");
   await clusterButton(page).click();
-  await expect(page.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
+  const menu = page.getByRole("dialog", { name: "Cluster" });
+  await expect(menu.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(page.locator(".mode-list")).toHaveCount(0);
+  await expect(menu).toHaveCount(0);
 
   await page.keyboard.press("f");
   await expect(page.locator(".present .what-if")).toBeVisible();

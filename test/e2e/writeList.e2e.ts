@@ -3,7 +3,7 @@
 import type { Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { clock, createPausedLink, play } from "./appDriver.ts";
+import { clock, createPausedLink, openCounts, play, verdict } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -23,15 +23,17 @@ async function openRun(page: Page): Promise<void> {
 
 /** Opens a list from its counter, and checks that it has as many writes as the counter says. */
 async function openList(page: Page, name: RegExp) {
-  const counter = page.getByRole("region", { name: "Acknowledged and lost writes" }).getByRole("button", { name });
+  const counter = page.getByRole("region", { name: "Counts" }).getByRole("button", { name });
+  await verdict(page).press("Enter");
   await counter.press("Enter");
   const rows = page.getByRole("list", { name: "Writes, newest first" }).getByRole("listitem");
   await expect(rows.first()).toBeVisible();
   const count = await rows.count();
   await page.keyboard.press("Escape");
-  await expect(counter).toBeFocused();
-  await expect(counter).toHaveAccessibleName(new RegExp(`^${count} `));
+  await expect(verdict(page)).toBeFocused();
   await page.keyboard.press("Enter");
+  await expect(counter).toHaveAccessibleName(new RegExp(`^${count} `));
+  await counter.press("Enter");
   await expect(rows).toHaveCount(count);
   return rows;
 }
@@ -65,7 +67,7 @@ test("a failed write has an outcome and a cause, and the run waits while the lis
   await expectAccessible(page, "the list of failed writes");
   await page.keyboard.press("Escape");
   await play(page);
-  await page.getByRole("button", { name: /^\d+ failed writes/ }).click();
+  await (await openCounts(page)).getByRole("button", { name: /^\d+ failed writes/ }).click();
   await expect(page.getByRole("button", { name: "Play", exact: true, includeHidden: true })).toBeAttached();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();

@@ -4,6 +4,7 @@ import type { Locator, Page } from "@playwright/test";
 import {
   answers,
   chooseReplicaAction,
+  clusterButton,
   counter,
   fillProduct,
   headline,
@@ -113,12 +114,14 @@ test("changes the mode, W and R during a run, and shows warnings", { tag: "@long
     await expect(mode.getByRole("button", { name })).toHaveAttribute("aria-pressed", "true");
     await expect(headline(page)).toContainText(words);
   }
-  const bar = page.getByRole("banner");
-  const warnings = bar.getByText(/W \+ R|majority/);
+  await clusterButton(page).click();
+  const menu = page.getByRole("dialog", { name: "Cluster" });
+  await expect(menu).toBeVisible();
+  const warnings = menu.getByRole("status").getByText(/W \+ R|majority/);
   await expect(warnings).toHaveCount(0);
-  await bar.getByRole("button", { name: "Decrease W" }).click();
+  await menu.getByRole("button", { name: "Decrease W" }).click();
   await expect(warnings.first()).toBeVisible();
-  await expect(bar.getByRole("button", { name: "Decrease W" })).toBeDisabled();
-  await bar.getByRole("button", { name: "Increase W" }).click();
+  await expect(menu.getByRole("button", { name: "Decrease W" })).toBeDisabled();
+  await menu.getByRole("button", { name: "Increase W" }).click();
   await expect(warnings).toHaveCount(0);
 });
