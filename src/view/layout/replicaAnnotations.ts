@@ -54,7 +54,7 @@ function placeLossNote(layout: StageLayout, replica: ReplicaLayout): Box | undef
   return findBestFreeBox([...stacked, ...around], layout.taken);
 }
 
-/** Gives `loser` a note on its lost writes, if the simple view has space for one. */
+/** Gives `loser` a note on its lost writes, if the plain drawing has space for one. */
 export function withLossNote(layout: StageLayout, loser: ReplicaId | undefined): StageLayout {
   const { replicas, sizes, taken } = layout;
   const replica = replicas.find(({ replicaId }) => replicaId === loser);

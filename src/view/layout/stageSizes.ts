@@ -15,7 +15,7 @@ export function convertToStageUnits({ width, height }: StageSize, growth: number
   return { width: width / growth, height: height / growth };
 }
 
-/** Level of detail: the detailed view, the simple view, or the simple view on a projector. */
+/** Level of detail: protocol marks, the plain drawing, or the plain drawing on a projector. */
 export type StageScope = "all" | "plain" | "presented";
 
 /** The content of a replica's card. `short`: name, log. `mini`: name, small log. `plain`: log, queue and lag. */

@@ -26,7 +26,13 @@ import { isPreviewPending } from "../../store/whatIfState.ts";
 import { useKeyboardShortcuts } from "../shared/actions/keyboard.ts";
 import { usePaletteShortcut } from "../shared/actions/paletteShortcut.ts";
 import { listenForBackButton } from "../shared/browser/backButton.ts";
-import { CRAMPED_VIEWPORT, LARGE_VIEWPORT, PHONE_VIEWPORT } from "../shared/browser/breakpoints.ts";
+import {
+  CRAMPED_VIEWPORT,
+  LARGE_VIEWPORT,
+  NARROW_VIEWPORT,
+  PHONE_VIEWPORT,
+  SHORT_VIEWPORT,
+} from "../shared/browser/breakpoints.ts";
 import { listenForTooltipDismissal } from "../shared/browser/dismissTooltips.ts";
 import { isEmbedded } from "../shared/browser/embedUrl.ts";
 import { syncPanelPreferences } from "../shared/browser/panelPreferences.ts";
@@ -207,11 +213,14 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   });
 }
 
-/** A presentation has large counters in place of the toolbar's verdict, unless the side panel needs their width. */
+/** Counters stand in for the verdict where the toolbar is hidden: in a presentation, and in a tablet's lesson. */
 function VisibleCounters() {
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
-  const isWanted = useView((state) => state.presents && !state.sheetOpen && !hidesVerdict(state));
-  return isWanted && isLarge ? <PresentedCounters /> : null;
+  const hasNoRoom = useMediaQuery(`${NARROW_VIEWPORT}, ${SHORT_VIEWPORT}`);
+  const isWanted = useView(
+    (state) => (state.presents || (!isLarge && hasLessonText(state))) && !state.sheetOpen && !hidesVerdict(state),
+  );
+  return isWanted && !hasNoRoom ? <PresentedCounters /> : null;
 }
 
 /** Installs the normal shortcuts. Not rendered during a presentation, which has its own. */

@@ -59,6 +59,15 @@ describe("the toolbar", () => {
     expect(store.getState().showsMarks).toBe(false);
   });
 
+  it("asks before a step of N replaces a scenario", async () => {
+    const { user, session, store } = await renderApp();
+    const { inputs, at } = await session.inputs();
+    act(() => store.setState({ lesson: { name: "a", title: "A", about: "", inputs, at, speed: 1 } }));
+    await user.click((await openClusterMenu(user)).getByRole("button", { name: "Increase N" }));
+    expect(await screen.findByRole("button", { name: "From the beginning" })).toBeVisible();
+    expect(session.opened).toEqual([]);
+  });
+
   it("starts a new run with each step of N, and keeps W a majority", async () => {
     const { user, session, store } = await renderApp();
     const menu = await openClusterMenu(user);

@@ -311,7 +311,7 @@ describe("a control that cannot work", () => {
   it("is disabled in the list of modes and says why", async () => {
     await (await renderControls(CLUSTERS["sharded leaderless"])).openModes();
     const modes = await screen.findByRole("dialog", { name: "Cluster" });
-    expect(within(modes).getByRole("button", { name: /^N, replicas/ })).toBeEnabled();
+    expect(within(modes).getByRole("button", { name: "Increase N" })).not.toHaveAttribute("aria-disabled", "true");
     expect(within(modes).getByRole("button", { name: /^After/ })).toBeDisabled();
     expect(modes).toHaveTextContent(FEATURES.healing.leaderless);
   });

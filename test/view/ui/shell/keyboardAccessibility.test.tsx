@@ -24,7 +24,7 @@ describe("a menu opened by keyboard", () => {
     await user.keyboard("{Enter}");
     await waitFor(() => expect(screen.getByRole("menuitem", { name: /^Commands/ })).toHaveFocus());
     await user.keyboard("{ArrowDown}");
-    await waitFor(() => expect(screen.getByRole("menuitem", { name: /^Kill the leader/ })).toHaveFocus());
+    await waitFor(() => expect(screen.getByRole("menuitem", { name: /^Share/ })).toHaveFocus());
     await user.keyboard("{Escape}");
     await waitFor(() => expect(menuButton()).toHaveFocus());
     expect(menuButton()).toHaveAttribute("aria-expanded", "false");

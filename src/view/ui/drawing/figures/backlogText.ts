@@ -1,4 +1,4 @@
-/** Fits a replica's lag and queue on its card in the simple view, whatever the replica's role and kind of cluster. */
+/** Fits a replica's lag and queue on its card in the plain drawing, whatever the replica's role and kind of cluster. */
 import { type Micros, seconds } from "../../../../base/units.ts";
 import { type DisplayVariant, SMALL_TEXT_SIZE } from "../../../layout/stageSizes.ts";
 import type { CardText } from "./replicaCard.ts";

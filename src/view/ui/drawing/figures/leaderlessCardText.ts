@@ -11,7 +11,7 @@ function buildStaleSpan(stale: number): TextSpan {
   return { text: stale === 0 ? "" : `${formatCount(stale)} stale`, look: "warning small" };
 }
 
-/** The simple view shows only problems and stored hints. */
+/** The plain drawing shows only problems and stored hints. */
 export function simpleLeaderlessCardText(
   { name, isDown, state, hints, late }: LeaderlessViewModel,
   stale: number,

@@ -3,7 +3,7 @@
  *
  * A cell is filled if committed, hollow if only appended, dotted if only another replica has it, grey if it is in the
  * snapshot, and crossed out if it was acknowledged but will be lost. A membership change is round, shows the voter
- * count, and is dashed until committed. The detailed view adds a bar at the commit index, a triangle at the last
+ * count, and is dashed until committed. Protocol marks add a bar at the commit index, a triangle at the last
  * applied entry, a digit at the start of each term and a zigzag where indices are skipped.
  */
 import type { LogIndex } from "../../../../base/ids.ts";

@@ -1,4 +1,4 @@
-/** The card next to a replica: a title, a row of cells and, in the detailed view, two more lines of text. */
+/** The card next to a replica: a title, a row of cells and, with protocol marks, two more lines of text. */
 import type { Box } from "../../../layout/geometry.ts";
 import type { CardPlacement } from "../../../layout/labelPlacement.ts";
 import { hasBacklogSpace, LOG_CELLS, LOG_LABEL_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
@@ -17,7 +17,7 @@ import { createTextLine, type TextSpan } from "./textLine.ts";
 /** Each line lists its most important words first, because words that do not fit are dropped. */
 export interface CardText {
   readonly title: readonly TextSpan[];
-  /** Lag and queue in the simple view. These words are never dropped. */
+  /** Lag and queue in the plain drawing. These words are never dropped. */
   readonly backlog?: readonly TextSpan[];
   readonly note: readonly TextSpan[];
   readonly row: readonly TextSpan[];

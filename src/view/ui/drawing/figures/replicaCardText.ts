@@ -26,7 +26,7 @@ interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
   readonly namesFollower: boolean;
 }
 
-/** The simple view shows only the replica's state and problems. */
+/** The plain drawing shows only the replica's state and problems. */
 export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions): CardText {
   const { queueDepth, missing, gone, hasGoneLine, isTerse } = facts;
   const hasQueue = queueDepth > 0 && (story.late !== "" || (missing > 0 && !isTerse));
@@ -129,7 +129,7 @@ interface DetailedCardOptions extends ReplicaBacklog {
   readonly hasNote: boolean;
 }
 
-/** The detailed view shows all of a replica's metrics. */
+/** Protocol marks show all of a replica's metrics. */
 export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOptions): CardText {
   const { lag, queueDepth, isFull, hasNote } = facts;
   const isNoted = hasNote || story.note.kind !== "plain";

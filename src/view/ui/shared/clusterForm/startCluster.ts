@@ -48,17 +48,15 @@ export function stepReplicaCount(services: AppServices, by: number): Promise<voi
     const open = inputs.commands.length === 0 ? inputs.config : shown;
     const replicaCount = open.cluster.replicaCount + by;
     const { setup, problems, warnings } = resizeSetup(describeConfig(open), replicaCount);
-    const { notify, lesson } = services.store.getState();
+    const { notify, lesson, openDialog } = services.store.getState();
     if (setup === undefined) return notify(`N cannot be ${replicaCount}. ${Object.values(problems).join(" ")}`);
     const config = configForStage(setup, open);
     const needsConsent = lesson !== undefined || warnings.length > 0 || inputs.commands.some(({ script }) => script);
     if (needsConsent && config.shards === undefined) return await proposeNewRun(services, { replicaCount }, config);
     const size = `${plural(replicaCount, "replica")}${config.shards === undefined ? "" : " per shard"}`;
-    await startRun(
-      services,
-      createRunInputs(config),
-      INITIAL_PLAYHEAD_TIME,
-      [`Started a new run with ${size}.`, ...warnings].join(" "),
-    );
+    const run = { inputs: createRunInputs(config), at: INITIAL_PLAYHEAD_TIME };
+    if (!needsConsent) return await startRun(services, run.inputs, run.at, `Started a new run with ${size}.`);
+    const sentence = [`A new run starts with ${size}. Undo brings this run back.`, ...warnings].join(" ");
+    openDialog({ kind: "newRun", change: { ...run, sentence } });
   });
 }

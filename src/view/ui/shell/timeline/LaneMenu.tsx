@@ -5,10 +5,12 @@ import { useStore } from "zustand";
 import { AVAILABLE_LANES, type LaneName } from "../../../layout/timelineRows.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
+import { SHORT_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { saveSeries } from "./metricsExport.ts";
@@ -29,11 +31,14 @@ export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axi
   const kind = useView(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
   const whyNoTable = useUnsupportedReason("valueTable");
+  const isLow = useMediaQuery(SHORT_VIEWPORT);
   const { showLane } = axis.getState();
   return (
     <PopupMenu {...props}>
       <Menu.Group>
-        <Menu.GroupLabel className="menu-heading">Lanes</Menu.GroupLabel>
+        <Menu.GroupLabel className="menu-heading">
+          {isLow ? "Lanes (shown in a taller window)" : "Lanes"}
+        </Menu.GroupLabel>
         {AVAILABLE_LANES[kind].map((lane) => (
           <CheckItem key={lane} checked={lanes.includes(lane)} onChange={(shown) => showLane(lane, shown)}>
             {lane === "queue" ? wholeQueue : NAMES[lane]}

@@ -27,7 +27,7 @@ function describeAccuracy(
   return `These two principal components explain ${formatPercent(seen)} of the variance.`;
 }
 
-/** The states that the simple view explains. The others come and go with every write. */
+/** The states that the plain drawing explains. The others come and go with every write. */
 const PERSISTENT_STATES: readonly ReplicaItemState[] = ["unsearchable", "missing", "outdated", "ghost", "lost"];
 
 function Legend({ scene }: { readonly scene: MapScene }) {

@@ -216,8 +216,9 @@ describe("the search preview", () => {
     await waitFor(() => expect(session.commands).toMatchObject([{ kind: "search", text: "tent" }]));
   });
 
-  it("shows the colour of the write that a wrong result waits for", async () => {
-    await opened();
+  it("shows the colour of the write that a wrong result waits for, as a protocol mark", async () => {
+    const { store } = await opened();
+    act(() => store.setState({ showsMarks: true }));
     const colours = getPanel()
       .getAllByRole("listitem")
       .map((row) => within(row).queryByTitle("The write that this replica lacks")?.style.background);

@@ -199,14 +199,14 @@ function LostCounter() {
 
 /** A click opens the details of all modes. */
 function ModeCounter({ result }: { readonly result: ModeResult }): ReactNode {
-  const { mode, atRisk, replay, isRecorded } = result;
+  const { mode, replay } = result;
   const openDialog = useView((state) => state.openDialog);
   return (
     <Tooltip text={describeModeResult(result)}>
       <button type="button" className="counters-mode round" onClick={() => openDialog({ kind: "verdicts" })}>
         <span className="strong">
           {MODE_TITLES[mode]}
-          {replay === "included" ? " (with replay)" : isRecorded && atRisk > 0 ? " (at the switch)" : ""}:
+          {replay === "included" ? " (with replay)" : ""}:
         </span>{" "}
         <ModeFigures result={result} />
       </button>

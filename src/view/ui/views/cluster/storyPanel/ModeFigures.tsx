@@ -15,9 +15,11 @@ interface ModeFiguresProps {
 export function ModeFigures({ result, isShort = false }: ModeFiguresProps): ReactNode {
   const { lost, atRisk } = result;
   const failed = countFailures(result.failures);
+  // A recorded result is frozen at the switch.
+  const risk = result.isRecorded ? "then at risk" : "at risk";
   if (isShort) {
     const [count, fate] =
-      lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, "at risk"] : [failed, "failed"];
+      lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, risk] : [failed, "failed"];
     return (
       <span className={lost > 0 ? "lost" : count > 0 ? "warning" : "mode-intact"}>
         {formatCount(count)} {fate}
@@ -32,7 +34,11 @@ export function ModeFigures({ result, isShort = false }: ModeFiguresProps): Reac
           {formatCount(lost)} lost,
         </span>
       )}{" "}
-      {atRisk > 0 ? <span className="warning">{formatCount(atRisk)} at risk,</span> : null}{" "}
+      {atRisk > 0 ? (
+        <span className="warning">
+          {formatCount(atRisk)} {risk},
+        </span>
+      ) : null}{" "}
       <span className={failed > 0 ? "warning" : "quiet"}>{formatCount(failed)} failed</span>
     </span>
   );

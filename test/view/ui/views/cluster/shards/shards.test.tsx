@@ -278,6 +278,7 @@ describe("a sharded cluster", () => {
     expect(await screen.findByText(/^Each shard has its own replicas/)).toBeVisible();
     expect(screen.queryByRole("dialog")).toBeNull();
     await user.click(screen.getByRole("button", { name: "Menu" }));
+    await chooseMenuItem(user, "Faults");
     expect(await screen.findByRole("menuitem", { name: /^Inject random faults/ })).not.toHaveAttribute(
       "aria-disabled",
       "true",
