@@ -28,7 +28,7 @@ export interface ModeResult extends Pick<ModeCounts, "mode" | "acknowledged" | "
   readonly isRecorded?: boolean | undefined;
 }
 
-/** A switch to or from leaderless mode, which replays the run in a new branch. That run has none of the earlier results. */
+/** A switch that replays faults in a new branch, such as one to leaderless mode. That run lacks the earlier results. */
 export interface ModeSwitch {
   readonly at: Micros;
   readonly to: ReplicationMode;

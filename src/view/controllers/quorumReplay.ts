@@ -4,11 +4,13 @@ import { type Micros, seconds, ZERO } from "../../base/units.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { WhatIfQuestion } from "../../model/protocol/lessonScenes.ts";
+import type { ModeSwitch } from "../../model/protocol/modeCounts.ts";
 import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { RunState } from "../store/runState.ts";
 import type { WhatIfChoice } from "../store/whatIfState.ts";
 import { getRateToRestore, playInRealTime, REAL_TIME_NOTICE } from "./realTimePlayback.ts";
+import { captureModeResults } from "./replicationMode.ts";
 import { rewriteRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
 import type { WhatIfOffer } from "./whatIfPreviews.ts";
@@ -88,9 +90,10 @@ export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer 
 
 /** Replays the partition or crash at time `at` with a write quorum of `copies`. */
 export async function replayFaultWithQuorum(services: AppServices, at: Micros, copies: number): Promise<void> {
-  await rewriteRun(services, (before) => {
+  await rewriteRun(services, (before, now) => {
     const inputs = withQuorumAtFault(before, at, copies);
     if (inputs === undefined) return "There is no partition or crash to replay.";
+    const modeSwitch: ModeSwitch = { at, to: "quorum", earlier: captureModeResults(services, now) };
     const rate = getRateToRestore(services);
     return {
       inputs,
@@ -99,7 +102,10 @@ export async function replayFaultWithQuorum(services: AppServices, at: Micros, c
       tellsAnew: true,
       rate,
       says: (kept) => `The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
-      afterwards: () => playInRealTime(services),
+      afterwards: async () => {
+        services.store.setState(({ currentBranch }) => ({ currentBranch: { ...currentBranch, modeSwitch } }));
+        await playInRealTime(services);
+      },
     };
   });
 }

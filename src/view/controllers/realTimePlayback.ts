@@ -4,7 +4,7 @@
 import { isSameRate, REAL_RATE } from "../layout/playbackSpeeds.ts";
 import type { AppServices } from "./services.ts";
 
-export const REAL_TIME_NOTICE = "Playing at real speed.";
+export const REAL_TIME_NOTICE = "Switched to real speed.";
 
 /** Returns the current playback rate, or undefined if playback is already in real time. */
 export function getRateToRestore({ store }: Pick<AppServices, "store">): number | undefined {

@@ -3,6 +3,7 @@
  * replays the run.
  */
 
+import type { Micros } from "../../base/units.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import { changesClusterType } from "../../model/protocol/convertClusterType.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
@@ -28,8 +29,7 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
   await rewriteRun(services, (inputs, now) => {
     if (!changesClusterType(inputs.config.cluster.mode, mode)) return undefined;
     const feed = inputs.config.shards === undefined ? services.store.getState().feed : [];
-    const { currentBranch } = services.store.getState();
-    const earlier = listModeResults({ currentBranch, virtualNow: now, modes: readModeResults(services.frames.own) });
+    const earlier = captureModeResults(services, now);
     return {
       inputs: convertRunToMode(mode, inputs, now, feed),
       name: `${MODE_TITLES[mode]}, from the beginning`,
@@ -38,6 +38,12 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
       afterwards: async () => recordModeSwitch(services, { at: now, to: mode, earlier }),
     };
   });
+}
+
+/** The results by mode of the run that a replay is about to replace. */
+export function captureModeResults({ store, frames }: AppServices, now: Micros): readonly ModeResult[] {
+  const { currentBranch } = store.getState();
+  return listModeResults({ currentBranch, virtualNow: now, modes: readModeResults(frames.own) });
 }
 
 function readModeResults(frame: Frame | undefined): readonly ModeResult[] {

@@ -50,7 +50,11 @@ export function compareModesAfterRepair(context: StoryContext): Pick<Story, "sen
   const { facts, past } = context;
   const last = past.done.at(-1)?.command.kind;
   const hasEnded = last === "heal" || (last === "restart" && attributeLosses(facts, "lost") !== undefined);
-  if (!hasEnded) return undefined;
+  const change = facts.currentBranch?.modeSwitch;
+  // The replay of one fault with a quorum has its own story, and the verdict compares the modes.
+  const isQuorumReplay =
+    change?.to === "quorum" && change.replayed === undefined && facts.modes?.at(-1)?.mode === "quorum";
+  if (!hasEnded || isQuorumReplay) return undefined;
   const reason = describeReplay(context);
   return reason === undefined ? compareModes(facts) : { sentence: "The run was replayed in the new mode.", reason };
 }

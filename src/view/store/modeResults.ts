@@ -51,7 +51,8 @@ export type ModeFacts = Partial<Pick<ViewState, "modes" | "currentBranch" | "vir
 /**
  * The results of the run's modes, and of those before a switch that replayed the run. A replay meets the faults of all
  * earlier modes, which would make its mode look worse than it is. It is therefore left out, unless that would hide a
- * loss or the mode's own earlier faults. No result mixes two branches: the open run's figures replace recorded ones.
+ * loss or the mode's own earlier faults. No result mixes two branches: the open run's figures replace recorded ones,
+ * unless the replay has moved a mode's faults to another mode, which would make the first look harmless.
  */
 export function listModeResults({ modes = [], currentBranch, virtualNow, shard }: ModeFacts): readonly ModeResult[] {
   // The earlier results describe the whole cluster.
@@ -62,10 +63,14 @@ export function listModeResults({ modes = [], currentBranch, virtualNow, shard }
     replayed.lost + replayed.atRisk === 0 &&
     (virtualNow ?? at) >= at &&
     !earlier.some((one) => one.mode === to && hasHarmedWrites(one));
-  const recorded = earlier.filter(({ mode }) => modes.every((one) => one.mode !== mode));
+  const harmful = earlier.filter(hasHarmedWrites).map(({ mode }) => mode);
+  const open = modes.filter(
+    (one) => one.mode === to || one === modes.at(-1) || hasHarmedWrites(one) || !harmful.includes(one.mode),
+  );
+  const recorded = earlier.filter(({ mode }) => open.every((one) => one.mode !== mode));
   return [
     ...recorded.map((one) => ({ ...one, isRecorded: true })),
-    ...modes.map((one): ModeResult => {
+    ...open.map((one): ModeResult => {
       if (one.mode !== to) return one;
       return startsAtSwitch ? subtractReplay(one, replayed) : { ...one, replay: "included" };
     }),

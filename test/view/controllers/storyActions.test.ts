@@ -9,6 +9,7 @@ import { withQuorumAtFault } from "../../../src/view/controllers/quorumReplay.ts
 import { redoRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";
 import { type Story, selectStory } from "../../../src/view/narration/selectStory.ts";
+import { listModeResults } from "../../../src/view/store/modeResults.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
@@ -74,6 +75,8 @@ describe("story buttons", () => {
     }
     // Two buttons replayed the run, and each saved the previous run as a branch.
     expect(store.getState().branches.map(({ name }) => name)).toEqual(["First run", "Replay with a quorum of 2"]);
+    // Neither replay makes asynchronous mode look harmless.
+    expect(listModeResults(store.getState()).find(({ mode }) => mode === "asynchronous")?.lost).toBeGreaterThan(0);
     // Kill, restart, asynchronous, isolate, heal, replay, heal, leaderless, conflict. A search is not an undo step.
     expect(store.getState().undoRuns).toHaveLength(9);
     await undoRun(page);
@@ -129,7 +132,7 @@ describe("story buttons", () => {
       isReal: true,
     });
     expect(store.getState().notice).toMatchObject({
-      text: "Playing at real speed. This would take too long in slow motion.",
+      text: "Switched to real speed. This would take too long in slow motion.",
       offers: "undo",
     });
     await runsAt(1);

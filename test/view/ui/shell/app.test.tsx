@@ -59,6 +59,13 @@ describe("the toolbar", () => {
     expect(store.getState().showsMarks).toBe(false);
   });
 
+  it("closes the cluster menu with a second click on its button", async () => {
+    const { user } = await renderApp();
+    await openClusterMenu(user);
+    await user.click(screen.getByRole("button", { name: /^Cluster: / }));
+    expect(screen.getByRole("button", { name: /^Cluster: / })).toHaveAttribute("aria-expanded", "false");
+  });
+
   it("asks before a step of N replaces a scenario", async () => {
     const { user, session, store } = await renderApp();
     const { inputs, at } = await session.inputs();
@@ -235,11 +242,15 @@ describe("the partition panel", () => {
     await user.keyboard("p");
     const panel = within(await findPartitionPanel());
     await user.click(panel.getByRole("button", { name: "Leader alone" }));
-    expect(panel.getByText("r1 can neither elect a leader nor acknowledge writes: 1 of 3.")).toBeVisible();
+    expect(
+      panel.getByText("The side with r1 (1 of 3 replicas) can neither elect a leader nor acknowledge writes."),
+    ).toBeVisible();
     await user.click(panel.getByText("Choose each side"));
     await user.click(panel.getByRole("radio", { name: "client c1 on side A" }));
     expect(
-      panel.getByText("r1 and client c1 can neither elect a leader nor acknowledge writes: 1 of 3."),
+      panel.getByText(
+        "The side with r1 and client c1 (1 of 3 replicas) can neither elect a leader nor acknowledge writes.",
+      ),
     ).toBeVisible();
     await user.click(panel.getByRole("button", { name: "Partition the network" }));
     expect(session.commands).toEqual([

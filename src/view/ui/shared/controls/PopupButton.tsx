@@ -47,12 +47,14 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
   const [wasOpened, setOpened] = useState(false);
   const [byKey, setByKey] = useState(false);
   const [early, setEarly] = useState<string>();
+  // A popover closes on any press outside it, before this button gets the click.
+  const wasOpenAtPress = useRef(false);
   const toggle = ({ detail }: MouseEvent) => {
     // A click without a pointer comes from Enter, Space or a screen reader.
     setByKey(detail === 0);
     setEarly(undefined);
     setOpened(true);
-    setOpen(!isOpen);
+    setOpen(!(detail === 0 ? isOpen : wasOpenAtPress.current));
   };
   // While the popup is being loaded, the button still has the focus.
   const onKeyDown = (event: KeyboardEvent) => {
@@ -71,6 +73,9 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
         aria-label={name}
         aria-haspopup={opens}
         aria-expanded={isOpen}
+        onPointerDown={() => {
+          wasOpenAtPress.current = isOpen;
+        }}
         onClick={toggle}
         onKeyDown={onKeyDown}
       >

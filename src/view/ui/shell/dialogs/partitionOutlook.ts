@@ -101,8 +101,11 @@ export function describePartitionSide(
   const side = classifyVoters(voters);
   const rules = quorumRulesAmong(config, listReplicaIds(filterVoters(summaries)));
   const abilities = DESCRIBERS[kindOfCluster(config)](config, rules, side, group.some(isClient));
-  const share = [`${side.running.length} of ${config.replicaCount}`, ...listImpairments(voters, side)];
-  return `${who} ${abilities}: ${share.join(", ")}.`;
+  const share = [
+    `${side.running.length} of ${plural(config.replicaCount, "replica")}`,
+    ...listImpairments(voters, side),
+  ];
+  return `The side with ${who} (${share.join(", ")}) ${abilities}.`;
 }
 
 /** The names of the shards that would keep acknowledging writes if this side were separated from the rest. */

@@ -5,7 +5,7 @@ import { type ReactNode, useRef } from "react";
 import type { ModeResult } from "../../../../model/protocol/modeCounts.ts";
 import { type RunVerdict, selectVerdict } from "../../../narration/verdictText.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
-import { rankOtherModes } from "../../../store/modeResults.ts";
+import { hasHarmedWrites, rankOtherModes } from "../../../store/modeResults.ts";
 import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";
 import { useEqualView, useView } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
@@ -24,11 +24,17 @@ const ICONS: Readonly<Record<RunVerdict["state"], LucideIcon>> = {
 /** The verdict adapts to the space that the other controls leave, so that its changing text moves none of them. */
 const COLLAPSE_LEVEL = { twoLines: 1, short: 2 };
 
+/** Without this, zeros after a replay would suggest that the replayed faults cost nothing. */
+function qualifyResult(result: ModeResult): string {
+  if (result.replay === "included") return " with replay";
+  return result.replay === "excluded" && !hasHarmedWrites(result) ? " since switch" : "";
+}
+
 function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly isShort: boolean }): ReactNode {
   return (
     <span>
       {SHORT_MODE_TITLES[result.mode]}
-      {result.replay === "included" && !isShort ? " with replay" : ""}: <ModeFigures result={result} isShort={isShort} />
+      {isShort ? "" : qualifyResult(result)}: <ModeFigures result={result} isShort={isShort} />
     </span>
   );
 }

@@ -20,23 +20,25 @@ const trio = extractFrameState(createEmptyRunState(), healthyTrio).replicas;
 describe("the description of a side", () => {
   it("says that an isolated asynchronous leader still acknowledges writes", () => {
     expect(describePartitionSide([r1, clientId(1)], asynchronous, trio)).toBe(
-      "r1 and client c1 cannot elect a leader, but r1 still acknowledges writes: 1 of 3.",
+      "The side with r1 and client c1 (1 of 3 replicas) cannot elect a leader, but r1 still acknowledges writes.",
     );
     expect(describePartitionSide([r1], asynchronous, trio)).toBe(
-      "r1 cannot elect a leader, but r1 still acts as leader, with no clients: 1 of 3.",
+      "The side with r1 (1 of 3 replicas) cannot elect a leader, but r1 still acts as leader, with no clients.",
     );
     expect(describePartitionSide([r2, r3], asynchronous, trio)).toBe(
-      "r2 and r3 can elect a leader and acknowledge writes: 2 of 3.",
+      "The side with r2 and r3 (2 of 3 replicas) can elect a leader and acknowledge writes.",
     );
   });
 
   it("says that a minority without a leader cannot write", () => {
-    expect(describePartitionSide([r3], asynchronous, trio)).toBe("r3 cannot elect a leader, so writes stop: 1 of 3.");
+    expect(describePartitionSide([r3], asynchronous, trio)).toBe(
+      "The side with r3 (1 of 3 replicas) cannot elect a leader, so writes stop.",
+    );
   });
 
   it("covers a minority in quorum mode, and a side whose replicas are all down", () => {
     expect(describePartitionSide([r1], cluster, trio)).toBe(
-      "r1 can neither elect a leader nor acknowledge writes: 1 of 3.",
+      "The side with r1 (1 of 3 replicas) can neither elect a leader nor acknowledge writes.",
     );
     const dead = trio.map((summary) => ({ ...summary, alive: summary.replicaId !== r1 }));
     expect(describePartitionSide([r1], asynchronous, dead)).toBe(
@@ -83,10 +85,12 @@ describe("regional quorums in a leaderless cluster", () => {
   it("count all replicas when the coordinator has no region", () => {
     const mode = "leaderless" as const;
     const unled = { ...cluster, mode, leaderless: { ...DEFAULT_LEADERLESS, quorumOf: "region" as const } };
-    expect(describePartitionSide([r1, r2], unled, trio)).toBe("r1 and r2 can write and search: 2 of 3.");
+    expect(describePartitionSide([r1, r2], unled, trio)).toBe(
+      "The side with r1 and r2 (2 of 3 replicas) can write and search.",
+    );
     const regions = [{ name: "There", replicas: [r2, r3] }];
     expect(describePartitionSide([r1, r2], { ...unled, regions }, trio)).toBe(
-      "r1 and r2 can write and search: 2 of 3.",
+      "The side with r1 and r2 (2 of 3 replicas) can write and search.",
     );
   });
 });

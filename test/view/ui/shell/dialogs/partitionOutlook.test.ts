@@ -70,15 +70,21 @@ describe("an isolated synchronous leader that may degrade", () => {
   ])("does what the dialog says (checkQuorum: %s)", (checkQuorum, outlook) => {
     const cluster = { ...degrading, rules: { ...degrading.rules, checkQuorum } };
     expect(describePartitionSide([r1, c1], cluster, summarize(cluster))).toBe(
-      `r1 and client c1 cannot elect a leader, ${outlook}: 1 of 3.`,
+      `The side with r1 and client c1 (1 of 3 replicas) cannot elect a leader, ${outlook}.`,
     );
     expect(runPartition(cluster, [[r1], [r2, r3]]).writing.includes(r1)).toBe(!checkQuorum);
   });
 });
 
 it.each([
-  [{ paused: true }, "r1 and r2 can neither elect a leader nor acknowledge writes: 1 of 3, r2 not responding."],
-  [{ refusesWrites: true }, "r1 and r2 can elect a leader, but a write needs 2 replicas: 2 of 3, r2 refusing writes."],
+  [
+    { paused: true },
+    "The side with r1 and r2 (1 of 3 replicas, r2 not responding) can neither elect a leader nor acknowledge writes.",
+  ],
+  [
+    { refusesWrites: true },
+    "The side with r1 and r2 (2 of 3 replicas, r2 refusing writes) can elect a leader, but a write needs 2 replicas.",
+  ],
 ])("does not count on a replica with the fault %j", (fault, sentence) => {
   const cluster = buildCluster(3, {});
   const replicas = summarize(cluster).map((one) =>
