@@ -1,6 +1,7 @@
 // The picture keeps its places during faults, and its words agree with what has happened so far.
 import type { Page } from "@playwright/test";
 import {
+  chooseReplicaAction,
   headline,
   openCounts,
   openPaused,
@@ -29,10 +30,7 @@ for (const address of ["./", "./?show=all"]) {
     await seekAndWait(page, 8);
     await expect(headline(page)).toContainText("is the new leader");
     await expect.poll(() => measurePlaces(page)).toEqual(before);
-    await page
-      .getByRole("button", { name: /^Restart r1/ })
-      .first()
-      .click();
+    await chooseReplicaAction(page, replica(page, "r1"), /^Restart/);
     await partitionNetwork(page, "Halves");
     await seekAndWait(page, 20);
     await expect.poll(() => measurePlaces(page)).toEqual(before);

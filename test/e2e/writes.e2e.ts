@@ -103,7 +103,8 @@ test("in synchronous mode a dead replica leaves the outcome unknown after two se
   await expect(written).toContainText("acknowledged after");
 });
 
-test("changes the mode, W and R during a run, and shows warnings", { tag: "@long" }, async ({ still: page }) => {
+test("changes the mode, W and R during a run, and shows warnings", { tag: "@long" }, async ({ page }) => {
+  await openPaused(page);
   const mode = page.getByRole("group", { name: "Replication mode" });
   for (const [name, words] of [
     [/^Async/, "acknowledges writes immediately"],
