@@ -250,7 +250,6 @@ const MIN_AREA_SHARES = (
 test.describe("smaller windows", () => {
   test("the stage keeps its share of the window, and its parts do not overlap", { tag: "@long" }, async ({ page }) => {
     await openPaused(page, "./");
-    await page.keyboard.press("i");
     for (const [width, height, withWords, share] of MIN_AREA_SHARES) {
       await test.step(`${width}x${height}`, async () => {
         await resize(page, width, height);

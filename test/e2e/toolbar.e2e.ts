@@ -56,7 +56,8 @@ function readButtonBoxes(page: Page): Promise<readonly string[]> {
 }
 
 async function expectToolbarFits(page: Page): Promise<void> {
-  // The tooltip of a focused control would cover its neighbours.
+  // After a seek, the clock's tooltip covers the button above it.
+  await page.mouse.move(0, 0);
   for (const control of await page.locator(":focus").all()) await control.blur();
   await expect.poll(() => findLayoutProblems(page, ".app-bar button")).toEqual([]);
   for (const button of await page.getByRole("banner").getByRole("button").all())
@@ -84,9 +85,6 @@ for (const { width, height, tag } of [
     const boxes = await readButtonBoxes(page);
     const expectUnmovedBy = async (text: RegExp): Promise<void> => {
       await expect(verdict(page)).toHaveText(text);
-      // After a seek, the clock's tooltip covers the button above it.
-      await page.mouse.move(0, 0);
-      await page.getByRole("button", { name: "Jump to a time" }).blur();
       await expectToolbarFits(page);
       expect(await readButtonBoxes(page), text.source).toEqual(boxes);
     };
