@@ -101,7 +101,8 @@ export async function replayFaultWithQuorum(services: AppServices, at: Micros, c
       name: `Replay with a quorum of ${copies}`,
       tellsAnew: true,
       rate,
-      says: (kept) => `The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
+      says: (kept) =>
+        `This fault lasts until you end it. The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
       afterwards: async () => {
         services.store.setState(({ currentBranch }) => ({ currentBranch: { ...currentBranch, modeSwitch } }));
         await playInRealTime(services);

@@ -41,7 +41,8 @@ export function describeReplay({ facts, past }: StoryContext): string | undefine
   const change = facts.currentBranch?.modeSwitch;
   if (change?.replayed === undefined || facts.virtualNow < change.at) return undefined;
   if ((past.done.at(-1)?.event.at ?? 0) > change.at) return undefined;
-  const counted = selectComparedModes(facts).at(-1)?.replay === "excluded" ? " Its counter starts afresh." : "";
+  const counted =
+    selectComparedModes(facts).at(-1)?.replay === "excluded" ? " Later faults are counted separately." : "";
   return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}${counted}`;
 }
 

@@ -63,7 +63,7 @@ function warnIfQuorumsDisjoint(config: ClusterConfig): string | undefined {
   const { readQuorum, replicaCount } = config;
   if (hasController(config) && replicaCount > 1) return "The in-sync set can change: quorum reads may be stale";
   return replicasToAcknowledge(config) + readQuorum <= replicaCount
-    ? `W + R is at most ${replicaCount}: reads may be stale`
+    ? `W + R does not exceed ${replicaCount}: reads may be stale`
     : undefined;
 }
 

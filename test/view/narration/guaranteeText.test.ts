@@ -131,7 +131,7 @@ describe("the warnings about W and R", () => {
       getQuorumWarnings(aConfig(count, { readPolicy: "quorum", ...cluster }).cluster);
     expect(asking({})).toEqual({ overlap: undefined, loss: undefined });
     expect(asking({ writeQuorum: 1 })).toEqual({
-      overlap: "W + R is at most 3: reads may be stale",
+      overlap: "W + R does not exceed 3: reads may be stale",
       loss: "W is below a majority: acknowledged writes can be lost",
     });
     expect(asking({ readQuorum: 2 }, 5)).toMatchObject({ loss: undefined });

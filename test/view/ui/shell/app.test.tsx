@@ -100,7 +100,7 @@ describe("the toolbar", () => {
     expect(session.commands).toEqual([{ kind: "setQuorum", writeQuorum: 1, readQuorum: 2 }]);
     await emit({ config: aConfig(3, { writeQuorum: 1, readPolicy: "quorum" }) });
     expect(screen.getByText("W is below a majority: acknowledged writes can be lost")).toBeVisible();
-    expect(screen.getByText("W + R is at most 3: reads may be stale")).toBeVisible();
+    expect(screen.getByText("W + R does not exceed 3: reads may be stale")).toBeVisible();
     // At its limit, a stepper keeps the focus but sends no command.
     const least = screen.getByRole("button", { name: "Decrease W" });
     expect(least).toHaveAttribute("aria-disabled", "true");

@@ -24,17 +24,15 @@ const ICONS: Readonly<Record<RunVerdict["state"], LucideIcon>> = {
 /** The verdict adapts to the space that the other controls leave, so that its changing text moves none of them. */
 const COLLAPSE_LEVEL = { twoLines: 1, short: 2 };
 
-/** Without this, zeros after a replay would suggest that the replayed faults cost nothing. */
-function qualifyResult(result: ModeResult): string {
-  if (result.replay === "included") return " with replay";
-  return result.replay === "excluded" && !hasHarmedWrites(result) ? " since switch" : "";
-}
-
 function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly isShort: boolean }): ReactNode {
+  // Until the mode meets a fault of its own, its zeros would suggest that the replayed faults cost nothing.
+  const isUntested = result.replay === "excluded" && !hasHarmedWrites(result);
+  const replayed = useView(({ currentBranch }) => (isUntested ? currentBranch.modeSwitch?.replayed : undefined));
+  const qualifier = replayed !== undefined ? " replay" : result.replay === "included" ? " with replay" : "";
   return (
     <span>
       {SHORT_MODE_TITLES[result.mode]}
-      {isShort ? "" : qualifyResult(result)}: <ModeFigures result={result} isShort={isShort} />
+      {isShort ? "" : qualifier}: <ModeFigures result={replayed ?? result} isShort={isShort} />
     </span>
   );
 }
