@@ -59,3 +59,19 @@ export function leaderIntervalsBetween(
 ): readonly LeaderInterval[] {
   return pieces.filter((piece) => piece.to > from && piece.from < to);
 }
+
+/** Gives each term the first row that is free when its leader takes over, so that its bar stays level. */
+export function assignLeaderRows(pieces: readonly LeaderInterval[]): ReadonlyMap<number, number> {
+  const rows = new Map<number, number>();
+  for (const { leaderships } of pieces) {
+    for (const { term } of leaderships) {
+      if (rows.has(term)) continue;
+      const taken = leaderships.map((other) => rows.get(other.term));
+      rows.set(
+        term,
+        taken.findIndex((_, row) => !taken.includes(row)),
+      );
+    }
+  }
+  return rows;
+}

@@ -11,9 +11,9 @@ export function formatDuration(duration: number): string {
   return `${short(duration / 3_600_000_000)} h`;
 }
 
-/** A playback speed: "1/20", "1×", "1/2.5", "100×". */
+/** A playback speed: "1/20×", "1×", "1/2.5×", "100×". */
 export function formatRate(rate: number): string {
-  return rate < 0.999 ? `1/${plain(1 / rate)}` : `${plain(rate)}×`;
+  return rate < 0.999 ? `1/${plain(1 / rate)}×` : `${plain(rate)}×`;
 }
 
 /** A playback speed with the virtual time that passes in one real second. */

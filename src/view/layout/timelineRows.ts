@@ -19,9 +19,6 @@ export const AVAILABLE_LANES: LanesByClusterKind = { led: LANES.filter((lane) =>
 /** The lanes that are tall, and label their peaks. */
 const CHART_LANES: ReadonlySet<LaneName> = new Set(["lag", "queue", "kept"]);
 
-/** Height in pixels of a lane without its values: two pixels at the top, and one for the line at the bottom. */
-export const LANE_PADDING_PX = 3;
-
 export interface AxisRow {
   readonly top: number;
   readonly height: number;
@@ -51,7 +48,7 @@ const ROW_HEIGHTS = {
   /** Collapsed, in a single row of buttons. */
   inline: { band: 17, outages: 6, lanes: 0, ruler: 0 },
   /** Collapsed, beside a block of buttons. */
-  compact: { band: 30, outages: 15, lanes: 18, ruler: 17 },
+  compact: { band: 32, outages: 15, lanes: 16, ruler: 17 },
   /** Expanded, in a short viewport. */
   low: { band: 17, outages: 6, lanes: 18, ruler: 17 },
   /** Expanded, above the buttons. */
@@ -90,7 +87,9 @@ export function layoutAxisRows(size: AxisSize, chosen: readonly LaneName[], grow
   let next = top;
   for (const lane of shown) {
     const height = CHART_LANES.has(lane) ? Math.floor((total - thin * thinHeight) / charts) : thinHeight;
-    lanes[lane] = { top: next, height };
+    // A collapsed lane would be too flat to read, so it rises behind the outages.
+    const rise = size === "compact" ? outages.height : 0;
+    lanes[lane] = { top: next - rise, height: height + rise };
     next += height;
   }
   const ruler = { top: top + total, height: grow(heights.ruler) };

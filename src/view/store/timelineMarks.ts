@@ -42,3 +42,16 @@ export function selectTimelineMarks(state: RunState): Marks {
 export function selectEventsAtRisk(state: RunState): readonly ClusterEvent[] {
   return relabel(state)?.events ?? NO_EVENTS;
 }
+
+const majorMarks = new WeakMap<Marks, Marks>();
+
+/** Omits timeouts, which the outage bars show, and the election with which a run starts. */
+export function omitMinorMarks(marks: Marks): Marks {
+  const known = majorMarks.get(marks);
+  if (known !== undefined) return known;
+  const first = marks.findIndex(({ kind }) => kind !== "election");
+  const start = marks[first]?.kind === "leader" ? first + 1 : 0;
+  const major = marks.slice(start).filter(({ kind }) => kind !== "stalled");
+  majorMarks.set(marks, major);
+  return major;
+}

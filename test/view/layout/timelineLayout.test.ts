@@ -195,9 +195,9 @@ describe("formatting", () => {
   });
 
   it("describes the requested speed, and the actual speed when it falls short", () => {
-    expect(describeRate(0.02)).toBe("1/50: 20 ms of simulated time per second");
+    expect(describeRate(0.02)).toBe("1/50×: 20 ms of simulated time per second");
     expect(describeRate(1)).toBe("1×: 1 s of simulated time per second");
-    expect(describeRate(0.001)).toBe("1/1000: 1 ms of simulated time per second");
+    expect(describeRate(0.001)).toBe("1/1000×: 1 ms of simulated time per second");
     expect(describeRateShortfall(100, 31.2)).toBe("31× instead of 100×");
   });
 });
@@ -298,7 +298,7 @@ describe("speeds", () => {
   it("snap to the slow and real presets, and are otherwise rounded", () => {
     expect(sliderPositionToRate(rateToSliderPosition(0.052))).toBe(0.05);
     expect(sliderPositionToRate(rateToSliderPosition(1.1))).toBe(1);
-    expect(formatRate(sliderPositionToRate(rateToSliderPosition(0.0271)))).toBe("1/37");
+    expect(formatRate(sliderPositionToRate(rateToSliderPosition(0.0271)))).toBe("1/37×");
     expect(formatRate(sliderPositionToRate(rateToSliderPosition(23.4)))).toBe("23×");
     expect(sliderPositionToRate(9)).toBe(100);
   });

@@ -91,7 +91,7 @@ describe("the first screen", () => {
       [0.05, "slow"],
       [1, "real"],
       [2.5, "2.5×"],
-      [0.2, "1/5"],
+      [0.2, "1/5×"],
     ] as const) {
       await emit({ playing: true, playbackRate });
       expect(marked()).toHaveTextContent(name);

@@ -10,12 +10,20 @@ interface AxisLabelsProps {
 
 export function AxisLabels({ kind, rows, isOfShards }: AxisLabelsProps) {
   const namesOutages = (isOfShards || !rows.isBrief) && rows.outages.height >= rows.labelHeight;
+  // The name stands beside the first of the two rows for leaders.
+  const hasTwoRows = kind.hasTerms && !isOfShards && rows.band.height >= 2 * rows.labelHeight;
+  const band = hasTwoRows ? { ...rows.band, height: rows.band.height / 2 } : rows.band;
   return (
     <dl className="time-labels fixed small" data-brief={rows.isBrief}>
       {(["band", "outages", ...LANES] as const).map((row) =>
         rows[row] === undefined || (row === "outages" && !namesOutages) ? null : (
           // Values are written outside React, so the key discards a shard's values when the overview returns.
-          <div key={`${row} ${isOfShards}`} className="time-label row apart unbroken" data-row={row} style={rows[row]}>
+          <div
+            key={`${row} ${isOfShards}`}
+            className="time-label row apart unbroken"
+            data-row={row}
+            style={row === "band" ? band : rows[row]}
+          >
             <dt className="quiet">
               {isOfShards && row === "band" ? "Shards" : rowName(row, kind)} <span />
             </dt>

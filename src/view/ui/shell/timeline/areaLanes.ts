@@ -8,7 +8,7 @@ import type { LagSample } from "../../../../model/protocol/frame.ts";
 import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/laneColumns.ts";
 import { lagAxisMax, queueAxisMax } from "../../../layout/laneScales.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
-import { type AxisRow, LANE_PADDING_PX } from "../../../layout/timelineRows.ts";
+import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
 import { paintPeakLabels } from "./peakLabels.ts";
@@ -22,6 +22,9 @@ export const MIN_NOTICEABLE_LAG_MICROS: number = seconds(1);
 const ORDINARY_SHARE = 0.7;
 /** A peak below this share of the axis is too flat to see, so its label would seem to belong to another curve. */
 const VISIBLE_SHARE = 0.15;
+
+/** The part of a lane's height that separates its values from the row above. */
+const LANE_PADDING_PX = { brief: 3, usual: 7 };
 
 /** The differences between lanes: colours, scale and values. */
 interface LaneStyle {
@@ -87,7 +90,8 @@ function createAreaLane(picture: AxisPaintData, row: AxisRow, style: LaneStyle):
   const source = visibleSamples(samples, picture, until);
   const columns = downsampleToColumns(source, { rowOf: style.rowOf, keeps: "highest" }, window, width);
   const top = style.topOf(extremeValue(columns, "highest") ?? 0);
-  const heightOf = (value: number) => row.top + row.height - 1 - (value * (row.height - LANE_PADDING_PX)) / top;
+  const plotted = row.height - (picture.rows.isBrief ? LANE_PADDING_PX.brief : LANE_PADDING_PX.usual);
+  const heightOf = (value: number) => row.top + row.height - 1 - (value * plotted) / top;
   const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: picture.xOf(now) };
   return {
     row,

@@ -14,7 +14,7 @@ import { getEventContext } from "../../../store/clusterKind.ts";
 import type { OutageHistory } from "../../../store/outageHistory.ts";
 import type { ShardOverviewState } from "../../../store/runState.ts";
 import { getShownShard } from "../../../store/shardSelection.ts";
-import { selectTimelineMarks } from "../../../store/timelineMarks.ts";
+import { omitMinorMarks, selectTimelineMarks } from "../../../store/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { CanvasSurface, fitCanvas } from "../../drawing/figures/canvasSurface.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
@@ -236,13 +236,14 @@ export class AxisView {
     const { window, width, now, playhead } = place;
     const playheadX = timeToX(window, width, playhead);
     this.#paint(window, Math.min(width, timeToX(window, width, now)), playheadX);
-    const { travelled, allShards } = this.#state;
+    const { travelled, allShards, footOpen, showsMarks } = this.#state;
     const marks = selectTimelineMarks(this.#state);
     const last = allShards === undefined ? travelled.fact : marks.filter(({ at }) => at <= playhead).length - 1;
     const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
     // In an axis without a ruler, marks can be touched in its whole height.
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
-    this.#marks.draw({ marks, window, width, row: rows.marks, target, fact });
+    const shown = footOpen || showsMarks ? marks : omitMinorMarks(marks);
+    this.#marks.draw({ marks: shown, window, width, row: rows.marks, target, fact });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
     setVisible(elements.playhead, playheadX >= 0 && playheadX <= width + 1);
     this.#drawHairline(place);

@@ -8,7 +8,7 @@ import { timeTicks } from "../../../layout/timeTicks.ts";
 import type { MarkKind } from "../../../store/viewStore.ts";
 import { hintsLane, lagLane, queueLane } from "./areaLanes.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
-import type { CachedLane } from "./cachedLane.ts";
+import { type CachedLane, withRowClip } from "./cachedLane.ts";
 import type { LaneCache } from "./laneCache.ts";
 import { paintCoordinatorBand } from "./paintCoordinatorBand.ts";
 import { paintLeaderBand, paintShardLeaders } from "./paintLeaderBand.ts";
@@ -45,11 +45,11 @@ export function paintAxis(context: CanvasRenderingContext2D, picture: AxisPaintD
   if (picture.shards !== undefined) paintShardLeaders(context, picture, picture.shards);
   else if (picture.leaderless === undefined) paintLeaderBand(context, picture, rows.band);
   else paintCoordinatorBand(context, picture, rows.band, picture.leaderless);
-  paintOutageRow(context, picture);
   context.restore();
   const lanes = buildCachedLanes(picture);
   past.paint(context, picture, lanes);
   for (const lane of lanes) lane.paintFrame(context);
+  withRowClip(context, picture, rows.outages, () => paintOutageRow(context, picture));
   if (rows.quantiles !== undefined) paintQuantiles(context, picture, rows.quantiles);
   if (rows.availability !== undefined) paintAvailability(context, picture, rows.availability);
   dimFuture(context, picture);
@@ -96,10 +96,7 @@ function paintRuler(context: CanvasRenderingContext2D, picture: AxisPaintData, r
   context.font = ink.label;
   for (const { at, label } of timeTicks(window, width)) {
     const x = xOf(at);
-    if (x < -1 || x > width + 1) continue;
-    context.fillStyle = ink.lineStrong;
-    context.fillRect(Math.round(x), row.top, 1, label === undefined ? 3 : 5);
-    if (label === undefined) continue;
+    if (label === undefined || x < -1 || x > width + 1) continue;
     const half = textWidth(context, ink, "label", label) / 2;
     if ((at > 0 && x < half) || x + half > width) continue;
     // The playhead's handle would cover this label, and the clock shows that time anyway.

@@ -1,15 +1,15 @@
 /**
- * Draws the band of leaders on the timeline. Each term has a colour and its number. Two leaders at the same time share
- * the height, and a dashed outline is a time without a leader.
+ * Draws the band of leaders on the timeline. Each term has a colour and its number. A simultaneous leader gets a second
+ * row, and a dashed outline is a time without a leader.
  */
 
 import type { Leadership } from "../../../../model/protocol/frame.ts";
 import { shardName } from "../../../../model/protocol/shards.ts";
-import { type LeaderInterval, leaderIntervalsBetween } from "../../../layout/leaderIntervals.ts";
+import { assignLeaderRows, type LeaderInterval, leaderIntervalsBetween } from "../../../layout/leaderIntervals.ts";
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { nameAsOf, shownName } from "../../../names/shownNames.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
-import { defaultTermHue, GREY_HUE, stableTermHues, type TermHues } from "../../drawing/figures/termHues.ts";
+import { GREY_HUE, stableTermHues, type TermHues } from "../../drawing/figures/termHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { paintShardOutages } from "./paintOutages.ts";
 import { textWidth } from "./textWidths.ts";
@@ -23,12 +23,23 @@ export function paintLeaderBand(context: CanvasRenderingContext2D, picture: Axis
   const stable = stableTermHues(picture.lanes.leaderships);
   const hues: TermHues = (term) => (picture.greyTerms?.includes(term) ? GREY_HUE : stable(term));
   const named = new Set<number>();
+  const termRows = assignLeaderRows(picture.pieces);
+  const rowCount = row.height >= 2 * picture.rows.labelHeight ? 2 : 1;
   for (const piece of leaderIntervalsBetween(picture.pieces, window.start, until)) {
     const left = Math.max(-2, picture.xOf(piece.from));
     const right = Math.min(picture.xOf(until), picture.xOf(piece.to), picture.width + 2);
     const box = { left, right, top: row.top, height: row.height };
-    if (piece.leaderships.length === 0) paintGap(context, ink, box);
-    else paintLeaders(context, picture, hues, piece, box, named);
+    const { leaderships } = piece;
+    const height = row.height / Math.max(rowCount, leaderships.length);
+    const keepsRows = leaderships.every(({ term }) => (termRows.get(term) ?? 0) < rowCount);
+    const isCrowded = leaderships.length > rowCount;
+    if (leaderships.length === 0) paintGap(context, ink, { ...box, height });
+    for (const [place, one] of leaderships.entries()) {
+      const bar = { ...box, top: row.top + height * (keepsRows ? (termRows.get(one.term) ?? 0) : place), height };
+      paintTermBar(context, ink, hues(one.term), bar);
+      if (!isCrowded && !named.has(one.term) && paintName(context, ink, one, hues(one.term), bar)) named.add(one.term);
+    }
+    if (isCrowded) paintNumbers(context, ink, leaderships, box);
   }
 }
 
@@ -46,13 +57,14 @@ export function paintShardLeaders(
   const until = Math.min(now, window.start + window.span);
   const height = band.height / shards.length;
   for (const [shard, pieces] of shards.entries()) {
+    const hues = stableTermHues(pieces.flatMap(({ leaderships }) => leaderships));
     const row = { top: band.top + shard * height, height: Math.max(1, height - 1.5) };
     for (const { from, to, leaderships } of leaderIntervalsBetween(pieces, window.start, until)) {
       const [newest] = leaderships;
       if (newest === undefined) continue;
       const left = Math.max(-2, xOf(from));
       const right = Math.min(xOf(until), xOf(to));
-      context.fillStyle = ink.edge[defaultTermHue(newest.term)] ?? ink.ink;
+      context.fillStyle = ink.edge[hues(newest.term)] ?? ink.ink;
       context.fillRect(left, row.top, Math.max(1, right - left), row.height);
     }
     paintShardOutages(context, picture, shard, row);
@@ -94,34 +106,19 @@ function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right
   context.setLineDash([]);
 }
 
-/** `named` collects the terms whose label is complete, so that a later interval does not repeat it. */
-function paintLeaders(
+function paintTermBar(
   context: CanvasRenderingContext2D,
-  { ink, rows }: AxisPaintData,
-  hues: TermHues,
-  piece: LeaderInterval,
-  box: Box,
-  named: Set<number>,
+  ink: Palette,
+  hue: number,
+  { left, right, top, height }: Box,
 ): void {
-  const height = box.height / piece.leaderships.length;
-  for (const [place, { term }] of piece.leaderships.entries()) {
-    const fill = ink.hue[hues(term)] ?? ink.ink;
-    const edge = ink.edge[hues(term)] ?? ink.ink;
-    const top = box.top + place * height;
-    const width = Math.max(1, box.right - box.left);
-    context.fillStyle = fill;
-    context.fillRect(box.left, top, width, height);
-    if (width < 3) continue;
-    context.strokeStyle = edge;
-    context.lineWidth = 1;
-    context.strokeRect(box.left + 0.5, top + 0.5, width - 1, height - 1);
-  }
-  if (piece.leaderships.length > 1 && height < rows.labelHeight) paintNumbers(context, ink, piece.leaderships, box);
-  else
-    for (const [place, one] of piece.leaderships.entries()) {
-      const stripe = { ...box, top: box.top + place * height, height };
-      if (!named.has(one.term) && paintName(context, ink, one, hues(one.term), stripe)) named.add(one.term);
-    }
+  // Whole pixels leave no seam between two intervals of one term.
+  const x = Math.round(left);
+  const width = Math.max(1, Math.round(right) - x);
+  context.fillStyle = ink.edge[hue] ?? ink.ink;
+  context.fillRect(x, top, width, height);
+  context.fillStyle = ink.hue[hue] ?? ink.ink;
+  context.fillRect(x, top + 1, width, height - 2);
 }
 
 /** Writes term and leader in the longest form that fits. Returns true if that form names the leader. */

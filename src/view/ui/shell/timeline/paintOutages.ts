@@ -1,4 +1,4 @@
-/** Draws write outages as amber bars. Hatching tells them from lag and from the colours of terms. */
+/** Draws write outages as amber bars. A label inside, or else hatching, tells them from lag and from the colours of terms. */
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { describeOmittedOutages, listOutageLabels, type OutageBar } from "../../drawing/timeAxis/outageBars.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
@@ -64,8 +64,10 @@ function paintLabel(
     const isInside = width + 2 <= right - left;
     // The extra margin keeps a label nearer to its own bar than to the previous bar.
     if (!isInside && width + 2 * TEXT_MARGIN > left - freeFrom) continue;
-    context.fillStyle = ink.amber;
-    if (isInside) context.fillRect(left + 1, top + 1, width, height - 2);
+    // The label's background covers the hatching, or the lag that rises behind the row.
+    context.fillStyle = isInside ? ink.amber : ink.panel;
+    if (isInside) context.fillRect(left + 1, top + 1, right - left - 2, height - 2);
+    else context.fillRect(left - width, top, width, height);
     context.font = ink.strong;
     context.fillStyle = isInside ? ink.onAmber : ink.amberText;
     context.fillText(label, (isInside ? left + 1 : left - width) + TEXT_MARGIN, top + (height + 1) / 2);

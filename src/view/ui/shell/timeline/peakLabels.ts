@@ -87,7 +87,7 @@ export function paintPeakLabels(
     if (isCovered || (column === count - 1 && shape.end <= width)) continue;
     const text = `${formatReplicaNames(peak.slots, emphasised)}: ${format(peak.value)}`;
     const length = textWidth(context, ink, "label", text);
-    const top = Math.max(row.top, peak.y - rows.labelHeight);
+    const top = Math.max(row.top, rows.outages.top + rows.outages.height, peak.y - rows.labelHeight);
     const left = placePeakLabel(visible, peak.x, length, top + rows.labelHeight);
     if (left === undefined) continue;
     const right = left + length + LABEL_GAP_PX;

@@ -21,7 +21,7 @@ export function recallLane(picture: AxisPaintData, row: AxisRow): CachedLane {
   const source = visibleSamples(recalls, picture, until);
   const columns = downsampleToColumns(source, STYLE, window, width);
   const floor = recallFloor(extremeValue(columns, "lowest") ?? 1);
-  const heightOf = (share: number) => row.top + 3 + ((1 - share) / (1 - floor)) * (row.height - 5);
+  const heightOf = (share: number) => row.top + 6 + ((1 - share) / (1 - floor)) * (row.height - 8);
   const shape = { columns, hasSteps: true, holds: true, heightOf, end: picture.xOf(now) };
   return {
     row,

@@ -85,11 +85,17 @@ it("hides outages until a lesson's last question is answered", async () => {
 
 it("reserves a row for outages in every layout", () => {
   const layouts = (["inline", "compact", "low", "stacked", "full"] as const).flatMap((size) => [
-    layoutAxisRows(size, ["lag"]),
+    layoutAxisRows(size, size === "compact" ? [] : ["lag"]),
     layoutShardRows(size),
   ]);
   for (const { band, outages, lag, ruler, height } of [...layouts, layoutAxisRows("full", LANES, 1.4)]) {
     expect(outages.top).toBe(band.top + band.height);
     expect(outages.top + outages.height).toBeLessThanOrEqual((lag ?? ruler)?.top ?? height);
   }
+});
+
+it("lets the collapsed lag lane rise behind the outages, without moving them", () => {
+  const { lag, outages, ruler } = layoutAxisRows("compact", ["lag"]);
+  expect(outages).toEqual(layoutAxisRows("compact", []).outages);
+  expect(lag).toEqual({ top: outages.top, height: (ruler?.top ?? 0) - outages.top });
 });

@@ -130,7 +130,7 @@ describe("the speed", () => {
     expect(screen.getByText("50 ms per second")).toBeVisible();
     expect(screen.getByRole("slider", { name: "Speed" })).toHaveAttribute(
       "aria-valuetext",
-      "1/20: 50 ms of simulated time per second",
+      "1/20×: 50 ms of simulated time per second",
     );
   });
 
