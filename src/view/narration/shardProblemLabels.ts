@@ -26,7 +26,7 @@ import {
 import { asNextLeader } from "./writeAvailability.ts";
 
 export interface ShardProblems {
-  /** Why clients cannot write to the shard, such as "no leader" or "1 of 3". Undefined if they can. */
+  /** Why clients cannot write to the shard, such as "no leader" or "1 of 3 up". Undefined if they can. */
   readonly why: string | undefined;
   /** True if some replica can complete writes, whether or not a client can reach it. */
   readonly works: boolean;
@@ -55,7 +55,9 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
   }
   const { alive, total } = health;
   const most = Math.max(0, ...alive.map((copy) => countAvailableAcks(health, asNextLeader(health, copy))));
-  return canElectWritableLeader(health) || most === total ? "no leader" : `${most} of ${total}`;
+  if (canElectWritableLeader(health) || most === total) return "no leader";
+  // Replicas can also be up but unable to acknowledge, for example behind a partition.
+  return `${most} of ${total}${most === alive.length ? " up" : ""}`;
 }
 
 function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): string | undefined {
@@ -74,6 +76,11 @@ function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): strin
   if (group < awake.length && group < health.majority) return "isolated";
   if (isShardWritable(health) || canElectWritableLeader(health)) return undefined;
   return group === 1 ? "alone" : "too few";
+}
+
+/** Whether a replica with this label is healthy itself, and only lacks peers. */
+export function isSurvivorLabel(label: string): boolean {
+  return label === "alone" || label === "too few";
 }
 
 /** Returns the problems of every shard, in shard order. */

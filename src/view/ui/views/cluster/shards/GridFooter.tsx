@@ -18,6 +18,7 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { MemberMark } from "../stage/MemberMark.tsx";
 import { messagesPerSquare } from "./LoadIndicators.tsx";
 import { createWhatIfAction } from "./machineMenus.ts";
+import { showsQueriedMarks } from "./useDisplayedSearch.ts";
 import { useMessageLegend } from "./useMessageLegend.ts";
 
 interface GridFooterProps {
@@ -71,6 +72,7 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
 
 export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNewCopies, hasMoved }: GridFooterProps) {
   const { copySign } = useView(selectClusterKindText);
+  const marksQueried = useView(showsQueriedMarks);
   const isOpen = useView(hasOpenQuestion);
   // A presented lesson asks its own what-if questions and needs the space.
   const hasButtons = useView((state) => !(state.presents && selectLessonProgress(state) !== undefined));
@@ -83,7 +85,7 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
   const signs = [
     [copySign.sign, copySign.words, true],
     ["inSync", "in sync", sharded.shards[0]?.controller !== undefined],
-    ["asked", "queried", answers.length > 0],
+    ["asked", "queried", marksQueried && answers.length > 0],
     ["found", "product found", answers.length > 0 && !isCompared],
     ["missed", "near, but missed", !isOpen && answers.some(hasMissed)],
     ["waited", "time without a reply", answers.some(hasWaited)],

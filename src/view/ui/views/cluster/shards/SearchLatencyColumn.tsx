@@ -1,5 +1,6 @@
 /** The shard grid's search column, with a bar for how long each shard took to answer. */
 import { Fragment } from "react";
+import { plural } from "../../../../../base/formatText.ts";
 import { slotOf } from "../../../../../base/ids.ts";
 import { between } from "../../../../../base/units.ts";
 import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
@@ -18,6 +19,8 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
   if (answer === undefined)
     return <span className="quiet">{own === undefined ? "No search yet" : `Querying ${asked}…`}</span>;
   const [first, mark, ...more] = describeShardResponses(answer).split(/([:,] )/);
+  // The rows already show which shards did not reply.
+  const isPartial = mark === ", ";
   const isOwn = own?.client === answer.client && own.at === answer.askedAt;
   return (
     <>
@@ -30,8 +33,9 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
       )}{" "}
       <span className={answer.outcome === "whole" ? "quiet" : "warning strong"}>
         {first}
+        {isPartial ? <span className="shards-wide"> replied</span> : null}
         <span className="only-read">{mark}</span>
-        {more.length === 0 ? null : <span className="if-space">{more.join("")}</span>}
+        {more.length === 0 ? null : <span className={isPartial ? "only-read" : "if-space"}>{more.join("")}</span>}
       </span>
     </>
   );
@@ -133,7 +137,7 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
             {first}
             {later.map((name) => (
               <Fragment key={name}>
-                , <span className="shards-more">then </span>
+                , <span className="shards-more shards-then">then </span>
                 {name}
               </Fragment>
             ))}
@@ -146,6 +150,7 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
                   : "not queried"}
             </span>
           </span>
+          {found === 0 ? null : <span className="shards-wide" data-count={`, ${plural(found, "result")}`} />}
         </span>
       </div>
       <Dots count={found} sign="●" words={found === 1 ? "result" : "results"} />

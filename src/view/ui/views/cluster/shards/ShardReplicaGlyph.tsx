@@ -1,10 +1,11 @@
 /** A replica in the shard grid: a half-size version of the stage's glyph, redrawn on every frame. */
-import { type CSSProperties, useEffect, useRef } from "react";
+import { type CSSProperties, useEffect, useEffectEvent, useRef } from "react";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { GLYPH_RADIUS_RATIO } from "../../../../layout/shardRow.ts";
 import { computeGlyphSizes } from "../../../../layout/stageSizes.ts";
 import { createReplicaGlyph } from "../../../drawing/figures/replicaGlyph.ts";
 import { electionTimeoutRemaining, shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
+import type { TermHues } from "../../../drawing/figures/termHues.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 
 /** Sizes for a disc with a radius of 20 units. The style sheet sets the size of its field. */
@@ -15,6 +16,7 @@ interface ShardReplicaGlyphProps {
   readonly shard: number;
   /** The replica's index within its shard. */
   readonly slot: number;
+  readonly hues: TermHues;
   /** True if the displayed search queried this replica. */
   readonly isAsked: boolean;
   /** The offset in columns from which the replica slides in after a move. Negative means from the left. */
@@ -22,9 +24,10 @@ interface ShardReplicaGlyphProps {
 }
 
 /** Shows the replica's term, or its item count in a leaderless cluster. */
-export function ShardReplicaGlyph({ shard, slot, isAsked, slide }: ShardReplicaGlyphProps) {
+export function ShardReplicaGlyph({ shard, slot, hues, isAsked, slide }: ShardReplicaGlyphProps) {
   const { frames } = useServices();
   const field = useRef<SVGGElement>(null);
+  const getHue = useEffectEvent(hues);
   useEffect(() => {
     const { current: element } = field;
     if (element === null) return undefined;
@@ -41,6 +44,7 @@ export function ShardReplicaGlyph({ shard, slot, isAsked, slide }: ShardReplicaG
       figure.draw({
         shape,
         term: status.currentTerm,
+        hue: getHue(status.currentTerm),
         name,
         countdown: isWaiting ? electionTimeoutRemaining(copy, virtualNow) : undefined,
       });

@@ -1,5 +1,5 @@
 /** A row of the shard grid: the shard's name and state, and each replica in its machine's column. */
-import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "react";
+import { type CSSProperties, type MouseEvent, type ReactNode, useMemo, useState } from "react";
 import { deepEqual } from "../../../../../base/equality.ts";
 import { plural } from "../../../../../base/formatText.ts";
 import { type ReplicaId, replicaId, slotOf } from "../../../../../base/ids.ts";
@@ -13,14 +13,15 @@ import {
   type ReplicaMove,
   shardName,
 } from "../../../../../model/protocol/shards.ts";
-import type { ShardProblems } from "../../../../narration/shardProblemLabels.ts";
+import { isSurvivorLabel, type ShardProblems } from "../../../../narration/shardProblemLabels.ts";
 import { getRebuildProgress } from "../../../../narration/shardRepairText.ts";
 import { getShardTerm } from "../../../../store/shardedSelectors.ts";
-import { defaultTermHue } from "../../../drawing/figures/termHues.ts";
-import { useServices } from "../../../shared/hooks/appContext.ts";
+import { stableTermHues, type TermHues } from "../../../drawing/figures/termHues.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { RebuildProgress, UnderReplicatedLabel } from "./RebuildIndicators.tsx";
 import { MoveDestination, MovePath } from "./ReplicaMoves.tsx";
 import { ShardReplicaGlyph } from "./ShardReplicaGlyph.tsx";
+import { showsQueriedMarks } from "./useDisplayedSearch.ts";
 
 function describeReplica({ alive, status }: ShardFrame["copies"][number], isLeader: boolean): string {
   if (!alive) return "down";
@@ -133,15 +134,21 @@ function ShardState({ shard, frame, trouble, healing }: RowProps) {
 }
 
 /** The colour of a row's line. Undefined if the shard is not working, except while a lesson question hides that. */
-function hueOfRow({ frame, trouble }: Pick<RowProps, "frame" | "trouble">): ReplicationLineProps["hue"] {
+function hueOfRow(
+  { frame, trouble }: Pick<RowProps, "frame" | "trouble">,
+  hues: TermHues,
+): ReplicationLineProps["hue"] {
   if (trouble?.works === false) return undefined;
   if (frame.copies.some(({ status }) => status.role === "peer")) return "settled";
-  return defaultTermHue(getShardTerm(frame) ?? Math.max(...frame.copies.map(({ status }) => status.currentTerm)));
+  return hues(getShardTerm(frame) ?? Math.max(...frame.copies.map(({ status }) => status.currentTerm)));
 }
 
 export function ShardRow(row: RowProps) {
   const { shard, frame, machines, answer, trouble, supposedDead, healing, isPlanned, moves, moved, children } = row;
   const services = useServices();
+  const leaders = useView(({ allShards }) => allShards?.leaders[shard]);
+  const hues = useMemo(() => stableTermHues(leaders ?? []), [leaders]);
+  const marksQueried = useView(showsQueriedMarks);
   const { copies, leader } = frame;
   const open = () => services.store.getState().showShard(shard);
   const onClick = ({ target }: MouseEvent) => {
@@ -194,7 +201,7 @@ export function ShardRow(row: RowProps) {
           <td
             key={id}
             data-supposed={isGoing ? "" : undefined}
-            data-idle={idle && ""}
+            data-idle={idle === undefined || isSurvivorLabel(idle) ? undefined : ""}
             data-in-sync={isInSync ? "" : undefined}
           >
             {column === 0 ? (
@@ -204,7 +211,7 @@ export function ShardRow(row: RowProps) {
                 moves={moves}
                 moved={moved}
                 growth={growth}
-                hue={hueOfRow(row)}
+                hue={hueOfRow(row, hues)}
               />
             ) : null}
             {coming === undefined ? null : <MoveDestination move={coming} isPlanned={isPlanned} />}
@@ -212,7 +219,13 @@ export function ShardRow(row: RowProps) {
             {isLeft ? <span className="shards-left centre rows cover" /> : null}
             {copy === undefined ? null : (
               <>
-                <ShardReplicaGlyph shard={shard} slot={slot} isAsked={asked.has(slot)} slide={slides[slot] ?? 0} />
+                <ShardReplicaGlyph
+                  shard={shard}
+                  slot={slot}
+                  hues={hues}
+                  isAsked={marksQueried && asked.has(slot)}
+                  slide={slides[slot] ?? 0}
+                />
                 <span className="only-read">
                   {describeReplica(copy, leader !== undefined && slotOf(leader) === slot)}
                   {isInSync === undefined ? "" : `, ${isInSync ? "in" : "outside"} the in-sync set`}

@@ -1,6 +1,7 @@
 /** Chooses the search to show in the shard grid and map: the user's own, or else the latest by any client. */
 import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import { isLessonOpen } from "../../../../store/lessonProgress.ts";
 import type { ShardedSearchState } from "../../../../store/uiState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
@@ -40,4 +41,9 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
     return answer !== undefined && answer.endedAt <= now ? answer : undefined;
   }
   return held !== undefined && held.endedAt <= now ? held : findLatestSearch(answers);
+}
+
+/** Whether the grid underlines the replicas that the displayed search queried. */
+export function showsQueriedMarks(state: ViewState): boolean {
+  return state.showsMarks || isLessonOpen(state);
 }

@@ -126,7 +126,7 @@ it("marks both blocked shards, including the one that still has a leader", async
   await show(1, "asking");
   expect(await marks()).toEqual(["m4 | dies", "m5 | dies"]);
   await show(1, "answered");
-  const stuck = ["C", "D"].flatMap((shard) => [`${shard} | cannot write: 1 of 3`, `${shard} | alone`]);
+  const stuck = ["C", "D"].flatMap((shard) => [`${shard} | cannot write: 1 of 3 up`, `${shard} | alone`]);
   expect(await marks()).toEqual(["m4 | down", "m5 | down", ...stuck]);
   expect(screen.getByText("election")).toHaveAttribute("data-sign", "votes");
 });

@@ -78,7 +78,7 @@ describe("a sharded cluster", () => {
     await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
     const table = within(await grid());
     const stuck = table.getAllByRole("rowheader", { name: /cannot write/ }).map(({ textContent }) => textContent);
-    expect(stuck).toEqual(["Ccannot write: 1 of 3", "Dcannot write: 1 of 3"]);
+    expect(stuck).toEqual(["Ccannot write: 1 of 3 up", "Dcannot write: 1 of 3 up"]);
     expect(table.getAllByRole("cell", { name: /alone$/ })).toHaveLength(2);
     expect(table.getByRole("columnheader", { name: "m3" })).toBeVisible();
   });
