@@ -215,8 +215,11 @@ export function placeCard(
     sizes.detail === "plain" && !isTerse && arrangement.stands.length > (sizes.backlogLines === 2 ? 3 : 7);
   const isOutwards = (spot: Box): boolean => Math.sign(spot.x - owner.x) === outwardDirection(owner, arrangement.field);
   const beside = spots.filter((spot) => prefersBeside && spot.side === "beside" && isOutwards(spot));
+  // Between the bottom pair of five replicas, a card would hide their link and could belong to either.
+  const isAmbiguous = (spot: AnchoredBox): boolean =>
+    sizes.backlogLines === 2 && arrangement.stands.length === 5 && spot.side === "beside" && !isOutwards(spot);
   const first = (isOnLinks: boolean) =>
-    [...beside, ...spots].find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks));
+    [...beside, ...spots].find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks && !isAmbiguous(spot)));
   const spot = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
   return spot && asCard(spot, owner, arrangement.field);
 }

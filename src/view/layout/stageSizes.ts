@@ -151,7 +151,7 @@ const CELLS: Readonly<Record<CardDetail, readonly [usual: number, least: number,
 const BACKLOG_WIDTH_EM = 11;
 /** A plain card's cells grow to this width, at a scale of 1, if the text leaves space for them. */
 const WIDE_CELL_WIDTH = 16;
-/** The tallest terse card omits the log's label, so that its cells are wide enough for a cross. */
+/** The tallest terse card omits the log's label, so that its cells are wide enough to count. */
 const TERSE_LOG_WIDTH = 80;
 /** What a line of a plain card needs in addition to its font size, including the gap to the next line. */
 const LINE_SPACING = 8;

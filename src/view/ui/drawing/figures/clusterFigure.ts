@@ -7,6 +7,7 @@
 import { type Address, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
+import { SMALL_CLUSTER_SIZE } from "../../../layout/layoutCandidates.ts";
 import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/linkLabels.ts";
 import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/linkState.ts";
 import { isInFlight, locateMessage } from "../../../layout/messagePositions.ts";
@@ -263,6 +264,7 @@ export class ClusterFigure {
     this.#linkLabels = [];
     writeAttribute(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
     writeAttribute(this.#surface, "data-crowd", layout.isCrowd ? "" : undefined);
+    writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
     this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout.sizes));
     this.#regions?.draw(layout.regions);

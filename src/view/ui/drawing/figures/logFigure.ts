@@ -34,6 +34,8 @@ type CellFigure = ReturnType<typeof createCell>;
 
 /** Limit of cells by which the drawing moves smoothly. Beyond it, the drawing jumps. */
 const MAX_SLIDE_CELLS = 3;
+/** A cross in a narrower cell is illegible, so only the underline marks the loss. */
+const MIN_CROSSED_WIDTH = 9;
 const GLIDE = { duration: 180, easing: "cubic-bezier(.2, 0, 0, 1)" };
 
 /** Adds the drawing of a log to `parent`, with its upper left corner at the origin. */
@@ -160,7 +162,7 @@ function drawCell(
   view: LogFigureView,
   at: number,
   width: number,
-  { detail, cellDigits }: StageSizes,
+  { detail, cellDigits, scope }: StageSizes,
 ): void {
   const { term = 0, doomed = false, voters } = view.cells[at] ?? {};
   const isPlain = detail === "plain";
@@ -172,7 +174,8 @@ function drawCell(
   const state = term > 0 ? (isCommitted ? "committed" : "appended") : absent;
   writeAttribute(cell.group, "data-state", state);
   writeAttribute(cell.group, "data-hue", term > 0 ? view.hues(term) : undefined);
-  setVisible(cell.strike, doomed);
+  // A presentation enlarges the whole stage.
+  setVisible(cell.strike, doomed && (width >= MIN_CROSSED_WIDTH || scope === "presented"));
   // While the whole log is visible, users count its cells as writes, so the initial no-op is a thin bar. Other cells
   // get a gap to keep dark colours and dashed outlines apart.
   const isBar = isPlain && !cellDigits && view.indices[at] === 1 && isContiguous(view);

@@ -1,7 +1,7 @@
 /** Marks the replica from which a client would get the previewed search results. */
 import { type ReactElement, useMemo } from "react";
-import { placeAnswerBadge } from "../../../../layout/answerBadgePlacement.ts";
-import type { Box } from "../../../../layout/geometry.ts";
+import { LARGE_BADGE_SIZE, placeAnswerBadge } from "../../../../layout/answerBadgePlacement.ts";
+import { type Box, centreOf, direction, movePoint } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stageLayout.ts";
 import { findRecentConflict } from "../../../../narration/conflictText.ts";
 import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
@@ -11,6 +11,9 @@ import { getAnswerPins, placePins } from "../../../teaching/lessons/replicaPins.
 import { placeConflictTag } from "./conflictTagPlacement.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 import "./answerBadge.css";
+
+/** The badge moves this far from its free space onto its replica's ring, so that it cannot belong to a client. */
+const RING_OVERLAP = 6;
 
 interface AnswerBadgeProps {
   readonly layout: StageLayout;
@@ -33,9 +36,16 @@ export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps)
       placeConflictTag(layout, conflict),
     ]);
   }, [layout, server, progress, linkLabels, conflict]);
-  if (box === undefined) return null;
+  const replica = layout.replicas.find(({ replicaId }) => replicaId === server);
+  if (box === undefined || replica === undefined) return null;
+  const corner = movePoint(box, direction(centreOf(box), replica), RING_OVERLAP);
   return (
-    <span className="answer-badge strong" style={computeTagStyle(box)} aria-hidden="true">
+    <span
+      className="answer-badge strong"
+      data-large={box.width === LARGE_BADGE_SIZE.width ? "" : undefined}
+      style={computeTagStyle({ ...box, ...corner })}
+      aria-hidden="true"
+    >
       would answer
     </span>
   );

@@ -41,6 +41,8 @@ interface StoryLayoutProps {
 export function StoryLayout({ story, below, instead, isOfSearch = false }: StoryLayoutProps) {
   const services = useServices();
   const { sentence, reason, more, question, step, note, otherStep } = story;
+  // Such a note only points to the search panel's tabs, which are in sight.
+  const isNoteRedundant = isOfSearch && step === undefined && otherStep === undefined;
   const linkTo = (one: StoryButton | undefined) =>
     one === undefined ? null : (
       <>
@@ -77,7 +79,7 @@ export function StoryLayout({ story, below, instead, isOfSearch = false }: Story
             </button>
           )}
           {note === undefined ? null : (
-            <p className="steps-note">
+            <p className={isNoteRedundant ? "only-read" : "steps-note"}>
               {note}
               {linkTo(otherStep)}
             </p>
