@@ -234,6 +234,7 @@ function Page({ services }: { readonly services: AppServices }) {
   const words = useTextLayout();
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
   const isPage = useView(fillsPage);
+  const hasTimeline = useView((state) => state.footOpen) && !isPage;
   const isDrillRun = useView(isWatchingDrillRun);
   // On a phone, the space-time diagram takes the place of the side panel.
   const isPanelCovered = useMediaQuery(PHONE_VIEWPORT) && getViewName(picture) === "spacetime";
@@ -262,6 +263,7 @@ function Page({ services }: { readonly services: AppServices }) {
       data-panel={hasPanel ? (words === "large" ? "shared" : "own") : undefined}
       data-page={isPage ? "" : undefined}
       data-words={words}
+      data-timeline={hasTimeline}
       data-card={hasCard ? "" : undefined}
     >
       {isPresented ? null : <KeyboardShortcuts />}

@@ -93,7 +93,7 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   foot.dataset.open = String(isFootOpen);
   const time = createElement("div", "app-time", foot);
   const page = createElement("main", "app", createElement("div", "app-bar", note), stage, time);
-  Object.assign(page.dataset, { words: "large", boot: "picture" });
+  Object.assign(page.dataset, { words: "large", timeline: String(isFootOpen), boot: "picture" });
   root.replaceChildren(page);
   if (panel) {
     page.dataset.panel = "shared";
