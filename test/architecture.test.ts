@@ -94,17 +94,30 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "views/compare": ["drawing/figures"],
   "views/drill": ["shared/clusterForm", "files/scenarios"],
   views: ["views/logs", "views/history", "views/load", "views/backups", "views/ring"],
-  "shell/toolbar": [],
+  "shell/toolbar": ["shared/clusterForm", "views/cluster/storyPanel"],
   "shell/timeline": ["drawing/figures", "drawing/timeAxis"],
   "shell/notices": [],
+  "shell/partition": [],
   "shell/regions": [],
   "shell/writeList": [],
   "shell/panels/events": [],
   "shell/panels/settings": [],
   "shell/panels/write": ["drawing/productImages", "files/importVectors"],
   "shell/panels/shop": ["drawing/productImages", "files/importVectors", "views/parts/search", "shell/panels/write"],
-  "shell/panels/search": ["drawing/productImages", "views/parts/search", "views/cluster/shards", "shell/panels/shop"],
-  "shell/panels": ["shell/panels/events", "shell/panels/settings", "shell/panels/write", "shell/panels/search"],
+  "shell/panels/search": [
+    "drawing/figures",
+    "drawing/productImages",
+    "views/parts/search",
+    "views/cluster/shards",
+    "shell/panels/shop",
+  ],
+  "shell/panels": [
+    "shell/partition",
+    "shell/panels/events",
+    "shell/panels/settings",
+    "shell/panels/write",
+    "shell/panels/search",
+  ],
   "shell/share": [
     "files/imageExport",
     "files/importVectors",
@@ -127,7 +140,9 @@ const features: Readonly<Record<string, readonly string[]>> = {
     "teaching/lessonEditor",
     "teaching/catalog",
     "views/cluster/shards",
+    "views/cluster/storyPanel",
     "shell/timeline",
+    "shell/partition",
     "shell/regions",
     "shell/writeList",
     "shell/panels/settings",
@@ -271,7 +286,7 @@ const sizeDebts: readonly string[] = [
   // An iframe can have any shape, so the text goes where there is more space.
   "shell/embed/embed.css",
   // These depend on the width of their container, which changes with the open panels.
-  "shell/notices/notices.css",
+  "views/cluster/shards/shards.css",
   "teaching/presenter/present.css",
 ].map(inUi);
 

@@ -8,6 +8,7 @@ export default defineConfig({
   ...e2eConfig,
   testDir: ".",
   testMatch: "capture.ts",
+  projects: [{}],
   fullyParallel: true,
   use: { ...e2eConfig.use, viewport: { width: 1280, height: 720 }, colorScheme: "light" },
 });

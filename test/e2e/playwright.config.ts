@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig, devices } from "@playwright/test";
 import { isLongSuite } from "../support/cases.ts";
 import { browserFlags, findTestBrowser } from "../support/findBrowser.ts";
-import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from "../support/timeouts.ts";
+import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS, WALK_TIMEOUT_MS } from "../support/timeouts.ts";
 
 // Each Playwright worker reloads this file, so the first load picks the port and passes it on in the environment.
 process.env.REPLICASCOPE_E2E_PORT ??= String(await freePort());
@@ -19,6 +19,8 @@ const address = `http://127.0.0.1:${port}/`;
  * V8's optimizing compiler does not pay off for pages that live only seconds. The long suite and worker tests keep it.
  */
 const NO_OPTIMIZER_FLAGS = ["--js-flags=--no-opt"];
+
+const WALKS = "**/randomControls.e2e.ts";
 
 export default defineConfig({
   testDir: ".",
@@ -33,6 +35,7 @@ export default defineConfig({
   workers: 2,
   timeout: TEST_TIMEOUT_MS,
   expect: { timeout: WAIT_TIMEOUT_MS, toPass: { timeout: WAIT_TIMEOUT_MS } },
+  projects: [{ testIgnore: WALKS }, { name: "walks", testMatch: WALKS, timeout: WALK_TIMEOUT_MS }],
   use: {
     ...devices["Desktop Chrome"],
     viewport: { width: 1440, height: 900 },

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { present } from "../../src/base/assert.ts";
 import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
-import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from "../support/timeouts.ts";
+import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
 import { chooseFromMainMenu, disableFullscreen, openPaused, resize } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 import { findOverlaps, listVisibleControls, type VisibleControl } from "./visibleControls.ts";
@@ -85,7 +85,7 @@ async function escapeToCluster(page: Page): Promise<boolean> {
 }
 
 /** Leaves the run paused. */
-async function expectClockToRun(page: Page, timeout: number = WAIT_TIMEOUT_MS): Promise<void> {
+async function expectClockToRun(page: Page, limit?: typeof SINGLE_ATTEMPT): Promise<void> {
   const play = page.getByRole("button", { name: "Play", exact: true });
   const pause = page.getByRole("button", { name: "Pause", exact: true });
   const clock = page.getByRole("timer", { name: "Virtual time", includeHidden: true });
@@ -93,7 +93,7 @@ async function expectClockToRun(page: Page, timeout: number = WAIT_TIMEOUT_MS): 
   await expect(async () => {
     if (await play.isVisible()) await play.click();
     expect(await clock.textContent()).not.toBe(before);
-  }).toPass({ timeout });
+  }).toPass(limit);
   if (await pause.isVisible()) await pause.click();
 }
 
@@ -129,7 +129,6 @@ for (const viewport of [
     baseURL,
     mishaps,
   }) => {
-    test.setTimeout((STEPS / STEPS_PER_ROUND) * TEST_TIMEOUT_MS);
     const rng = rngStream(SEED, Stream.faults, viewport.width);
     const used: string[] = [];
     await context.route(
@@ -192,7 +191,7 @@ test.describe("the walk notices", () => {
 
   test("a clock that Play does not start", async ({ page }) => {
     await page.setContent(`<p role="timer" aria-label="Virtual time">5.000 s</p><button>Play</button>`);
-    await expect(expectClockToRun(page, 500)).rejects.toThrow();
+    await expect(expectClockToRun(page, SINGLE_ATTEMPT)).rejects.toThrow();
   });
 
   test("a page error", async ({ page, mishaps }) => {

@@ -4,6 +4,9 @@
 /** For a whole test or hook. */
 export const TEST_TIMEOUT_MS = 240_000;
 
+/** For a walk through hundreds of random controls, which cannot be split without losing its state. */
+export const WALK_TIMEOUT_MS = 5 * TEST_TIMEOUT_MS;
+
 /**
  * For a single wait. It expires before the test does, so that the failure names the condition. While you rename
  * controls, set REPLICASCOPE_WAIT_MS to a few thousand, so that tests which look for the old names fail sooner.

@@ -12,7 +12,7 @@ import { toggleSharding } from "../../../src/view/controllers/shardSettings.ts";
 import { describeModeResult } from "../../../src/view/narration/modeResultText.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { selectComparedModes } from "../../../src/view/store/modeResults.ts";
-import { buildPartitionPresets, sidesToGroups } from "../../../src/view/ui/shell/dialogs/partitionSides.ts";
+import { buildPartitionPresets, sidesToGroups } from "../../../src/view/ui/shell/partition/partitionSides.ts";
 import { captureOpenRun, openRunContent } from "../../../src/view/ui/shell/share/runContent.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
 

@@ -15,7 +15,7 @@ import { predictRepairs } from "../../../src/view/narration/shardRepairText.ts";
 import { findSkipTarget } from "../../../src/view/store/countdowns.ts";
 import type { HypotheticalChange } from "../../../src/view/store/uiState.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
-import { findWritableShards } from "../../../src/view/ui/shell/dialogs/partitionOutlook.ts";
+import { findWritableShards } from "../../../src/view/ui/shell/partition/partitionOutlook.ts";
 import { caseCount } from "../../support/cases.ts";
 import { formatStory } from "../../support/controllerClaims.ts";
 import { findStyleProblems } from "../../support/narrationChecker.ts";

@@ -32,6 +32,7 @@ export const CRAMPED_VIEWPORT = `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}, (max-aspe
 export const CUSTOM_MEDIA_QUERIES = {
   "--phone": PHONE_VIEWPORT,
   "--narrow": NARROW_VIEWPORT,
+  "--small-phone": `${NARROW_VIEWPORT} and (max-height: 50em)`,
   "--low": SHORT_VIEWPORT,
   "--large": LARGE_VIEWPORT,
   "--spacious": `${WIDE} and ${TALL}`,

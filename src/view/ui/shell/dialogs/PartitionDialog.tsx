@@ -1,7 +1,7 @@
 import { type ReactNode, useRef } from "react";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { useCloseDialog } from "../../shared/hooks/appContext.ts";
-import { PartitionForm } from "./PartitionForm.tsx";
+import { PartitionForm } from "../partition/PartitionForm.tsx";
 
 /** The partition form where the side panel has no place. */
 export function PartitionDialog(): ReactNode {

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { canShowPartitionPanel, closePartitionPanel } from "../../../controllers/partitionForm.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
-import { PartitionForm } from "../dialogs/PartitionForm.tsx";
+import { PartitionForm } from "../partition/PartitionForm.tsx";
 
 export default function PartitionPanel(): ReactNode {
   const { store } = useServices();

@@ -1,9 +1,9 @@
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import { majorityOf } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config.ts";
 import { waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../../../model/protocol/quorumRules.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
@@ -26,7 +26,7 @@ export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode
   const quorums = [
     { letter: "W", value: writeQuorum, applies: waitsForW(cluster) },
     { letter: "R", value: readQuorum, applies: waitsForR(cluster) },
-  ].filter(({ value }) => value !== majorityOf(replicaCount));
+  ].filter(({ value }) => value !== defaultQuorumSize(replicaCount));
   const formatLabel = (listed: typeof quorums): string =>
     [title ?? [], size, listed.map(({ letter, value }) => `${letter} ${value}`)].flat().join(", ");
   const label = formatLabel(quorums.filter(({ applies }) => applies));

@@ -37,8 +37,8 @@ describe("the breakpoints", () => {
   it.each([
     [390, 844, ["--phone", "--narrow"]],
     [768, 1_024, ["--phone"]],
-    [600, 561, ["--phone", "--narrow"]],
-    [320, 256, ["--phone", "--narrow", "--low", "--low-and-phone"]],
+    [600, 561, ["--phone", "--narrow", "--small-phone"]],
+    [320, 256, ["--phone", "--narrow", "--small-phone", "--low", "--low-and-phone"]],
     [844, 390, ["--low", "--not-phone", "--low-not-phone"]],
     [1_280, 560, ["--low", "--not-phone", "--low-not-phone"]],
     [800, 600, ["--large", "--not-phone"]],

@@ -6,7 +6,7 @@ import { millis, seconds } from "../../../../../src/base/units.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
 import { defaultRun, type ReplicationMode, type RunConfig } from "../../../../../src/model/protocol/config.ts";
 import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../../../src/model/protocol/controller.ts";
-import { describeControlledSide } from "../../../../../src/view/ui/shell/dialogs/controllerOutlook.ts";
+import { describeControlledSide } from "../../../../../src/view/ui/shell/partition/controllerOutlook.ts";
 import { r1, r2, r3 } from "../../../../support/frameBuilders.ts";
 import { NarratedRun } from "../../../../support/narratedRun.ts";
 import { captureRunFrame } from "../../../../support/narrationChecker.ts";

@@ -6,8 +6,8 @@ import { clientId, clientIds, isClient, replicaId, replicaIds } from "../../../.
 import { DEFAULT_LEADERLESS } from "../../../../../src/model/protocol/leaderless.ts";
 import { extractFrameState } from "../../../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState } from "../../../../../src/view/store/runState.ts";
-import { describePartitionSide } from "../../../../../src/view/ui/shell/dialogs/partitionOutlook.ts";
-import { buildPartitionPresets, sidesToGroups } from "../../../../../src/view/ui/shell/dialogs/partitionSides.ts";
+import { describePartitionSide } from "../../../../../src/view/ui/shell/partition/partitionOutlook.ts";
+import { buildPartitionPresets, sidesToGroups } from "../../../../../src/view/ui/shell/partition/partitionSides.ts";
 import { aConfig, r1, r2, r3 } from "../../../../support/frameBuilders.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 

@@ -9,7 +9,7 @@ import { createEmptyRunState, type ReplicaSummary } from "../../../../../src/vie
 import {
   describePartitionSide,
   findWritableShards,
-} from "../../../../../src/view/ui/shell/dialogs/partitionOutlook.ts";
+} from "../../../../../src/view/ui/shell/partition/partitionOutlook.ts";
 import { aFrame, aReplica, r1, r2, r3 } from "../../../../support/frameBuilders.ts";
 import { buildCluster, listPartitions, listSettings, runPartition } from "../../../../support/partitionRuns.ts";
 
