@@ -141,7 +141,7 @@ test("the class sees what a slow follower and a partition cost in each mode", as
 
   await chooseMode(page, "Leaderless");
   await expect(headline(page)).toHaveText("There is no leader. Any replica accepts writes.");
-  await expect(modeResults(page).last()).toHaveText(/^Leaderless replay: 0 lost, [1-9]\d* failed$/);
+  await expect(modeResults(page).last()).toHaveText(/^Leaderless replay: 0 lost,\s+[1-9]\d* failed$/);
   await expect(story(page)).toContainText("In a replay of all the earlier faults, leaderless mode lost nothing, but");
   await slowAndRestore(page, /^(\d+) stale$/);
   // The minority stores the writes that fail there, so each side lacks something.

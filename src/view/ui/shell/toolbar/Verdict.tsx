@@ -22,7 +22,7 @@ const ICONS: Readonly<Record<RunVerdict["state"], LucideIcon>> = {
 };
 
 /** The verdict adapts to the space that the other controls leave, so that its changing text moves none of them. */
-const COLLAPSE_LEVEL = { twoLines: 1, short: 2 };
+const COLLAPSE_LEVEL = { twoLines: 1, smallText: 2, short: 3 };
 
 function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly isShort: boolean }): ReactNode {
   // Until the mode meets a fault of its own, its zeros would suggest that the replayed faults cost nothing.
@@ -45,7 +45,11 @@ export function Verdict(): ReactNode {
   const [current, [other]] = [modes.at(-1), rankOtherModes(modes)];
   const isSplit = current !== undefined && other !== undefined && state !== "broken";
   const slot = useRef<HTMLDivElement>(null);
-  const level = useCollapseLevel(slot, COLLAPSE_LEVEL.short, `${state} ${other?.mode} ${current?.mode}`);
+  const level = useCollapseLevel(
+    slot,
+    COLLAPSE_LEVEL.short,
+    `${state} ${other?.mode} ${current?.mode} ${current && hasHarmedWrites(current)}`,
+  );
   const isShort = level >= COLLAPSE_LEVEL.short;
   const Icon = ICONS[state];
   return (
@@ -63,6 +67,8 @@ export function Verdict(): ReactNode {
         data-kind="quiet"
         data-state={isSplit ? "split" : state}
         data-stacked={isSplit && level >= COLLAPSE_LEVEL.twoLines ? "" : undefined}
+        data-small={isSplit && level >= COLLAPSE_LEVEL.smallText ? "" : undefined}
+        data-short={isShort ? "" : undefined}
         aria-haspopup="dialog"
         title="Show all counts and guarantees"
         onClick={() => openDialog({ kind: "verdicts" })}
