@@ -1,6 +1,8 @@
 /** Each row's name, left of the axis, and its value, right of it. `labelColumn.ts` writes the values. */
 import { type AxisRows, LANES } from "../../../layout/timelineRows.ts";
 import { type AxisKind, rowName } from "../../drawing/timeAxis/axisKinds.ts";
+import { selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
+import { useView } from "../../shared/hooks/appContext.ts";
 
 interface AxisLabelsProps {
   readonly kind: AxisKind;
@@ -9,6 +11,7 @@ interface AxisLabelsProps {
 }
 
 export function AxisLabels({ kind, rows, isOfShards }: AxisLabelsProps) {
+  const hasOutages = useView((state) => selectVisibleOutages(state).overall.length > 0);
   const namesOutages = (isOfShards || !rows.isBrief) && rows.outages.height >= rows.labelHeight;
   // The name stands beside the first of the two rows for leaders.
   const hasTwoRows = kind.hasTerms && !isOfShards && rows.band.height >= 2 * rows.labelHeight;
@@ -22,6 +25,7 @@ export function AxisLabels({ kind, rows, isOfShards }: AxisLabelsProps) {
             key={`${row} ${isOfShards}`}
             className="time-label row apart unbroken"
             data-row={row}
+            hidden={row === "outages" && !hasOutages}
             style={row === "band" ? band : rows[row]}
           >
             <dt className="quiet">

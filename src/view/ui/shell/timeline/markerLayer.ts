@@ -1,7 +1,9 @@
 /** Renders the timeline's event markers as focusable SVG elements. */
 
 import { type Selection as D3Selection, select } from "d3";
+import { formatList } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
+import { machineName } from "../../../../model/protocol/shards.ts";
 import { clusterMarks, type MarkCluster } from "../../../layout/markerClusters.ts";
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { type TimeWindow, timeToX } from "../../../layout/timeWindow.ts";
@@ -230,6 +232,19 @@ function nameMark({ kind, event: { fact } }: LaneMark): string {
     : MARKER_LABELS[kind];
 }
 
+/** Returns "m1 and m2 killed", or undefined unless every mark is the crash of a known machine. */
+function nameKilledMachines(marks: readonly LaneMark[]): string | undefined {
+  const names = marks.flatMap(({ ofStore, event: { fact } }) =>
+    ofStore?.isAimed === false &&
+    ofStore.shard === undefined &&
+    fact.kind === "commandDone" &&
+    fact.command.kind === "crash"
+      ? machineName(fact.command.replicaId)
+      : [],
+  );
+  return new Set(names).size === marks.length ? `${formatList(names)} killed` : undefined;
+}
+
 /** Draws the sign and the word of a mark. */
 function drawMarker(
   element: D3Selection<SVGGElement, Cluster, null, undefined>,
@@ -242,8 +257,12 @@ function drawMarker(
   const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
   // One membership change's label would be wrong for a group of several.
   const word = (chief.kind === "members" && alike > 1 ? undefined : label) ?? nameMark(chief);
-  const needed = 12 + characterWidth * (word.length + count.length + 1);
-  const fitsRight = Math.min(after, width - x) > needed;
+  const measure = (characters: number): number => 12 + characterWidth * (characters + 1);
+  const spaceRight = Math.min(after, width - x);
+  const killed = nameKilledMachines(marks);
+  const namesKilled = killed !== undefined && spaceRight > measure(killed.length);
+  const needed = measure(word.length + count.length);
+  const fitsRight = spaceRight > needed;
   // A word on the left keeps its distance from the previous mark, to which it would otherwise seem to belong.
   const isLeft = !fitsRight && before > needed + MIN_SPACING_PX;
   const hasRoom = fitsRight || isLeft;
@@ -252,7 +271,10 @@ function drawMarker(
     .attr("d", filled ?? stroked ?? "")
     .classed("is-stroked", stroked !== undefined);
   element.select(".time-mark-cross").attr("d", cross ?? "");
-  const words = hasRoom ? `${word}${count === "" ? "" : ` ${count}`}` : count;
+  const counted = hasRoom ? `${word}${count === "" ? "" : ` ${count}`}` : count;
+  // The band of terms below the marks already shows elections and names their winners.
+  const isInBand = label === undefined && (chief.kind === "leader" || chief.kind === "election");
+  const words = isInBand ? "" : namesKilled ? killed : counted;
   const text = element
     .select<SVGTextElement>(".time-mark-text")
     .attr("x", isLeft ? -LABEL_OFFSET_PX : LABEL_OFFSET_PX)

@@ -96,13 +96,17 @@ export function paintOutageRow(context: CanvasRenderingContext2D, picture: AxisP
   context.fillText(note, 0, row.top + row.height / 2);
 }
 
-/** Draws a shard's outages over its row of leaders, which is too thin for labels. */
+/** Draws a shard's outages over its row of leaders, which is too thin for labels. A brief axis leaves gaps. */
 export function paintShardOutages(
   context: CanvasRenderingContext2D,
   picture: AxisPaintData,
   shard: number,
   row: AxisRow,
 ): void {
-  for (const placed of placeBars(picture, picture.outages.byShard[shard] ?? []))
-    paintBar(context, picture, placed, row);
+  // Whole pixels include the row's antialiased edges.
+  const [top, bottom] = [Math.floor(row.top), Math.ceil(row.top + row.height)];
+  for (const placed of placeBars(picture, picture.outages.byShard[shard] ?? [])) {
+    if (picture.rows.isBrief) context.clearRect(placed.left, top, placed.right - placed.left, bottom - top);
+    else paintBar(context, picture, placed, row);
+  }
 }

@@ -73,6 +73,7 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
 export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNewCopies, hasMoved }: GridFooterProps) {
   const { copySign } = useView(selectClusterKindText);
   const marksQueried = useView(showsQueriedMarks);
+  const hasLegend = useView((state) => showsQueriedMarks(state) || state.presents);
   const isOpen = useView(hasOpenQuestion);
   // A presented lesson asks its own what-if questions and needs the space.
   const hasButtons = useView((state) => !(state.presents && selectLessonProgress(state) !== undefined));
@@ -100,11 +101,11 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
     ["counted", `×${mostCounted}: writes in one message`, mostCounted > 0],
   ] as const;
   return (
-    <div ref={ref} className="shards-foot row wrap quiet pad-y-1">
+    <div ref={ref} className="shards-foot row wrap quiet pad-y-1" data-legend={hasLegend}>
       {hasButtons ? <WhatIfButtons sharded={sharded} supposed={supposed} /> : null}
       <ul className="line gap-4 wrap" aria-hidden="true">
         {signs.map(([sign, words, isUsed]) =>
-          isUsed ? (
+          hasLegend && isUsed ? (
             <li key={sign} data-sign={sign}>
               {words}
             </li>

@@ -108,8 +108,9 @@ function useSlides(copies: ShardFrame["copies"], machines: RowProps["machines"])
   return slides;
 }
 
-/** Shows the shard's item count and term, unless it is under-replicated or cannot accept writes. */
+/** Shows the shard's item count, and its term with marks, unless it is under-replicated or cannot accept writes. */
 function ShardState({ shard, frame, trouble, healing }: RowProps) {
+  const showsTerm = useView(showsQueriedMarks);
   if (trouble?.why !== undefined) {
     return (
       <span className="shards-stuck flagged unbroken">
@@ -123,7 +124,7 @@ function ShardState({ shard, frame, trouble, healing }: RowProps) {
   }
   const running = frame.copies.filter(({ alive }) => alive);
   const items = Math.max(0, ...(running.length > 0 ? running : frame.copies).map(({ status }) => status.vectorCount));
-  const term = trouble && getShardTerm(frame);
+  const term = showsTerm && trouble ? getShardTerm(frame) : undefined;
   return (
     <span className="shards-state if-space quiet">
       <span>

@@ -13,10 +13,12 @@ function fitsInCell(cell: HTMLElement): boolean {
 /** Applies the largest font scale that fits. Returns false if none does. */
 function shrink(cell: HTMLElement): boolean {
   cell.style.removeProperty("--fit");
+  cell.removeAttribute("data-shrunk");
   if (getComputedStyle(cell).overflowY !== "auto") return true;
   for (const factor of FONT_SCALES) {
     if (fitsInCell(cell)) return true;
     cell.style.setProperty("--fit", String(factor));
+    cell.toggleAttribute("data-shrunk", true);
   }
   return fitsInCell(cell);
 }
