@@ -26,7 +26,8 @@ export function placeAnswerBadge(
   labels: readonly (Box | undefined)[],
 ): Box | undefined {
   const replica = layout.replicas.find(({ replicaId }) => replicaId === server);
-  if (replica === undefined) return undefined;
+  // Narrow cards come with short links, which the badge would hide.
+  if (replica === undefined || layout.sizes.isNarrow) return undefined;
   const statusIcons = layout.clients.map(({ pill }) => ({
     ...inflateBox(pill, STATUS_ICON_OVERHANG),
     height: 2 * STATUS_ICON_OVERHANG,

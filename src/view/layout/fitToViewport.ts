@@ -4,7 +4,7 @@
  */
 import { present } from "../../base/assert.ts";
 import { CLIENT_COLUMN_WIDTH } from "./clientColumns.ts";
-import { type Box, centreOf, distance, distanceToSegment, linesBetween, type Point } from "./geometry.ts";
+import { type Box, boundsOf, centreOf, distance, distanceToSegment, linesBetween, type Point } from "./geometry.ts";
 import {
   type CardPlacement,
   type ClientPlacement,
@@ -28,6 +28,7 @@ import type { ControllerBox, StageMembers } from "./stageInput.ts";
 import {
   CARD_LINE_HEIGHT,
   CLIENT_LABEL_SIZE,
+  LARGE_TEXT_SIZE,
   STAGE_SCOPES,
   type StageSize,
   type StageSizes,
@@ -44,8 +45,8 @@ export interface StageFit extends StageArrangement, Pick<LayoutCandidate, "shape
 /** Factor from one scale to the next smaller one. */
 const SCALE_STEP = 0.96;
 
-/** Minimum link length at scale 1, for small and large clusters. */
-const MIN_LINK_LENGTH = { few: 135, many: 44 };
+/** Minimum link length at scale 1, for small clusters, narrow cards and large clusters. */
+const MIN_LINK_LENGTH = { few: 135, narrow: 105, many: 44 };
 
 /** Returns the centres of the replicas on a ring in a box. */
 export type RingPlacer = (field: Box) => readonly Point[];
@@ -90,7 +91,9 @@ function tryPlan(
   const { controller } = members;
   const field = usableArea(size, sizes, seating, controller?.reservedHeight);
   const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
-  const inners = innerFields(field, sizes, shape, seating);
+  const mayShift =
+    seating === "beside" && !ringIn && members.ring.length === SMALL_CLUSTER_SIZE && sizes.textSize === LARGE_TEXT_SIZE;
+  const inners = innerFields(field, sizes, shape, seating, mayShift);
   const figures: Pick<StageFit, "stands" | "mapScale">[] =
     shape === "map"
       ? [...(mapsIn?.(size, members.regions ?? [], members.gaps ?? [], sizes, inners) ?? [])]
@@ -105,6 +108,7 @@ function tryPlan(
       controller,
       controllerLinks,
       field,
+      axisX: mayShift ? centreOf(boundsOf(stands)).x : undefined,
       sizes,
       stands,
       links,
@@ -138,7 +142,13 @@ function usableArea({ width, height }: StageSize, { scale }: StageSizes, seating
 }
 
 /** Candidate bounding boxes for the replica centres, with the most generous margins first. */
-function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: ClientArrangement): readonly Box[] {
+function innerFields(
+  field: Box,
+  sizes: StageSizes,
+  shape: StageShape,
+  seating: ClientArrangement,
+  mayShift: boolean,
+): readonly Box[] {
   const { reach, card, cardGap, pill, detail, isTerse, hasClientWords } = sizes;
   const shop =
     reach + Math.max(clientLinkLength(sizes) + pill.width, hasClientWords ? CLIENT_LABEL_SIZE.width + cardGap : 0);
@@ -147,7 +157,9 @@ function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: 
   const wide = [Math.max(shop, beside), shop];
   // A phone's stage has no margin of its own.
   const edge = isTerse && sizes.backlogLines === 2 ? 8 : 0;
-  const narrow = [beside, reach + card.width / 2, Math.max(reach, card.width / 2), reach].map((side) =>
+  // A slimmer ring keeps its links clear of the narrow cards below its outermost replicas.
+  const slim = sizes.isNarrow ? [(reach + card.width) / 2] : [];
+  const narrow = [beside, reach + card.width / 2, ...slim, Math.max(reach, card.width / 2), reach].map((side) =>
     Math.max(side, reach + edge),
   );
   const sides = new Set(seating === "beside" ? wide : shape === "ring" ? narrow : [...wide, ...narrow]);
@@ -161,15 +173,19 @@ function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: 
     [stacked, stacked] as const,
     [reach + clientLinkLength(sizes) + pill.height, stacked] as const,
   ];
+  const inset = (left: number, right: number, top: number, bottom: number): Box => ({
+    x: field.x + left + 1,
+    y: field.y + top + 1,
+    width: field.width - (left + right) - 2,
+    height: field.height - top - bottom - 2,
+  });
+  // If cards do not fit on both sides, the ring shifts to fit them on the right, where the clients need space too.
+  const shifted = mayShift ? [inset(card.width + cardGap, beside, reach, reach + pill.height)] : [];
   return [...sides]
-    .flatMap((side) =>
-      ends.map(([top, bottom]) => ({
-        x: field.x + side + 1,
-        y: field.y + top + 1,
-        width: field.width - 2 * side - 2,
-        height: field.height - top - bottom - 2,
-      })),
-    )
+    .flatMap((side) => [
+      ...ends.map(([top, bottom]) => inset(side, side, top, bottom)),
+      ...(side === beside ? shifted : []),
+    ])
     .filter(({ width, height }) => width >= 0 && height >= 0);
 }
 
@@ -198,12 +214,12 @@ function placeRingOrRow(
 /** Whether links are long enough to follow a message, and a partition line fits between the glyphs and links. */
 function hasRoomForLinks(
   places: readonly Point[],
-  { reach, scale, air, isTerse }: StageSizes,
+  { reach, scale, air, isTerse, isNarrow }: StageSizes,
   isRing: boolean,
 ): boolean {
+  const few = isNarrow ? MIN_LINK_LENGTH.narrow : MIN_LINK_LENGTH.few;
   const shortest =
-    2 * reach +
-    Math.max(2 * air, scale * (places.length <= SMALL_CLUSTER_SIZE ? MIN_LINK_LENGTH.few : MIN_LINK_LENGTH.many));
+    2 * reach + Math.max(2 * air, scale * (places.length <= SMALL_CLUSTER_SIZE ? few : MIN_LINK_LENGTH.many));
   // In a compact layout, the link between a replica's two neighbours may curve around it.
   const clear = isTerse && places.length > SMALL_CLUSTER_SIZE ? 0.7 * reach : reach + air;
   return places.every((place, slot) => {

@@ -72,6 +72,8 @@ export interface ClientPlacement {
 export interface StageArrangement {
   /** The usable area of the stage. */
   readonly field: Box;
+  /** The horizontal centre of the ring. Defaults to the centre of `field`. */
+  readonly axisX?: number | undefined;
   readonly sizes: StageSizes;
   readonly stands: readonly ReplicaPosition[];
   readonly links: readonly { readonly a: ReplicaPosition; readonly b: ReplicaPosition }[];
@@ -94,8 +96,8 @@ export interface StageArrangement {
 const SAME_REPLICA_GAP = 3;
 
 /** Returns -1 for a point left of the centre, otherwise 1. */
-function outwardDirection({ x }: Point, field: Box): 1 | -1 {
-  return x < centreOf(field).x - 2 ? -1 : 1;
+function outwardDirection({ x }: Point, { field, axisX }: Pick<StageArrangement, "field" | "axisX">): 1 | -1 {
+  return x < (axisX ?? centreOf(field).x) - 2 ? -1 : 1;
 }
 
 /**
@@ -105,11 +107,11 @@ function outwardDirection({ x }: Point, field: Box): 1 | -1 {
 export function candidateBoxesAround(
   at: Point,
   { width, height }: StageSize,
-  { field, sizes: { reach, cardGap } }: Pick<StageArrangement, "field" | "sizes">,
+  { field, axisX, sizes: { reach, cardGap } }: Pick<StageArrangement, "field" | "axisX" | "sizes">,
   lead = width,
 ): readonly AnchoredBox[] {
   const away = reach + cardGap;
-  const out = outwardDirection(at, field);
+  const out = outwardDirection(at, { field, axisX });
   const from = (way: number, near: number) =>
     way > 0 ? ({ x: at.x + near, align: "start" } as const) : ({ x: at.x - near - width, align: "end" } as const);
   const centred = { x: at.x - lead / 2, align: lead < width ? "start" : "middle" } as const;
@@ -213,13 +215,14 @@ export function placeCard(
   // In a large ring, any card there would force a partition line to wind around it.
   const prefersBeside =
     sizes.detail === "plain" && !isTerse && arrangement.stands.length > (sizes.backlogLines === 2 ? 3 : 7);
-  const isOutwards = (spot: Box): boolean => Math.sign(spot.x - owner.x) === outwardDirection(owner, arrangement.field);
+  const isOutwards = (spot: Box): boolean => Math.sign(spot.x - owner.x) === outwardDirection(owner, arrangement);
   const beside = spots.filter((spot) => prefersBeside && spot.side === "beside" && isOutwards(spot));
   // Between the bottom pair of five replicas, a card would hide their link and could belong to either.
   const isAmbiguous = (spot: AnchoredBox): boolean =>
     sizes.backlogLines === 2 && arrangement.stands.length === 5 && spot.side === "beside" && !isOutwards(spot);
+  const mayCoverLinks = (spot: AnchoredBox): boolean => (sizes.isNarrow ? spot.side === "below" : !isAmbiguous(spot));
   const first = (isOnLinks: boolean) =>
-    [...beside, ...spots].find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks && !isAmbiguous(spot)));
+    [...beside, ...spots].find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks && mayCoverLinks(spot)));
   const spot = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
   return spot && asCard(spot, owner, arrangement.field);
 }
@@ -247,9 +250,10 @@ export function placeClient(
 ): ClientPlacement | undefined {
   const { field, sizes } = arrangement;
   const centre = centreOf(field);
-  const out = outwardDirection(owner, field);
+  const out = outwardDirection(owner, arrangement);
   // A centred replica has its card on the right, so try the left side first.
-  const sides = Math.abs(owner.x - centre.x) <= 2 ? [-1, 1] : arrangement.isUneven ? [out, -out] : [out];
+  const sides =
+    Math.abs(owner.x - (arrangement.axisX ?? centre.x)) <= 2 ? [-1, 1] : arrangement.isUneven ? [out, -out] : [out];
   const down = owner.y > centre.y ? 1 : -1;
   const card = sizes.shows === "nothing" ? undefined : arrangement.cards.find((one) => one.owner === owner);
   let underCard: ClientPlacement | undefined;

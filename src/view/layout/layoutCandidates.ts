@@ -39,13 +39,16 @@ export const SMALL_CLUSTER_SIZE = 5;
 export function listLayoutCandidates(members: StageMembers): readonly LayoutCandidate[] {
   const isLarge = members.ring.length > SMALL_CLUSTER_SIZE;
   // In a large cluster, taller cards would leave too little space for the replicas.
-  const forms = STAGE_SCOPES[members.scope ?? "all"].forms.filter((form) => !(isLarge && hasBacklogSpace(form)));
+  const forms = STAGE_SCOPES[members.scope ?? "all"].forms
+    .filter((form) => !(isLarge && hasBacklogSpace(form)))
+    // Fewer replicas leave space for cards of the usual width.
+    .filter((form) => !form.isNarrow || members.ring.length === SMALL_CLUSTER_SIZE);
   const plans = forms.flatMap((form) =>
     arrangementsFor(members).flatMap(([shape, seating, share]): readonly LayoutCandidate[] => {
       const roleShare = hasBacklogSpace(form) ? 1 : PENALTY_FACTORS.noRole;
       const plan: LayoutCandidate = { form, shape, seating, spacing: "airy", worth: form.worth * share * roleShare };
       if (shape === "map") return [plan, { ...plan, spacing: "cramped", worth: plan.worth * PENALTY_FACTORS.cramped }];
-      if (form.isTerse) return [{ ...plan, spacing: "tight" }];
+      if (form.isTerse || form.isNarrow) return [{ ...plan, spacing: "tight" }];
       return isLarge || (form.detail === "plain" && form.textSize === SMALL_TEXT_SIZE)
         ? [plan, { ...plan, spacing: "tight", worth: plan.worth * PENALTY_FACTORS.tight }]
         : [plan];

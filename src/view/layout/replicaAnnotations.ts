@@ -1,8 +1,8 @@
 /** Places notes on lost writes and lesson markers in the free space near a replica. They move nothing. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { listBadgeCandidates } from "./badgeCandidates.ts";
-import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
-import { type Box, centreOf, distance } from "./geometry.ts";
+import { findBestFreeBox, isBoxFree, withBoxes } from "./freeSpace.ts";
+import { type Box, boxCentredAt, centreOf, distance } from "./geometry.ts";
 import { candidateBoxesAround, type ReplicaPosition, replicaDisc } from "./labelPlacement.ts";
 import type { ReplicaLayout, StageLayout } from "./stageLayout.ts";
 import { CARD_LINE_HEIGHT, type StageSize } from "./stageSizes.ts";
@@ -11,6 +11,12 @@ import { CARD_LINE_HEIGHT, type StageSize } from "./stageSizes.ts";
 const GLYPH_GAPS = [4, 20, 40];
 /** A box must be this many times closer to its replica than to any other, so that it clearly belongs to one. */
 const OWNER_DISTANCE_RATIO = 1.4;
+
+/** The last resort beside a crowded replica: a grid of offsets from its centre, in glyph radii, nearest first. */
+const GRID_STEPS = Array.from({ length: 25 }, (_, step) => (step - 12) / 4);
+const GRID_OFFSETS = GRID_STEPS.flatMap((y) => GRID_STEPS.map((x) => ({ x, y }))).toSorted(
+  (a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y),
+);
 
 /** Finds a free box next to a replica, preferably above it, that is clear of `others`. */
 export function findSpaceBeside(
@@ -31,9 +37,13 @@ export function findSpaceBeside(
         OWNER_DISTANCE_RATIO * distance(at, centreOf(spot)) < distance(other, centreOf(spot)),
     );
   const around = listBadgeCandidates(replicaDisc(at, layout.sizes), size, taken);
-  return [...GLYPH_GAPS.map(spotsAt), around]
+  const near = [...GLYPH_GAPS.map(spotsAt), around]
     .map((spots) => findBestFreeBox(spots.filter(isOwn), taken))
     .find((spot) => spot !== undefined);
+  if (near !== undefined) return near;
+  const { reach } = layout.sizes;
+  const grid = GRID_OFFSETS.map(({ x, y }) => boxCentredAt({ x: at.x + x * reach, y: at.y + y * reach }, size));
+  return grid.find((spot) => isOwn(spot) && isBoxFree(spot, taken));
 }
 
 /** The note on lost writes, on one line or two. */

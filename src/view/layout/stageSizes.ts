@@ -28,6 +28,8 @@ export interface DisplayVariant {
   readonly shows: "words" | "log" | "nothing";
   /** True if a card fits only one short word. */
   readonly isTerse: boolean;
+  /** True if a plain card is only as wide as its label for lag and queue. */
+  readonly isNarrow: boolean;
   /** True when a card has a line for the commit index and the number of vectors, not only for problems. */
   readonly hasNote: boolean;
   /** Lines that a plain card reserves for lag and queue. With too few, lag and queue take the title's line too. */
@@ -45,10 +47,12 @@ export interface DisplayVariant {
 }
 
 export const SMALL_TEXT_SIZE = 13;
+export const LARGE_TEXT_SIZE = 17;
 
 const WORDS = {
   shows: "words",
   isTerse: false,
+  isNarrow: false,
   hasNote: false,
   backlogLines: 0,
   textSize: SMALL_TEXT_SIZE,
@@ -69,10 +73,11 @@ const DETAILED_VARIANTS: readonly DisplayVariant[] = [
 ];
 
 const PLAIN_VARIANTS: readonly DisplayVariant[] = [
-  { ...WORDS, detail: "plain", backlogLines: 2, textSize: 17, least: 0.85, worth: 1.25 },
+  { ...WORDS, detail: "plain", backlogLines: 2, textSize: LARGE_TEXT_SIZE, least: 0.85, worth: 1.25 },
   { ...WORDS, detail: "plain", backlogLines: 2, textSize: 15, least: 0.8, worth: 1.16 },
   { ...WORDS, detail: "plain", backlogLines: 1, textSize: 15, worth: 1.06 },
   { ...WORDS, detail: "plain", backlogLines: 1, least: 0.48, worth: 1 },
+  { ...WORDS, detail: "plain", backlogLines: 1, isNarrow: true, least: 0.55, worth: 0.84 },
   { ...WORDS, detail: "plain", textSize: 15, worth: 0.88 },
   { ...WORDS, detail: "plain", worth: 0.82 },
   { ...TERSE, detail: "plain", backlogLines: 2, worth: 0.76 },
@@ -153,6 +158,8 @@ const BACKLOG_WIDTH_EM = 11;
 const WIDE_CELL_WIDTH = 16;
 /** The tallest terse card omits the log's label, so that its cells are wide enough to count. */
 const TERSE_LOG_WIDTH = 80;
+/** A narrow card's width, and its height without the log. */
+const NARROW_CARD: StageSize = { width: 122, height: 42 };
 /** What a line of a plain card needs in addition to its font size, including the gap to the next line. */
 const LINE_SPACING = 8;
 
@@ -186,7 +193,7 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
 
 /** The browser lays out the text within this size, and drops words that do not fit. */
 function cardSize(
-  { detail, shows, isTerse, hasNote, backlogLines, textSize }: DisplayVariant,
+  { detail, shows, isTerse, isNarrow, hasNote, backlogLines, textSize }: DisplayVariant,
   cellWidth: number,
   cellHeight: number,
 ): StageSize {
@@ -194,6 +201,7 @@ function cardSize(
   if (shows === "nothing") return { width: 0, height: 0 };
   if (shows === "log") return { width: log, height: cellHeight + 4 };
   if (detail === "mini") return { width: Math.max(log, 78), height: cellHeight + 26 };
+  if (isNarrow) return { width: Math.max(log, NARROW_CARD.width), height: cellHeight + NARROW_CARD.height };
   if (isTerse)
     return {
       width: Math.max(log + (backlogLines > 0 ? 0 : LOG_LABEL_WIDTH), 78),
@@ -227,11 +235,12 @@ function withIndexSpace({ width, height }: StageSize, { shows, isTerse }: Displa
 /** The width that a client's box needs for "client c1", in small and in normal type. */
 export const CLIENT_NAME_WIDTHS = { small: 64, normal: 76 };
 
-function pillSize({ detail }: DisplayVariant, scale: number): StageSize {
+function pillSize({ detail, textSize }: DisplayVariant, scale: number): StageSize {
   if (detail === "full") return { width: 64, height: 44 };
   if (detail !== "plain") return { width: 38, height: 28 };
+  const nameWidth = CLIENT_NAME_WIDTHS[textSize === LARGE_TEXT_SIZE ? "normal" : "small"];
   // On a crowded stage, a client is labelled with its id alone.
-  const width = clampBetween(scale >= WORDS.least ? CLIENT_NAME_WIDTHS.small : 48, 62 * scale, 100);
+  const width = clampBetween(scale >= WORDS.least ? nameWidth : 48, 62 * scale, 100);
   return { width: Math.round(width), height: Math.round(clampBetween(26, 30 * scale, 46)) };
 }
 

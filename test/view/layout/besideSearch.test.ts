@@ -91,6 +91,19 @@ it("five replicas on a laptop are 120 px wide, with a line each for queue and la
   expect(sizes).toMatchObject({ isTerse: false, backlogLines: 2, textSize: 17 });
 });
 
+it("on a laptop, the cards on the right stand beside their replicas", () => {
+  const { replicas } = computeFullLayout(LAPTOP, buildLayoutInput(5, 3, "plain"));
+  for (const { x, card } of replicas.slice(0, 3)) expect([card.side, card.x > x]).toEqual(["beside", true]);
+});
+
+it("five replicas on a phone have discs of 50 px and one line for lag and queue", () => {
+  const input = withPartition(buildLayoutInput(5, 0, "plain"), [[replicaId(1), replicaId(2)]]);
+  const layout = computeFullLayout({ width: 390, height: 363 }, input);
+  expect(2 * layout.sizes.disc).toBeGreaterThanOrEqual(50);
+  expect(layout.sizes).toMatchObject({ isTerse: false, backlogLines: 1 });
+  expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, input)]).toEqual([]);
+});
+
 it.each(STAGES.filter((stage) => stage !== PROJECTOR))(
   "lag and queue fit at $width x $height, and replace the role only above five replicas",
   (stage) => {

@@ -39,7 +39,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
     const { realNow, isUnhurried, glides, isOpen, gone } = attention;
     const isPlain = detail === "plain";
     // A learner's ring fills up as it catches up.
-    body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined);
+    body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined, !namesFollower);
     card.cells.draw(strip, glides);
     writeAttributes(card.cells.rule, { class: story.isLossPending ? "stage-at-risk" : "lost" });
     const lag = lagDwell.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";

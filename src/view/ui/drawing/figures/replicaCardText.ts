@@ -42,9 +42,9 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
   // leader whose writes are only at risk.
   const keepsRole = hasMajority(story) || (state === "old leader" && story.isLossPending);
   const isLossFirst = (isGoneTold || (isTerse && !keepsRole)) && loss.text !== "";
-  // A small title has space for about two facts, and a follower's problems matter more than its role.
+  // In a title that it shares with the queue, a follower's problems matter more than its role.
   const hidesState =
-    isLossFirst || (state === "follower" && (!facts.namesFollower || (loss.text !== "" && !hasQueueLine(facts))));
+    isLossFirst || (state === "follower" && (!facts.namesFollower || (loss.text !== "" && !hasBacklogSpace(facts))));
   const title: readonly TextSpan[] = [
     ...(hidesState ? [] : withVoters(state, story, isTerse)),
     loss,

@@ -72,10 +72,14 @@ export function createReplicaGlyph(parent: Element) {
     writeAttributes(leaderRing, { r: next.leaderRing, "stroke-width": next.leaderRingWidth });
   };
 
-  /** `copied` is a learner's catch-up progress, from 0 to 1, which is shown instead of the election countdown. */
+  /**
+   * `copied` is a learner's catch-up progress, from 0 to 1, which is shown instead of the election countdown. In a
+   * large cluster, every term is a bare number unless the word fits a candidate too.
+   */
   const draw = (
     story: Pick<ReplicaViewModel, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number },
     copied?: number,
+    isLargeCluster = false,
   ) => {
     if (sizes === undefined) return;
     const { disc, diamond, detail } = sizes;
@@ -84,7 +88,7 @@ export function createReplicaGlyph(parent: Element) {
     const left = isCalm || copied !== undefined ? 0 : story.countdown;
     const steps = left === undefined ? undefined : Math.ceil(left * COUNTDOWN_STEPS);
     const isLast = left !== undefined && left < COUNTDOWN_WARNING;
-    const key = `${story.shape} ${story.term} ${story.hue} ${story.name} ${steps} ${isLast} ${copied}`;
+    const key = `${story.shape} ${story.term} ${story.hue} ${story.name} ${steps} ${isLast} ${copied} ${isLargeCluster}`;
     if (key === drawnKey) return;
     drawnKey = key;
     writeAttribute(element, "data-shape", story.shape);
@@ -109,7 +113,8 @@ export function createReplicaGlyph(parent: Element) {
     setVisible(name, !isDead);
     setVisible(term, !isDead && hasNumber);
     writeText(name, story.name);
-    writeText(term, hasWord || isShort ? label : String(story.term));
+    const isBare = isLargeCluster && !diamondTextMetrics(sizes, "term 99").hasWord;
+    writeText(term, (hasWord || isShort) && !isBare ? label : String(story.term));
   };
 
   return { element, resize, draw };

@@ -45,7 +45,7 @@ it("calls writes at risk even after earlier losses", () => {
   expect(cardTexts(doomed(false), { lostBefore: 3 })).toEqual(["r1 is down", "14 at risk"]);
   // A phone fits only one of the two.
   expect(cardTexts(doomed(false), { isTerse: true })).toEqual(["14 at risk"]);
-  expect(cardTexts(doomed(true), { lostBefore: 3 })).toEqual(["14 at risk"]);
+  expect(cardTexts(doomed(true), { lostBefore: 3 })).toEqual(["follower", "14 at risk"]);
 });
 
 it("reports the lost writes that only this replica had", () => {
@@ -68,7 +68,7 @@ it("shows lag and queue in every role, and instead of the role on a small card",
     expect(cardTexts(parts)).toEqual([expect.any(String), ...backlog]);
     expect(cardTexts(parts, { isTerse: true })).toEqual(backlog);
   }
-  expect(cardTexts({ ...behind, doomedCount: 6 })).toEqual(["6 at risk", ...backlog]);
+  expect(cardTexts({ ...behind, doomedCount: 6 })).toEqual(["follower", "6 at risk", ...backlog]);
 });
 
 it("joins lag and queue in one label on a phone", () => {
