@@ -102,7 +102,7 @@ export async function replayFaultWithQuorum(services: AppServices, at: Micros, c
       tellsAnew: true,
       rate,
       says: (kept) =>
-        `This fault lasts until you end it. The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
+        `Your later actions, such as healing, are not repeated. The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
       afterwards: async () => {
         services.store.setState(({ currentBranch }) => ({ currentBranch: { ...currentBranch, modeSwitch } }));
         await playInRealTime(services);

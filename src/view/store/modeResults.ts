@@ -63,10 +63,9 @@ export function listModeResults({ modes = [], currentBranch, virtualNow, shard }
     replayed.lost + replayed.atRisk === 0 &&
     (virtualNow ?? at) >= at &&
     !earlier.some((one) => one.mode === to && hasHarmedWrites(one));
-  const harmful = earlier.filter(hasHarmedWrites).map(({ mode }) => mode);
-  const open = modes.filter(
-    (one) => one.mode === to || one === modes.at(-1) || hasHarmedWrites(one) || !harmful.includes(one.mode),
-  );
+  const hidesLosses = (now: ModeResult): boolean =>
+    earlier.some((then) => then.mode === now.mode && then.lost + then.atRisk > now.lost + now.atRisk);
+  const open = modes.filter((one) => one.mode === to || one === modes.at(-1) || !hidesLosses(one));
   const recorded = earlier.filter(({ mode }) => open.every((one) => one.mode !== mode));
   return [
     ...recorded.map((one) => ({ ...one, isRecorded: true })),

@@ -157,7 +157,10 @@ function buildDetailedTitle(story: ReplicaViewModel, facts: DetailedCardOptions)
   if (isLate && !isTerse && story.late !== "" && shape !== "dead" && apart === undefined && !hasMajority(story))
     return [
       { text: `lag ${lag}`, look: "stage-badge small" },
-      { text: queueDepth > 0 ? `queue ${formatCount(queueDepth)}` : "", look: "strong small" },
+      {
+        text: queueDepth > 0 ? `${story.owedByDead ? "missing" : "queue"} ${formatCount(queueDepth)}` : "",
+        look: "strong small",
+      },
     ];
   const isNamed = (isFull || shape === "dead") && !apart?.isRemoved;
   const queue = `${story.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;

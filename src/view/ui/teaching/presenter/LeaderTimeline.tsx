@@ -4,7 +4,7 @@ import { useMemo } from "react";
 import { earlier, type Micros, toSeconds } from "../../../../base/units.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { defaultTermHue, GREY_HUE, stableTermHues } from "../../drawing/figures/termHues.ts";
+import { GREY_HUE, stableTermHues } from "../../drawing/figures/termHues.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import {
   buildOutageBars,
@@ -142,6 +142,7 @@ interface ShardTermsProps {
 /** Draws one unlabelled row per shard. */
 function ShardTerms({ leaders, outages, now }: ShardTermsProps) {
   const share = 100 / leaders.length;
+  const hues = leaders.map(stableTermHues);
   const parts = leaders.flatMap((spans, shard) => layoutTermSegments(spans, now).map((part) => ({ ...part, shard })));
   return (
     <div className="present-terms relative" aria-hidden="true">
@@ -149,7 +150,7 @@ function ShardTerms({ leaders, outages, now }: ShardTermsProps) {
         <span
           key={`${shard} ${term} ${from}`}
           className="present-term"
-          data-hue={defaultTermHue(term)}
+          data-hue={hues[shard]?.(term)}
           style={{ left: `${left}%`, width: `${width}%`, top: `${shard * share}%`, height: `calc(${share}% - 1px)` }}
         />
       ))}
