@@ -89,8 +89,11 @@ async function expectClockToRun(page: Page, limit?: typeof SINGLE_ATTEMPT): Prom
   const play = page.getByRole("button", { name: "Play", exact: true });
   const pause = page.getByRole("button", { name: "Pause", exact: true });
   const clock = page.getByRole("timer", { name: "Virtual time", includeHidden: true });
+  const cancel = page.getByRole("region", { name: "Computing a run" }).getByRole("button", { name: "Cancel" });
   const before = await clock.textContent();
   await expect(async () => {
+    // The walk may have asked for an hour of simulated time.
+    if (await cancel.isVisible()) await cancel.click(SINGLE_ATTEMPT);
     if (await play.isVisible()) await play.click();
     expect(await clock.textContent()).not.toBe(before);
   }).toPass(limit);
