@@ -108,9 +108,12 @@ async function showStalePartition(page: Page): Promise<void> {
   await searchStaleReplica(page);
 }
 
-/** Chooses a query that the partition will spoil, and then rewinds to before the partition. */
+/** Searches for a product that the other side of the partition is about to add. */
 async function recordStaleSearch(page: Page, captureFrame: CaptureFrame): Promise<void> {
-  await showStalePartition(page);
+  await openPartition(page, 4.2);
+  await chooseReplicaAction(page, replica(page, "r2"), "Search here");
+  await page.getByRole("textbox", { name: /^Search/ }).fill("garden trowel");
+  await expect(page.getByRole("region", { name: "Search panel" })).toContainText(/rake|shears/);
   for (let atMs = 4_400; atMs <= 9_000; atMs += 200) {
     await seekAndWait(page, atMs / 1_000);
     await captureFrame(atMs < 5_000 ? 600 : 260);

@@ -121,6 +121,8 @@ export class MarkerLayer {
       ({ kind, at }, { chief, marks }) =>
         (kind === "lost" || kind === "atRisk") &&
         kind === chief.kind &&
+        // A long series keeps a mark in the window after its first mark has scrolled away.
+        at - chief.at < window.span / 2 &&
         at - (marks.at(-1) ?? chief).at < (MAX_SERIES_GAP_PX / width) * window.span,
     );
     const places = this.#clusters.map((cluster) => timeToX(window, width, cluster.chief.at));
@@ -255,8 +257,11 @@ function drawMarker(
   const alike = marks.filter((mark) => mark.kind === chief.kind).length;
   const count = alike > 1 && after > 34 ? `×${alike}` : "";
   const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
-  // One membership change's label would be wrong for a group of several.
-  const word = (chief.kind === "members" && alike > 1 ? undefined : label) ?? nameMark(chief);
+  // The label of one membership change or mode switch would be wrong for a group of several.
+  const word =
+    alike > 1 && (chief.kind === "members" || chief.kind === "mode")
+      ? MARKER_LABELS[chief.kind]
+      : (label ?? nameMark(chief));
   const measure = (characters: number): number => 12 + characterWidth * (characters + 1);
   const spaceRight = Math.min(after, width - x);
   const killed = nameKilledMachines(marks);

@@ -46,6 +46,8 @@ export function paintLeaderBand(context: CanvasRenderingContext2D, picture: Axis
 /** Smallest height in CSS pixels of a shard's row that gets the shard's name. */
 const MIN_LABELLED_HEIGHT_PX = 11;
 
+const shardHues = new WeakMap<readonly LeaderInterval[], TermHues>();
+
 /** Draws the leaders and write outages of each shard as a thin row, with the shard's name if there is space. */
 export function paintShardLeaders(
   context: CanvasRenderingContext2D,
@@ -57,7 +59,8 @@ export function paintShardLeaders(
   const until = Math.min(now, window.start + window.span);
   const height = band.height / shards.length;
   for (const [shard, pieces] of shards.entries()) {
-    const hues = stableTermHues(pieces.flatMap(({ leaderships }) => leaderships));
+    const hues = shardHues.get(pieces) ?? stableTermHues(pieces.flatMap(({ leaderships }) => leaderships));
+    shardHues.set(pieces, hues);
     const row = { top: band.top + shard * height, height: Math.max(1, height - 1.5) };
     for (const { from, to, leaderships } of leaderIntervalsBetween(pieces, window.start, until)) {
       const [newest] = leaderships;

@@ -17,6 +17,9 @@ interface Peak {
 const MERGE_DISTANCE_PX = 6;
 const LABEL_GAP_PX = 6;
 
+/** Peaks share a label only if their values differ by at most this share. */
+const MAX_MERGED_DIFFERENCE = 0.05;
+
 /** Finds the end of each replica's peak of at least `least`, highest first. Peaks that coincide are merged. */
 export function findPeaks(
   { columns, heightOf }: Pick<LineShape, "columns" | "heightOf">,
@@ -31,7 +34,11 @@ export function findPeaks(
     }
     if (value < least) continue;
     const y = heightOf(value);
-    const same = peaks.find((peak) => Math.hypot(peak.x - x, peak.y - y) < MERGE_DISTANCE_PX);
+    const same = peaks.find(
+      (peak) =>
+        Math.hypot(peak.x - x, peak.y - y) < MERGE_DISTANCE_PX &&
+        Math.abs(peak.value - value) <= MAX_MERGED_DIFFERENCE * value,
+    );
     if (same === undefined) peaks.push({ slots: [slot], value, x, y });
     else same.slots.push(slot);
   }
