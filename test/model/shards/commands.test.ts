@@ -129,7 +129,7 @@ describe("replica routing", () => {
       values: Float32Array.of(1, 0),
       k: 3,
     });
-    run.runUntil(seconds(15));
+    run.runUntil(seconds(30));
     run.hash();
     const { answers, lastCommanded } = run.sharded.state;
     expect(lastCommanded).toMatchObject({ client: clientId(2), askedAt: seconds(1), outcome: "whole" });

@@ -132,12 +132,15 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
           <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>
-        <span className={isSilent ? "shards-took if-space warning strong" : "shards-took if-space"}>
+        <span
+          className={isSilent ? "shards-took if-space warning strong" : "shards-took if-space"}
+          data-retried={later.length > 0}
+        >
           <span>
             {first}
             {later.map((name) => (
               <Fragment key={name}>
-                , <span className="shards-more shards-then">then </span>
+                , <span className="shards-more">then </span>
                 {name}
               </Fragment>
             ))}
