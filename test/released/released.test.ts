@@ -27,6 +27,7 @@ import record from "./browser-record.json";
 import call from "./call.json";
 import links from "./links.json";
 import model7 from "./model-7.json";
+import model9 from "./model-9.json";
 import ownVectors from "./own-vectors.json";
 
 function contentOf(result: LinkResult): RunContent {
@@ -83,6 +84,19 @@ describe.each(model7)("a model 7 run with $has", ({ link, file, scripted, runHas
 
   it("keeps its hash as a link that a script built without the default options", () => {
     expect(hashOf(contentOf(parseRunDocument(scripted.document)))).toBe(scripted.runHash);
+  });
+
+  it("keeps its hash as an exported file", () => {
+    expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
+  });
+});
+
+describe.each(model9)("the model 9 run $name", ({ link, file, runHash }) => {
+  it("keeps its hash as a link, and after it is saved again", () => {
+    const content = contentOf(readLink(link));
+    expect(content.inputs.modelVersion).toBe(9);
+    expect(hashOf(content)).toBe(runHash);
+    expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
   });
 
   it("keeps its hash as an exported file", () => {

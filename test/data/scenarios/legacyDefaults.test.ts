@@ -97,6 +97,7 @@ describe("an omitted option that affects the run", () => {
     [6, before],
     [7, { ...now, onLateReply: undefined }],
     [8, now],
+    [9, now],
     [MODEL_VERSION, now],
   ])("takes the default of model %i in its documents, including branches", (model, way) => {
     const { inputs, branches } = read(without(way, serializeRunDocument(contentOf(model))));
