@@ -1,32 +1,42 @@
-/** Finds the settings that can lose acknowledged writes, even though a run with them lost none. */
+/** Decides whether a cluster's settings allow a failure to lose acknowledged writes, even if a run lost none. */
 
-import { hasController } from "../model/protocol/clusterTraits.ts";
+import { noWithdrawals, recordRules, whyNotGuaranteed } from "../model/checkers/guarantees.ts";
+import { hasLeader } from "../model/protocol/clusterTraits.ts";
 import type { ComparedSettings } from "../model/protocol/comparison.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../model/protocol/effectiveConfig.ts";
-import { keepsWritesOnFailover } from "../model/protocol/quorumRules.ts";
+import { type ClusterConfig, DEFAULT_NETWORK } from "../model/protocol/config.ts";
+import { forcesHandover, replicasToAcknowledge } from "../model/protocol/effectiveConfig.ts";
+
+/** An event that endangers acknowledged writes. In a "failover" the leader is replaced, and in a "handover" it resigns. */
+export type Hazard = "failover" | "handover" | "restart" | "diskLoss";
+
+/** This guarantee does not depend on the network. */
+function guaranteesWrites(cluster: ClusterConfig): boolean {
+  const withdrawals = noWithdrawals();
+  recordRules(withdrawals, cluster);
+  return whyNotGuaranteed("AcknowledgedWritesKept", cluster, DEFAULT_NETWORK, withdrawals) === "";
+}
+
+/** `disks` is the number of disks that a "diskLoss" destroys. */
+export function mayLoseWrites(cluster: ClusterConfig, hazard: Hazard, disks = 1): boolean {
+  switch (hazard) {
+    case "failover":
+      // A single replica has no successor that could lack a write.
+      return hasLeader(cluster) && cluster.replicaCount > 1 && !guaranteesWrites(cluster);
+    case "handover":
+      return cluster.replicaCount > 1 && forcesHandover(cluster);
+    case "restart":
+      return !cluster.rules.persistLog;
+    case "diskLoss":
+      return replicasToAcknowledge(cluster) <= disks;
+  }
+}
 
 /** The failure that could still destroy acknowledged writes in a run that lost none: of a leader, or of a disk. */
 export type DataLossRisk = "leader" | "disk" | undefined;
 
-/**
- * Returns the failure that can lose acknowledged writes, if any. Losing the leader is enough when the write
- * quorum is below a majority, or when a controller may hold an unclean election.
- * A leaderless cluster never rolls back, but with W = 1 a write is lost with its disk.
- */
-export function dataLossRisk(settings: ComparedSettings, cluster: ClusterConfig): DataLossRisk {
-  return RISKS[kindOfCluster(settings)](settings, cluster);
+/** The disk of a single replica is left out, because no compared setting could protect it. */
+export function dataLossRisk(settings: ComparedSettings, base: ClusterConfig): DataLossRisk {
+  const cluster = { ...base, ...settings };
+  if (mayLoseWrites(cluster, "failover")) return "leader";
+  return cluster.replicaCount > 1 && mayLoseWrites(cluster, "diskLoss") ? "disk" : undefined;
 }
-
-function findRiskWithLeader(cluster: ClusterConfig): DataLossRisk {
-  if (!keepsWritesOnFailover(cluster)) return "leader";
-  // The controller waits for a failed leader to return, which does not help if the only copy was on its disk.
-  return hasController(cluster) && replicasToAcknowledge(cluster) === 1 && cluster.replicaCount > 1
-    ? "disk"
-    : undefined;
-}
-
-const RISKS: Readonly<Record<ClusterKind, typeof dataLossRisk>> = {
-  led: (settings, cluster) => findRiskWithLeader({ ...cluster, ...settings }),
-  leaderless: ({ writeQuorum }, { replicaCount }) => (writeQuorum === 1 && replicaCount > 1 ? "disk" : undefined),
-};

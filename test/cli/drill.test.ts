@@ -1,4 +1,5 @@
 // Runs the drill as a command and through the library, and repeats its scenarios with `sim`.
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -11,7 +12,8 @@ import { formatDrillSummary } from "../../src/cli/drill/drillSummary.ts";
 import { type DrillReport, drill, type Report, type Scenario, ScenarioError } from "../../src/cli/library.ts";
 import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
-import { FAILURE_IDS, FAILURE_TITLES } from "../../src/data/drill/failures.ts";
+import { FAILURE_IDS } from "../../src/data/drill/failures.ts";
+import { FAILURES } from "../../src/data/drill/failureTable.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { listCodeBlocks, readRepositoryFile } from "../docs/markdown.ts";
 import { isLongSuite } from "../support/cases.ts";
@@ -111,7 +113,7 @@ describe("replicascope drill", () => {
   it("prints a table for the default cluster, and the exceeded limits below it", async () => {
     const { code, out, err } = await runCommand("drill", ["--seeds", "1", "--max-outage", "10ms"]);
     expect({ code, err }).toEqual({ code: 3, err: "" });
-    expect(out).toContain(FAILURE_TITLES["rolling-restart"]);
+    expect(out).toContain(FAILURES["rolling-restart"].name.title);
     expect(out).toMatch(/FAILED \(exit code 3\)\n {2}.*: leader-crash: writes stopped for .* --max-outage is 0.01 s/);
   });
 

@@ -1,4 +1,5 @@
 // The failover drill in a real browser: workers, history, links, the keyboard and small screens.
+
 import type { Locator, Page } from "@playwright/test";
 import { runScenario } from "../../src/cli/headless.ts";
 import { describeColumn } from "../../src/data/drill/drillAssumptions.ts";
@@ -6,7 +7,7 @@ import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import { describeCell } from "../../src/data/drill/drillText.ts";
 import type { DrillCluster } from "../../src/data/drill/drillTypes.ts";
-import { FAILURE_TITLES } from "../../src/data/drill/failures.ts";
+import { FAILURES } from "../../src/data/drill/failureTable.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
@@ -68,7 +69,7 @@ test("a link gives the figures and runs that Node computes, and survives Back an
     for (const text of describeColumn(column, columns).assumptions) await expect(notes(page)).toContainText(text);
     for (const cell of column.cells) {
       const { main, lost = "", brief } = describeCell(cell, column);
-      const row = table(page).getByRole("row", { name: FAILURE_TITLES[cell.id] });
+      const row = table(page).getByRole("row", { name: FAILURES[cell.id].name.title });
       for (const text of [main, lost, brief?.caveat ?? "", ...(brief?.notes ?? [])])
         await expect(row).toContainText(text);
     }

@@ -1,6 +1,8 @@
 /** Checks a drill's results against `--max-lost` and `--max-outage`. */
+
 import { plural } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
+import { FAILURES } from "../../data/drill/failureTable.ts";
 import type { DrillLimits } from "./drillOptions.ts";
 import type { DrillFailure, DrillReport } from "./reportTypes.ts";
 
@@ -37,9 +39,8 @@ function describeUnfinished(
   return [`did not finish, so it cannot pass a limit. ${warning}`];
 }
 
-/** A quick restart is a kind of crash, so a build that exempts crashes need not know of it. */
 function isExempt(id: DrillFailure["id"], { exempt }: DrillLimits): boolean {
-  return exempt.includes(id) || (id === "leader-restart" && exempt.includes("leader-crash"));
+  return [id, ...FAILURES[id].exemptWith].some((one) => exempt.includes(one));
 }
 
 /** One line for each exceeded limit, which names the cluster and the failure. */

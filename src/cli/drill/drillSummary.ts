@@ -1,4 +1,5 @@
 /** Lays out a finished drill for a terminal. */
+
 import { present } from "../../base/assert.ts";
 import { removeControlCharacters } from "../../data/controlCharacters.ts";
 import {
@@ -11,7 +12,8 @@ import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
 import { describeCell, formatCell } from "../../data/drill/drillText.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { listExplanations, type TextSection } from "../../data/drill/explanationText.ts";
-import { FAILURE_IDS, FAILURE_TITLES } from "../../data/drill/failures.ts";
+import { FAILURE_IDS } from "../../data/drill/failures.ts";
+import { nameFailure } from "../../data/drill/failureTable.ts";
 import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
 import { TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
@@ -47,7 +49,7 @@ function drawRule(widths: readonly number[]): string {
 
 function listRows(columns: readonly DrillColumn[], isStacked: boolean): readonly Row[] {
   return FAILURE_IDS.map((id, at) => [
-    [FAILURE_TITLES[id]],
+    [nameFailure(id, ...columns).title],
     ...columns.map((column) => {
       const cell = present(column.cells[at], "a cell");
       if (!isStacked) return [formatCell(cell, column)];

@@ -1,4 +1,5 @@
 /** Says why a run had its outage and its loss, with the names of the database's own settings. */
+
 import { capitalize, formatCount, formatList, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import { between, toSeconds } from "../../base/units.ts";
@@ -9,9 +10,9 @@ import { listRows, type OptionPath } from "../databases/settings/settingTable.ts
 import { type CauseContext, explainUnsafeWrites, LOSS_WORDING, PHASE_WORDING, type Reason } from "./causeWording.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { nameController } from "./controllerText.ts";
-import { mayLoseWrites } from "./drillText.ts";
 import type { CellResult, DrillColumn, FailureTrial } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
+import { FAILURES } from "./failureTable.ts";
 import { presetOfSetup, shortenOptionPath } from "./setupChanges.ts";
 
 /** A phase enters the sentence if it takes this share of the outage. The bar shows the others. */
@@ -91,8 +92,9 @@ function explainOutage(trial: FailureTrial, context: CauseContext, preset: Prese
   const parts = groupMainPhases(trial).map(([{ kind, alongside }]) => join([kind, ...alongside].map(state), ", and "));
   if (parts.length === 0) return [];
   const { text, blamed } = join(parts, "; then ");
+  const { closesConnections, victim } = FAILURES[trial.failure];
   const isNoticed =
-    trial.outage?.phases.some(({ kind }) => kind === "disconnect") && context.failure === "leader-crash";
+    trial.outage?.phases.some(({ kind }) => kind === "disconnect") && closesConnections && victim === "leader";
   return [{ text: isNoticed ? `the controller noticed the crash at once, but ${text}` : text, blamed }];
 }
 
@@ -122,17 +124,17 @@ function joinPhases(phases: readonly LabelledPhase[]): readonly LabelledPhase[] 
 }
 
 function createContext(failure: FailureId, { setup, tested }: DrillColumn): CauseContext {
-  return { ...configOfSetup(tested), failure, controllerName: nameController(presetOfSetup(setup)) };
+  return { ...configOfSetup(tested), failure: FAILURES[failure], controllerName: nameController(presetOfSetup(setup)) };
 }
 
 /** Why a failure that lost nothing could have; undefined if it could not, or if the reason is not that writes stay on one replica. */
 export function explainRisk(
-  failure: FailureId,
+  { worst, risks }: CellResult,
   column: DrillColumn,
 ): Pick<TrialExplanation, "cause" | "blamed"> | undefined {
-  const context = createContext(failure, column);
-  const isRestart = failure === "rolling-restart" || failure === "leader-restart";
-  if (isRestart || !mayLoseWrites(failure, column) || replicasToAcknowledge(context.cluster) > 1) return undefined;
+  const context = createContext(worst.failure, column);
+  const needsCopy = risks.includes("failover") || risks.includes("diskLoss");
+  if (!needsCopy || replicasToAcknowledge(context.cluster) > 1) return undefined;
   const { text, blamed } = stateReason("loss", explainUnsafeWrites(context), presetOfSetup(column.setup));
   return { cause: `No write was lost in these runs, but the newest ones can be, because ${text}.`, blamed };
 }

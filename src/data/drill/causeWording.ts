@@ -8,11 +8,11 @@ import { leaderTimeoutOf } from "../../model/protocol/controllerMembers.ts";
 import { replicasToAcknowledge, waitsForW } from "../../model/protocol/effectiveConfig.ts";
 import { mayDegrade } from "../../model/protocol/quorumRules.ts";
 import type { OptionPath } from "../databases/settings/settingTable.ts";
-import type { FailureId } from "./failures.ts";
+import type { Failure } from "./failureTable.ts";
 
 export interface CauseContext extends RunConfig {
   /** Undefined for a run that the drill has not scripted. */
-  readonly failure?: FailureId;
+  readonly failure?: Failure;
   /** Such as "the controller (etcd)". */
   readonly controllerName: string;
 }
@@ -38,7 +38,7 @@ function formatSetTime(duration: Micros | undefined = ZERO): string {
 function describeNoController({ cluster, failure, controllerName }: CauseContext, problem: string): Reason {
   const effect = cluster.controller?.lease === undefined ? "nothing could fail over" : "no leader could hold the lease";
   const options: Reason["options"] =
-    failure === "controller-down" ? ["cluster.controller.failsafe", "cluster.controller.lease"] : PLACEMENT;
+    failure?.victim === "controller" ? ["cluster.controller.failsafe", "cluster.controller.lease"] : PLACEMENT;
   return { clause: `${controllerName} ${problem}, so ${effect}`, options };
 }
 
@@ -50,7 +50,7 @@ function describeSilence({ cluster: { controller } }: CauseContext, replica: str
 
 /** Why a killed process takes as long to replace as a frozen one. */
 function explainUnnoticedCrash({ cluster: { controller }, failure, controllerName }: CauseContext): string {
-  if (failure !== "leader-crash" && failure !== "follower-then-leader") return "";
+  if (!failure?.closesConnections) return "";
   if (controller?.lease !== undefined) return "a lease must run out even after a crash, so ";
   return controller?.detectsDisconnect ? "" : `${controllerName} treats a crash like silence, so `;
 }
@@ -139,7 +139,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     label: "waiting for a restart",
     clause: "writes waited for a replica that was back before any timeout ran out",
     // The drill itself chooses how long the other restarts take.
-    options: failure === "rolling-restart" ? ["cluster.restartTime"] : [],
+    options: failure?.victim === "each" ? ["cluster.restartTime"] : [],
   }),
   catchUp: () => ({
     label: "while a follower copies the data",

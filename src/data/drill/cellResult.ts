@@ -10,6 +10,10 @@ export function roundOutage(seconds: number): number {
   return seconds < 9.95 ? Math.max(0.1, Number(seconds.toFixed(1))) : Math.round(seconds);
 }
 
+export function formatRange({ min, max }: Range, format: (value: number) => string): string {
+  return format(min) === format(max) ? format(max) : `${format(min)}–${format(max)}`;
+}
+
 /** The first measure counts most. */
 const SEVERITY: readonly ((trial: FailureTrial) => number)[] = [
   ({ figures }) => figures.lostWrites,
@@ -51,6 +55,7 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     faultSeconds: findRange(({ faultLength }) => toSeconds(faultLength)),
     isFinished: trials.every(({ isFinished }) => isFinished),
     hasOutage: trials.some(({ hasOutage }) => hasOutage),
+    risks: [...new Set(trials.flatMap(({ risks }) => risks))],
     recovery: WORST_RECOVERY_FIRST.find((one) => trials.some(({ recovery }) => recovery === one)) ?? "alone",
     worst: pickWorst(trials, SEVERITY),
     slowest: pickWorst(trials, SEVERITY.slice(1)),

@@ -5,19 +5,9 @@ import { listControllerMembers, listMemberMachines } from "../../model/protocol/
 import { withOption } from "../scenarios/optionPaths.ts";
 import { configOfSetup, nameMember } from "./clusterSetup.ts";
 import type { ClusterSetup, FailureTask } from "./drillTypes.ts";
-import type { FailureId } from "./failures.ts";
 import { findFollowerTarget, findLeaderTarget, listInitialRoles } from "./faultTargets.ts";
 
-/** The failures of one machine. If a follower fails first, the machine in question is the leader's. */
-const MACHINE_FAULTS: readonly FailureId[] = [
-  "leader-crash",
-  "leader-pause",
-  "follower-pause",
-  "leader-isolated",
-  "follower-then-leader",
-  "disk-loss",
-  "leader-restart",
-];
+export type VictimRole = "leader" | "follower";
 
 /** The same cluster, with a member of the controller even on the machine that `oddMembers` would leave out. */
 export function withEveryEligibleMember(config: RunConfig): RunConfig {
@@ -38,9 +28,9 @@ export function listPreferredVictims(
   return leadsController === true ? listPossibleLeaders(config) : [];
 }
 
-function findVictim(config: RunConfig, task: Pick<FailureTask, "failure" | "leadsController">): string {
+function findVictim(config: RunConfig, task: FailureTask, role: VictimRole): string {
   const [shards, preferred] = [listInitialRoles(config), listPreferredVictims(config, task)];
-  if (task.failure !== "follower-pause") return findLeaderTarget(shards, config, preferred).member;
+  if (role === "leader") return findLeaderTarget(shards, config, preferred).member;
   return findFollowerTarget(shards, config, findLeaderTarget(shards, config), preferred).member;
 }
 
@@ -58,11 +48,11 @@ function nameFirstMember(config: RunConfig): string | undefined {
 }
 
 /** The task's setup with the controller's leader where the task wants it; undefined if the layout does not allow that. */
-function placeFirstMember(task: FailureTask): ClusterSetup | undefined {
+function placeFirstMember(task: FailureTask, role: VictimRole): ClusterSetup | undefined {
   const { setup, seed, leadsController } = task;
   for (const choice of listLeaderChoices(setup, configOfSetup(setup, seed))) {
     const config = configOfSetup(choice, seed);
-    const [victim, possible] = [findVictim(config, task), listPossibleLeaders(config)];
+    const [victim, possible] = [findVictim(config, task, role), listPossibleLeaders(config)];
     // The machine before the victim goes first, so that the victim keeps its member if one machine must go without.
     const others = [
       ...possible.slice(possible.indexOf(victim) + 1),
@@ -76,11 +66,10 @@ function placeFirstMember(task: FailureTask): ClusterSetup | undefined {
 }
 
 /** The task itself, or its variants with and without the controller's leader on the machine that fails. */
-export function listControllerVariants(task: FailureTask): readonly FailureTask[] {
-  if (!MACHINE_FAULTS.includes(task.failure) || listMemberMachines(configOfSetup(task.setup)).length === 0)
-    return [task];
+export function listControllerVariants(task: FailureTask, role: VictimRole | undefined): readonly FailureTask[] {
+  if (role === undefined || listMemberMachines(configOfSetup(task.setup)).length === 0) return [task];
   return [false, true].flatMap((leadsController) => {
-    const setup = placeFirstMember({ ...task, leadsController });
+    const setup = placeFirstMember({ ...task, leadsController }, role);
     return setup === undefined ? [] : [{ ...task, setup, leadsController }];
   });
 }

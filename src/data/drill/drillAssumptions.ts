@@ -8,9 +8,9 @@ import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { type Preset, presetLabel } from "../databases/presets.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { describeControllerPlacement } from "./controllerText.ts";
-import { listZoneNames } from "./drillPlan.ts";
 import type { DrillColumn, DrillTable } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
+import { listZoneNames } from "./faultTargets.ts";
 import { describeSetup, presetOfSetup } from "./setupChanges.ts";
 import { describeSetupSize, listSetupAssumptions } from "./setupText.ts";
 import { describeSlowHeartbeats } from "./slowHeartbeats.ts";
@@ -46,7 +46,7 @@ function describeConditions({ faultLength }: DrillColumn, { cluster, workload }:
 
 function describeTargets({ cluster, shards }: RunConfig, preset: Preset | undefined): readonly string[] {
   if (!hasLeader(cluster))
-    return [`There is no leader, so those failures hit any ${shards === undefined ? "replica" : "machine"}.`];
+    return [`There is no leader, so a failure hits any ${shards === undefined ? "replica" : "machine"}.`];
   if (shards === undefined)
     return preset?.database.whoWrites === "anybody"
       ? ["Any replica takes real writes, so “the leader” stands for any replica."]

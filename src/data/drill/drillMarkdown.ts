@@ -1,4 +1,5 @@
 /** The drill as Markdown for a design review or a pull request. Users' names appear as literal text. */
+
 import { listSettings, type NamedSetting } from "../databases/equivalentSettings.ts";
 import { escapeMarkdown, formatMarkdownCode, formatMarkdownTable } from "../markdown.ts";
 import { configOfSetup } from "./clusterSetup.ts";
@@ -7,7 +8,8 @@ import { summarizeDrill } from "./drillHeadline.ts";
 import { describeCell } from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { type ColumnSuggestions, listExplanations, type TextItem } from "./explanationText.ts";
-import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
+import { FAILURE_IDS } from "./failures.ts";
+import { nameFailure } from "./failureTable.ts";
 import { describeLossSearch } from "./lossSearchText.ts";
 import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
 
@@ -35,7 +37,7 @@ function formatSearch(search: LossSearch | undefined): string {
 
 function formatTable({ columns }: DrillTable, searches: NonNullable<MarkdownOptions["searches"]>): string {
   const rows = FAILURE_IDS.map((id) => [
-    FAILURE_TITLES[id],
+    nameFailure(id, ...columns).title,
     ...columns.flatMap((column) =>
       column.cells.filter((cell) => cell.id === id).map((cell) => formatCell(cell, column)),
     ),

@@ -1,19 +1,19 @@
 /** Decides what the drill runs: the workload, the length of the faults and the failures that apply to each cluster. */
 
 import { later, ZERO } from "../../base/units.ts";
-import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../model/checkers/guarantees.ts";
-import { electsLeader, hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { listMismatches } from "../databases/equivalentSettings.ts";
+import { MACHINE_NAME } from "../scenarios/controllerOptions.ts";
 import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { compileScenario } from "../scenarios/scenario.ts";
 import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
 import { warnAboutMajority } from "./controllerText.ts";
-import { listControllerVariants } from "./controllerVariants.ts";
-import { chooseFaultLength, listFollowerAbsences } from "./drillTiming.ts";
+import { listControllerVariants, type VictimRole } from "./controllerVariants.ts";
+import { chooseFaultLength, chooseQuickRestartTime } from "./drillTiming.ts";
 import type { ClusterSetup, DrillCell, DrillCluster, DrillColumn, DrillTable, FailureTask } from "./drillTypes.ts";
 import { planWorkload, warnAboutWorkload } from "./drillWorkload.ts";
-import { FAILURE_IDS, type FailureId } from "./failures.ts";
+import { FAILURE_IDS } from "./failures.ts";
+import { FAILURES, type Failure } from "./failureTable.ts";
 import { presetOfSetup } from "./setupChanges.ts";
 import { shouldSlowHeartbeats, withSlowHeartbeats } from "./slowHeartbeats.ts";
 
@@ -31,6 +31,7 @@ function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
   const rename = (name: string): string => (/^[rc]\d+$/.test(name) ? `region ${name}` : name);
   if (cluster?.regions === undefined || cluster.regions.every(({ name }) => rename(name) === name)) return setup;
   const { regions, controller } = cluster;
+  const { region, members } = controller ?? {};
   const roundTrips = network?.regions?.map(({ between: [one, other], ...rest }) => ({
     ...rest,
     between: [rename(one), rename(other)] satisfies [string, string],
@@ -39,8 +40,17 @@ function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
     ...expanded,
     cluster: {
       ...cluster,
-      regions: regions.map((region) => ({ ...region, name: rename(region.name) })),
-      ...(controller?.region && { controller: { ...controller, region: rename(controller.region) } }),
+      regions: regions.map((one) => ({ ...one, name: rename(one.name) })),
+      ...(controller && {
+        controller: {
+          ...controller,
+          ...(region && { region: rename(region) }),
+          // Among the members, a name such as "r2" always means the replica.
+          ...(Array.isArray(members) && {
+            members: members.map((name) => (MACHINE_NAME.test(name) ? name : rename(name))),
+          }),
+        },
+      }),
     },
     ...(roundTrips && { network: { ...network, regions: roundTrips } }),
   };
@@ -62,36 +72,6 @@ function prepareRun(setup: ClusterSetup): ClusterSetup {
   };
 }
 
-/** The names of the zones that have machines, or of the regions of an unsharded cluster. */
-export function listZoneNames({ cluster, shards }: RunConfig): readonly string[] {
-  if (shards === undefined) return cluster.regions.map(({ name }) => name);
-  return (shards.zones ?? [])
-    .filter(({ machines }) => machines.some((id) => id <= shards.machines))
-    .map(({ name }) => name);
-}
-
-function explainInapplicable(id: FailureId, config: RunConfig): string | undefined {
-  const { cluster } = config;
-  switch (id) {
-    case "follower-pause":
-      return hasLeader(cluster) && cluster.replicaCount > 1 ? undefined : "no followers";
-    case "follower-then-leader":
-      return cluster.replicaCount > 1 ? undefined : "only one replica";
-    case "controller-down":
-      return hasController(cluster) ? undefined : "no controller";
-    case "zone-outage":
-      return listZoneNames(config).length > 0 ? undefined : "no zones";
-    default:
-      return undefined;
-  }
-}
-
-function guaranteesWrites({ cluster, network }: RunConfig): boolean {
-  const withdrawals = noWithdrawals();
-  recordRules(withdrawals, cluster);
-  return whyNotGuaranteed("AcknowledgedWritesKept", cluster, network, withdrawals) === "";
-}
-
 /** The setup must have passed `checkSetup`. */
 export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster): DrillColumn {
   const tested = prepareRun(renameAmbiguousRegions(setup));
@@ -102,7 +82,7 @@ export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillC
   const preset = presetOfSetup(setup);
   const mismatches = preset === undefined ? [] : listMismatches(preset.database, config);
   const cells = FAILURE_IDS.map((id): DrillCell => {
-    const reason = explainInapplicable(id, config);
+    const reason = FAILURES[id].explainInapplicable(config);
     return reason === undefined ? { id, status: "pending" } : { id, status: "notApplicable", reason };
   });
   return {
@@ -111,7 +91,8 @@ export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillC
     tested,
     cells,
     faultLength: chooseFaultLength(config),
-    guaranteesWrites: guaranteesWrites(config),
+    quickRestartTime: chooseQuickRestartTime(config),
+    hasLeader: hasLeader(config.cluster),
     warnings: [
       ...new Set([
         ...inputWarnings,
@@ -124,22 +105,29 @@ export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillC
   };
 }
 
-/** The runs of one cell for one seed: for each zone or each absence of the follower, and each place of the controller's leader. */
-export function listCellTasks(
-  { tested, faultLength }: DrillColumn,
-  { id, status }: DrillCell,
-  seed: number,
-): readonly FailureTask[] {
+/** The one machine for which it matters whether it also leads the controller. */
+const VICTIM_ROLES: Readonly<Record<Failure["victim"], VictimRole | undefined>> = {
+  leader: "leader",
+  both: "leader",
+  follower: "follower",
+  nothing: undefined,
+  each: undefined,
+  zone: undefined,
+  controller: undefined,
+};
+
+/** The runs of one cell for one seed: each variant of the failure, with each place of the controller's leader. */
+export function listCellTasks(column: DrillColumn, { id, status }: DrillCell, seed: number): readonly FailureTask[] {
   if (status === "notApplicable") return [];
+  const { tested, faultLength } = column;
+  const { listVariants, victim } = FAILURES[id];
   const setup = shouldSlowHeartbeats(tested, id) ? withSlowHeartbeats(tested) : tested;
-  const task: FailureTask = { kind: "failure", setup, failure: id, seed, faultLength };
-  if (id === "follower-then-leader")
-    return listFollowerAbsences(configOfSetup(tested), faultLength).flatMap((absence) =>
-      listControllerVariants({ ...task, absence }),
-    );
-  return id === "zone-outage"
-    ? listZoneNames(configOfSetup(tested)).map((zone) => ({ ...task, zone }))
-    : listControllerVariants(task);
+  return listVariants(configOfSetup(tested), column).flatMap((variant) =>
+    listControllerVariants(
+      { kind: "failure", setup, failure: id, seed, faultLength, ...variant },
+      VICTIM_ROLES[victim],
+    ),
+  );
 }
 
 /** True if the column has too many shards for several seeds by default. */

@@ -2,6 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { LossGroup } from "../../model/protocol/causes.ts";
 import type { Outage } from "../../model/report/causeMeter.ts";
+import type { Hazard } from "../dataLossRisk.ts";
 import type { ScenarioFile } from "../scenarios/schema.ts";
 import type { FailureId } from "./failures.ts";
 
@@ -26,6 +27,8 @@ export interface FailureTask {
   readonly zone?: string;
   /** The time between the two crashes, for `follower-then-leader` only. */
   readonly absence?: Micros;
+  /** How long the leader is down, for `leader-restart` only. */
+  readonly downtime?: Micros;
   /** Whether the machine that fails also leads the controller. Absent if the controller is on no data machine. */
   readonly leadsController?: boolean;
   readonly seed: number;
@@ -70,6 +73,8 @@ export interface FailureTrial {
   readonly recovery: Recovery;
   /** The wait that `writeOutageSeconds` measures. Absent without an outage. */
   readonly outage?: Outage;
+  /** The events of this run in which the settings allow acknowledged writes to be lost. */
+  readonly risks: readonly Hazard[];
   /** The lost writes by their cause, the largest group first. */
   readonly losses: readonly LossGroup[];
   /** The names of the clients that the figures leave out, such as `c1`. */
@@ -159,6 +164,8 @@ export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> 
   readonly faultSeconds: Range;
   readonly isFinished: boolean;
   readonly hasOutage: boolean;
+  /** The risks of all runs, each once. */
+  readonly risks: readonly Hazard[];
   /** The worst recovery of any seed. */
   readonly recovery: Recovery;
   /** The run with the most lost writes, then the worst recovery, the longest outage and the most harm to searches. */
@@ -176,14 +183,18 @@ export type DrillCell =
   /** A "partial" cell has results for some of its seeds. */
   | { readonly id: FailureId; readonly status: "partial" | "complete"; readonly result: CellResult };
 
-export interface DrillColumn extends DrillCluster {
+/** The lengths of the faults, which the drill derives from a cluster's timeouts. */
+export interface FaultTimes {
+  readonly faultLength: Micros;
+  readonly quickRestartTime: Micros;
+}
+
+export interface DrillColumn extends DrillCluster, FaultTimes {
   /** One cell for each of `FAILURE_IDS`, in that order. */
   readonly cells: readonly DrillCell[];
   /** The setup that the runs use: the cluster's own, with a first leader and the drill's workload. */
   readonly tested: ClusterSetup;
-  readonly faultLength: Micros;
-  /** True if the settings guarantee that failures without disk loss never lose an acknowledged write. */
-  readonly guaranteesWrites: boolean;
+  readonly hasLeader: boolean;
   /** Problems with the input or the settings that do not prevent a run, such as timeouts that are too short. */
   readonly warnings: readonly string[];
 }

@@ -1,9 +1,11 @@
 /** The causes and the suggestions of a whole column, as the terminal and Markdown list them. */
+
 import { formatList } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import { describeCause, explainTrial, formatPhase, listVisiblePhases } from "./causeText.ts";
 import type { DrillColumn } from "./drillTypes.ts";
-import { FAILURE_TITLES, type FailureId } from "./failures.ts";
+import type { FailureId } from "./failures.ts";
+import { nameFailure } from "./failureTable.ts";
 import { describeRecordedRuns } from "./recordedRuns.ts";
 import {
   describeGain,
@@ -41,7 +43,7 @@ function listCauses(column: DrillColumn): readonly TextItem[] {
       ...(phases.length === 0 ? [] : [`Worst run: ${phases.join(", ")}.`]),
       ...describeRecordedRuns(column.setup, cell.result),
     ];
-    return [{ title: FAILURE_TITLES[cell.id], lines }];
+    return [{ title: nameFailure(cell.id, column).title, lines }];
   });
 }
 
@@ -51,11 +53,13 @@ function formatFlag(assignment: string): string {
 }
 
 /** A change has one price, so it appears once, with every failure for which it is suggested. */
-function listChanges(searches: ColumnSuggestions): readonly TextItem[] {
+function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly TextItem[] {
   const all = [...searches].flatMap(([failure, { suggestions }]) => suggestions.map((one) => ({ failure, one })));
   const changes = groupBy(all, ({ one }) => one.change.title).map((same): TextItem => {
     const [{ one: first }] = same;
-    const gains = same.map(({ failure, one }) => `${FAILURE_TITLES[failure]}: ${describeGain(one, failure).join(" ")}`);
+    const gains = same.map(
+      ({ failure, one }) => `${nameFailure(failure, column).title}: ${describeGain(one, failure).join(" ")}`,
+    );
     const { replaces } = first.change;
     const price = describePrice(first)?.join(" ") ?? "Not known yet.";
     return {
@@ -70,13 +74,13 @@ function listChanges(searches: ColumnSuggestions): readonly TextItem[] {
   });
   const helpless = [...searches]
     .filter(([, { suggestions }]) => suggestions.length === 0)
-    .map(([failure, search]) => ({ title: FAILURE_TITLES[failure], lines: [describeNoSuggestion(search)] }));
+    .map(([failure, search]) => ({ title: nameFailure(failure, column).title, lines: [describeNoSuggestion(search)] }));
   return [...changes, ...helpless];
 }
 
 export function listExplanations(column: DrillColumn, searches: ColumnSuggestions = new Map()): readonly TextSection[] {
   return [
     { heading: "causes", items: listCauses(column) },
-    { heading: "changes that help", items: listChanges(searches), note: PRICE_CAVEAT },
+    { heading: "changes that help", items: listChanges(column, searches), note: PRICE_CAVEAT },
   ].filter(({ items }) => items.length > 0);
 }

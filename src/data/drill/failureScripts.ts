@@ -11,12 +11,12 @@ import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
+import type { Hazard } from "../dataLossRisk.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
 import { listPreferredVictims } from "./controllerVariants.ts";
-import { chooseBothDownTime, chooseQuickRestartTime } from "./drillTiming.ts";
+import { chooseBothDownTime } from "./drillTiming.ts";
 import type { FailureTask } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
-import type { FailureId } from "./failures.ts";
 import {
   aimAt,
   createIsolation,
@@ -33,14 +33,16 @@ export interface PlayedFailure {
   readonly about: string;
   /** The actions that end the failure. */
   readonly repair: readonly ActionFile[];
+  /** The ways in which the failure endangered acknowledged writes. */
+  readonly hazards: readonly Hazard[];
   readonly isolatedClients?: readonly string[];
   /** Why the failure could not be played to its end. */
   readonly warning?: string | undefined;
 }
 
-type FailureScript = (
+export type FailureScript = (
   script: ScriptedRun,
-  options: Pick<FailureTask, "faultLength" | "zone" | "absence" | "leadsController">,
+  options: Pick<FailureTask, "faultLength" | "zone" | "absence" | "downtime" | "leadsController">,
 ) => PlayedFailure;
 
 /** How long a run without a failure continues after the warm-up. */
@@ -66,51 +68,67 @@ function freeze(script: ScriptedRun, target: Target, length: Micros): PlayedFail
   script.act({ do: "pause", ...aim });
   script.wait(length);
   const about = `${describeTarget(script.config, target)} freezes for ${formatSeconds(length)}. The others hear only silence from it.`;
-  return { about, repair: [{ do: "resume", ...aim }] };
+  // With shards, a follower's machine may lead other shards.
+  return { about, repair: [{ do: "resume", ...aim }], hazards: target.leads > 0 ? ["failover"] : [] };
 }
 
-const crashLeader: FailureScript = (script, { faultLength, ...options }) => {
+export const waitWithoutFault: FailureScript = (script) => {
+  script.wait(BASELINE_LENGTH);
+  return { about: "Clients write and search, and nothing fails.", repair: [], hazards: [] };
+};
+
+export const freezeLeader: FailureScript = (script, options) =>
+  freeze(script, findLeader(script, options), options.faultLength);
+
+export const freezeFollower: FailureScript = (script, options) => {
+  const { run, config } = script;
+  const preferred = listPreferredVictims(config, options);
+  const follower = findFollowerTarget(listRoles(run), config, findLeader(script, {}), preferred);
+  return freeze(script, follower, options.faultLength);
+};
+
+export const crashLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { config } = script;
   const leader = findLeader(script, options);
   const aim = aimAt(config, leader.member);
   script.act({ do: "crash", ...aim, silent: false });
   script.wait(faultLength);
   const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(faultLength)} later.`;
-  return { about, repair: [{ do: "restart", ...aim }] };
+  return { about, repair: [{ do: "restart", ...aim }], hazards: ["failover", "restart"] };
 };
 
-const restartLeader: FailureScript = (script, options) => {
+export const restartLeader: FailureScript = (script, options) => {
   const { config } = script;
   const leader = findLeader(script, options);
-  const [aim, downtime] = [aimAt(config, leader.member), chooseQuickRestartTime(config)];
+  const [aim, downtime] = [aimAt(config, leader.member), present(options.downtime, "the downtime")];
   script.act({ do: "crash", ...aim, silent: false });
   script.wait(downtime);
   script.act({ do: "restart", ...aim });
   const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(downtime)} later, before any timeout.`;
-  return { about, repair: [] };
+  return { about, repair: [], hazards: ["restart"] };
 };
 
-const loseDisk: FailureScript = (script, { faultLength, ...options }) => {
+export const loseDisk: FailureScript = (script, { faultLength, ...options }) => {
   const { config } = script;
   const leader = findLeader(script, options);
   const aim = aimAt(config, leader.member);
   script.act({ do: "crash", ...aim, silent: true });
   script.wait(faultLength);
   const about = `${describeTarget(config, leader)} loses power, and returns with an empty disk ${formatSeconds(faultLength)} later.`;
-  return { about, repair: [{ do: "wipe", ...aim }] };
+  return { about, repair: [{ do: "wipe", ...aim }], hazards: ["failover", "diskLoss"] };
 };
 
-const isolateLeader: FailureScript = (script, { faultLength, ...options }) => {
+export const isolateLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { config } = script;
   const leader = findLeader(script, options);
   const client = findClientBeside(config, leader.member);
   script.act(createIsolation(config, [leader.member], client));
   script.wait(faultLength);
   const about = `${describeTarget(config, leader)} and the client ${client} are separated from everything else for ${formatSeconds(faultLength)}.`;
-  return { about, repair: [{ do: "heal" }], isolatedClients: [client] };
+  return { about, repair: [{ do: "heal" }], hazards: ["failover"], isolatedClients: [client] };
 };
 
-const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...options }) => {
+export const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { run, config } = script;
   const absence = present(options.absence, "the follower's absence");
   const bothDown = chooseBothDownTime(config);
@@ -123,16 +141,20 @@ const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...option
   script.act({ do: "restart", ...aimAt(config, follower.member) });
   script.wait(faultLength);
   const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} is killed ${formatSeconds(absence)} later. After another ${formatSeconds(bothDown)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
-  return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }] };
+  return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }], hazards: ["failover", "restart"] };
 };
 
-const crashController: FailureScript = (script, { faultLength }) => {
+export const crashController: FailureScript = (script, { faultLength }) => {
   script.act({ do: "crashController" });
   script.wait(faultLength);
-  return { about: `The controller is down for ${formatSeconds(faultLength)}.`, repair: [{ do: "restartController" }] };
+  return {
+    about: `The controller is down for ${formatSeconds(faultLength)}.`,
+    repair: [{ do: "restartController" }],
+    hazards: [],
+  };
 };
 
-const crashZone: FailureScript = (script, options) => {
+export const crashZone: FailureScript = (script, options) => {
   const { cluster, shards } = script.config;
   const zone = present(options.zone, "the zone that goes down");
   const hitsController = cluster.controller?.region === zone;
@@ -154,6 +176,7 @@ const crashZone: FailureScript = (script, options) => {
   return {
     about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(options.faultLength)}.`,
     repair: [...repair, ...controllerAims.map((aim): ActionFile => ({ do: "restartController", ...aim }))],
+    hazards: ["failover", "restart"],
     isolatedClients: listClientsInZone(script.config, zone),
   };
 };
@@ -163,7 +186,7 @@ function isRestarting(run: Run): boolean {
   return run.state.group?.orders.some(({ kind }) => kind === "restarts") === true;
 }
 
-const restartAll: FailureScript = (script, { faultLength }) => {
+export const restartAll: FailureScript = (script, { faultLength }) => {
   const { run, config } = script;
   let warning: string | undefined;
   addObserver(run.state, {
@@ -179,31 +202,5 @@ const restartAll: FailureScript = (script, { faultLength }) => {
   script.waitWhile(() => isRestarting(run), limit);
   if (isRestarting(run)) warning ??= "The rolling restart had not finished when the run ended.";
   const about = `Each ${config.shards === undefined ? "replica" : "machine"} restarts in turn, once the previous one has caught up.`;
-  return { about, repair: [], warning };
-};
-
-export const FAILURE_SCRIPTS: Readonly<Record<FailureId, FailureScript>> = {
-  none: (script) => {
-    script.wait(BASELINE_LENGTH);
-    return { about: "Clients write and search, and nothing fails.", repair: [] };
-  },
-  "leader-crash": crashLeader,
-  "leader-pause": (script, options) => freeze(script, findLeader(script, options), options.faultLength),
-  "follower-pause": (script, options) => {
-    const { run, config } = script;
-    const follower = findFollowerTarget(
-      listRoles(run),
-      config,
-      findLeader(script, {}),
-      listPreferredVictims(config, options),
-    );
-    return freeze(script, follower, options.faultLength);
-  },
-  "leader-isolated": isolateLeader,
-  "follower-then-leader": crashFollowerThenLeader,
-  "controller-down": crashController,
-  "zone-outage": crashZone,
-  "disk-loss": loseDisk,
-  "rolling-restart": restartAll,
-  "leader-restart": restartLeader,
+  return { about, repair: [], hazards: ["handover", "restart"], warning };
 };

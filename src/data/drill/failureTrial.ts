@@ -5,21 +5,22 @@ import { later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import { isStuckWithoutLeader } from "../../model/cluster/quorumHealth.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { measureCauses } from "../../model/report/causeMeter.ts";
 import { type ClientReport, measureClients, readRequests } from "../../model/report/clientMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
+import { type Hazard, mayLoseWrites } from "../dataLossRisk.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { chooseExtendedLength, chooseFaultTime, chooseView, MAX_AWAITED_RECOVERY } from "./drillTiming.ts";
-import type { FailureTask, FailureTrial } from "./drillTypes.ts";
-import { FAILURE_SCRIPTS } from "./failureScripts.ts";
-import { FAILURE_TITLES, type FailureId } from "./failures.ts";
+import type { ClusterSetup, FailureTask, FailureTrial } from "./drillTypes.ts";
+import type { PlayedFailure } from "./failureScripts.ts";
+import { FAILURES, nameFailure } from "./failureTable.ts";
 import { haveWritesStopped, judgeRequests } from "./judgeRequests.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
-
-/** These failures end with the restart of a replica, so they last at least as long as a restart. */
-const ENDED_BY_RESTART: readonly FailureId[] = ["leader-crash", "zone-outage", "disk-loss"];
+import { presetOfSetup } from "./setupChanges.ts";
 
 function readBaseline({ latencyMs, reads }: Report): NonNullable<FailureTrial["baseline"]> {
   return { writeLatencyMs: latencyMs.client.write.p50, staleAnswers: reads.stale, answers: reads.served };
@@ -41,6 +42,16 @@ function measure(
   };
 }
 
+function listRisks(setup: ClusterSetup, { cluster }: RunConfig, { hazards, repair }: PlayedFailure): readonly Hazard[] {
+  // An isolated leader is fenced in the simulation, but not in a database in which any replica takes writes.
+  const isUnfenced =
+    repair.some((action) => action.do === "heal") &&
+    hasLeader(cluster) &&
+    cluster.replicaCount > 1 &&
+    presetOfSetup(setup)?.database.whoWrites === "anybody";
+  return hazards.filter((hazard) => isUnfenced || mayLoseWrites(cluster, hazard));
+}
+
 interface FailureRun {
   readonly trial: FailureTrial;
   /** True if some shard could not get a leader before the repair. Even a rebuild needs one, so waiting cannot help. */
@@ -51,12 +62,15 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const { setup, failure, zone, absence, leadsController, seed } = task;
   const script = new ScriptedRun(setup, seed);
   const { run, config } = script;
-  const finish = measure(run, failure === "none");
+  const { play, victim, ending } = FAILURES[failure];
+  const isBaseline = victim === "nothing";
+  const finish = measure(run, isBaseline);
   const explain = measureCauses(run);
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
-  const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, { ...task, faultLength });
+  const played = play(script, { ...task, faultLength });
+  const { about, repair, isolatedClients = [], warning } = played;
   const fault = { faultLength, isolatedClients };
   const isStopped = (): boolean => haveWritesStopped(readRequests(run), fault);
   const repairAt = script.now;
@@ -64,12 +78,14 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const wasStuck = run.clusters.some(({ state }) => isStuckWithoutLeader(state));
   script.act(...repair);
   script.settle(faultLength);
-  const isRestart = failure === "rolling-restart" || failure === "leader-restart";
-  const shown = isRestart ? restartTimeOf(config.cluster) : faultLength;
-  const view = chooseView(faultAt, failure === "none" ? ZERO : shown);
+  const view = chooseView(
+    faultAt,
+    isBaseline ? ZERO : ending === "itself" ? restartTimeOf(config.cluster) : faultLength,
+  );
   const note = leadsController
-    ? ` The ${failure === "follower-then-leader" ? "leader’s" : "same"} machine also leads the controller.`
+    ? ` The ${victim === "both" ? "leader’s" : "same"} machine also leads the controller.`
     : "";
+  const { title } = nameFailure(failure, { hasLeader: hasLeader(config.cluster) });
   const conclude = (): FailureTrial => {
     const { report, baseline } = finish();
     const verdict = judgeRequests(readRequests(run), report, fault, needsRepair);
@@ -77,7 +93,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
     return {
       kind: "failure",
       failure,
-      scenario: script.toScenario({ title: FAILURE_TITLES[failure], about: `${capitalize(about)}${note}`, view }),
+      scenario: script.toScenario({ title, about: `${capitalize(about)}${note}`, view }),
       ...(zone !== undefined && { zone }),
       ...(absence !== undefined && { absence }),
       ...(leadsController !== undefined && { leadsController }),
@@ -86,6 +102,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
       isFinished: warning === undefined,
       ...verdict,
       ...(verdict.hasOutage && outage && { outage }),
+      risks: listRisks(setup, config, played),
       losses,
       isolatedClients,
       ...(baseline && { baseline }),
@@ -93,7 +110,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
     };
   };
   const trial = conclude();
-  if (trial.recovery !== "never" || failure === "none" || !wasHealthy) return { trial, wasStuck };
+  if (trial.recovery !== "never" || isBaseline || !wasHealthy) return { trial, wasStuck };
   // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
   script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
   return { trial: isStopped() ? trial : conclude(), wasStuck };
@@ -102,7 +119,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
 /** If writes resume only with the repair, a second run checks whether they would have resumed by themselves later. */
 export function runFailureTrial(task: FailureTask): FailureTrial {
   const config = configOfSetup(task.setup);
-  const restart = ENDED_BY_RESTART.includes(task.failure) ? restartTimeOf(config.cluster) : ZERO;
+  const restart = FAILURES[task.failure].ending === "restart" ? restartTimeOf(config.cluster) : ZERO;
   const { trial, wasStuck } = runFailure(task, later(task.faultLength, restart));
   const extended = chooseExtendedLength(config, task.faultLength);
   if (trial.recovery !== "afterRepair" || wasStuck || extended <= trial.faultLength) return trial;

@@ -20,6 +20,14 @@ function listMembers(config: RunConfig): readonly string[] {
   return replicaIds(memberCount(config)).map((id) => nameMember(config, id));
 }
 
+/** The names of the zones that have machines, or of the regions of an unsharded cluster. */
+export function listZoneNames({ cluster, shards }: RunConfig): readonly string[] {
+  if (shards === undefined) return cluster.regions.map(({ name }) => name);
+  return (shards.zones ?? [])
+    .filter(({ machines }) => machines.some((id) => id <= shards.machines))
+    .map(({ name }) => name);
+}
+
 /** For each shard, or for the only cluster, its voters and their roles. Without a leader, all count as followers. */
 export function listRoles(run: Run): readonly (readonly MemberRole[])[] {
   const table = run instanceof ShardedRun ? run.sharded.state.table : undefined;

@@ -4,7 +4,7 @@ import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { waitsForW } from "../../model/protocol/effectiveConfig.ts";
 import { listSettings } from "../databases/equivalentSettings.ts";
-import { listZoneNames } from "./drillPlan.ts";
+import { listZoneNames } from "./faultTargets.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
 import { configWithoutVectors, findChanges, formatChanges, presetOfSetup } from "./setupChanges.ts";
 

@@ -9,13 +9,12 @@ import { serializeDuration } from "../scenarios/duration.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
 import { FAILURE_IDS, type FailureId } from "./failures.ts";
+import { FAILURES } from "./failureTable.ts";
 
 /** Below the 300 ms of silence after which a leader stops streaming entries to a follower. */
 const SLOW_HEARTBEAT = millis(250);
 /** Smaller clusters are quick enough, and their runs open on the stage, which should show the usual settings. */
 const MIN_SHARDS = 13;
-/** The results of these failures are fractions of a second, which a heartbeat can change. */
-const BRIEF_FAILURES: readonly FailureId[] = ["none", "leader-crash", "rolling-restart", "leader-restart"];
 
 function readTimingSettings(setup: ClusterSetup): readonly unknown[] {
   const { cluster, network, shards } = configOfSetup(setup);
@@ -25,7 +24,7 @@ function readTimingSettings(setup: ClusterSetup): readonly unknown[] {
 /** True only for OpenSearch's defaults. With a third replica, or with other presets, an outage can change by 0.1 s. */
 export function ignoresHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {
   const usual = readTimingSettings({ cluster: { preset: "opensearch" }, shards: {} });
-  return !BRIEF_FAILURES.includes(failure) && deepEqual(readTimingSettings(setup), usual);
+  return !FAILURES[failure].isBrief && deepEqual(readTimingSettings(setup), usual);
 }
 
 export function shouldSlowHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {

@@ -9,7 +9,7 @@ import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { serializeDuration } from "../scenarios/duration.ts";
 import { withOption } from "../scenarios/optionPaths.ts";
 import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
-import { chooseFaultTime, chooseSettlingTime, findFailoverTime } from "./drillTiming.ts";
+import { chooseFaultTime, chooseSettlingTime, findFailureTimeout } from "./drillTiming.ts";
 import type { ClusterSetup, StallTask, StallTrial } from "./drillTypes.ts";
 import { aimAt, listRoles } from "./faultTargets.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
@@ -62,7 +62,7 @@ function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
 
 /** Stalls are measured in tenths of the power of ten below the timeout, such as whole seconds for a timeout of 30 s. */
 export function runStallTrial(task: StallTask): StallTrial {
-  const timeout = findFailoverTime(configOfSetup(task.setup));
+  const timeout = findFailureTimeout(configOfSetup(task.setup));
   const step = Number(`1${"0".repeat(Math.max(0, `${timeout}`.length - 2))}`);
   // The stall outlasts the step, so that the result is rounded to the nearest step.
   const isHarmful = (steps: number): boolean => deposesLeader(task, micros(Math.round((steps + 0.5) * step)));

@@ -1,8 +1,8 @@
 /** Chooses the highest-priority story for an unsharded cluster with a controller. This module is loaded lazily. */
 
 import type { Micros } from "../../base/units.ts";
-import { findReelectionTime } from "../../model/protocol/controllerMembers.ts";
 import { silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
+import { findControllerFailoverTime } from "../../model/protocol/failoverTime.ts";
 import { findLeaders } from "../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { narrateVacancy } from "./appointmentStories.ts";
@@ -84,12 +84,8 @@ function narrateCluster(context: ControllerContext): Story {
 /** When the cluster last reacted to the command at `commandAt`. Requests from before then may still time out. */
 function findLastReaction({ past, options }: ControllerContext, commandAt: Micros): Micros | undefined {
   // Later changes mean that the cluster is not settling, which is no excuse for failing requests.
-  const limit =
-    commandAt +
-    2 * Math.max(silenceLimitOf(options), options.maxLag) +
-    options.demoteAfter +
-    findReelectionTime(options) +
-    (options.promotionTime ?? 0);
+  const followerTimeout = Math.max(silenceLimitOf(options), options.maxLag);
+  const limit = commandAt + findControllerFailoverTime(options) + options.demoteAfter + followerTimeout;
   const reaction = past.events.findLast(
     ({ at, fact }) =>
       at <= limit && (fact.kind === "waitsFor" || fact.kind === "steppedDown" || fact.kind === "takeoverEnded"),

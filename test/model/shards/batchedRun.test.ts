@@ -4,8 +4,8 @@ import { seconds, ZERO } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
-import { FAILURE_SCRIPTS } from "../../../src/data/drill/failureScripts.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
+import { FAILURES } from "../../../src/data/drill/failureTable.ts";
 import { ScriptedRun } from "../../../src/data/drill/scriptedRun.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -45,7 +45,7 @@ describe("a sharded run in batches", () => {
     const { setup, failure } = createCase(seed);
     const script = new ScriptedRun(setup, seed);
     script.wait(seconds(1));
-    const { repair } = FAILURE_SCRIPTS[failure](script, { faultLength: seconds(3), absence: seconds(1) });
+    const { repair } = FAILURES[failure].play(script, { faultLength: seconds(3), absence: seconds(1) });
     script.act(...repair);
     script.wait(seconds(1));
     const compiled = compileScenario(script.toScenario({ title: "", about: "", view: { at: ZERO, speed: 1 } }));

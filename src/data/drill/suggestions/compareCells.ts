@@ -1,6 +1,5 @@
 /** Decides in which respects a changed cluster does better or worse than the original in one failure. */
 import { between, toSeconds } from "../../../base/units.ts";
-import { mayLoseWrites } from "../drillText.ts";
 import type { CellResult, DrillColumn, Recovery } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 
@@ -38,7 +37,8 @@ export function isBadCell(column: DrillColumn, failure: FailureId): boolean {
 }
 
 function isSafe(column: DrillColumn, failure: FailureId): boolean {
-  return !mayLoseWrites(failure, column) && !findResult(column, failure)?.lostWrites.max;
+  const result = findResult(column, failure);
+  return !result?.risks.length && !result?.lostWrites.max;
 }
 
 function measureGain(before: number, after: number, least: number, share = NOTABLE_SHARE): number {

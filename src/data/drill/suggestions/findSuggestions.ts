@@ -8,7 +8,7 @@ import { groupBy } from "../../../base/groupBy.ts";
 import { electionTimeoutOf } from "../../../model/protocol/effectiveConfig.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import { planColumn } from "../drillPlan.ts";
-import type { DrillColumn, StallTask, TrialRunner } from "../drillTypes.ts";
+import type { DrillColumn, FaultTimes, StallTask, TrialRunner } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { runColumn } from "../runDrill.ts";
 import { compareCells, type Difference, findResult, isGain, scoreDifferences } from "./compareCells.ts";
@@ -56,6 +56,10 @@ function listProblems(column: DrillColumn | undefined, failure: FailureId): read
   return [result?.hasOutage, result?.recovery, result?.lostWrites.max === 0];
 }
 
+function pickFaultTimes({ faultLength, quickRestartTime }: FaultTimes): FaultTimes {
+  return { faultLength, quickRestartTime };
+}
+
 async function tryChange(
   plan: DrillColumn,
   change: Change,
@@ -64,10 +68,10 @@ async function tryChange(
   runner: TrialRunner,
 ): Promise<Suggestion> {
   const run = (column: DrillColumn): Promise<DrillColumn> => runCells(column, failure, seeds, runner);
-  const [original, judged] = await Promise.all([run(plan), run({ ...change.plan, faultLength: plan.faultLength })]);
+  const [original, judged] = await Promise.all([run(plan), run({ ...change.plan, ...pickFaultTimes(plan) })]);
   // The second run is not worth its time for a change that does not help.
   const isNeeded =
-    change.plan.faultLength !== plan.faultLength &&
+    !deepEqual(pickFaultTimes(change.plan), pickFaultTimes(plan)) &&
     (failure === undefined || compareCells(original, judged, failure).some(isGain));
   return { change, original, judged, own: isNeeded ? await run(change.plan) : judged };
 }

@@ -9,7 +9,7 @@ import type { SweptSetting } from "../../scenarios/applySettings.ts";
 import { parseDuration } from "../../scenarios/duration.ts";
 import { nameMember } from "../clusterSetup.ts";
 import { nameController } from "../controllerText.ts";
-import { listZoneNames } from "../drillPlan.ts";
+import { listZoneNames } from "../faultTargets.ts";
 import type { ClusterSetup } from "../drillTypes.ts";
 import { presetOfSetup } from "../setupChanges.ts";
 import { chooseDistinctName } from "../setupText.ts";

@@ -1,13 +1,16 @@
 /** A suggestion's gain and price in words, for the page, the terminal and Markdown alike. */
+
 import { present } from "../../../base/assert.ts";
 import { formatCount, formatList, plural } from "../../../base/formatText.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import { toSeconds } from "../../../base/units.ts";
 import { formatLatencyMs } from "../../metricText.ts";
 import { formatSweptValue } from "../../scenarios/applySettings.ts";
-import { formatOutage, formatRange, mayLoseWrites } from "../drillText.ts";
+import { formatRange } from "../cellResult.ts";
+import { formatOutage } from "../drillText.ts";
 import type { CellResult } from "../drillTypes.ts";
-import { FAILURE_CONDITIONS, type FailureId } from "../failures.ts";
+import type { FailureId } from "../failures.ts";
+import { nameFailure } from "../failureTable.ts";
 import { missesRealLoss } from "../recordedRuns.ts";
 import { type Aspect, compareCells, findResult } from "./compareCells.ts";
 import { listGains } from "./findSuggestions.ts";
@@ -86,7 +89,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
   const effects = gains.flatMap((aspect) => {
     if (aspect === "guarantee")
       return gains.includes("loss") ? [] : "The simulation can no longer lose a write in this failure.";
-    const isLucky = aspect === "loss" && after.lostWrites.max === 0 && mayLoseWrites(failure, own);
+    const isLucky = aspect === "loss" && after.lostWrites.max === 0 && after.risks.length > 0;
     return `${describeEffect(aspect, before, after)}${isLucky ? " in these runs, but that is not guaranteed" : ""}.`;
   });
   const harms = compareCells(original, own, failure)
@@ -140,7 +143,7 @@ function listHarms({ original, judged, own }: Suggestion): readonly string[] {
       });
   });
   return groupBy(harms, ({ effect, length }) => effect + length).map((same) => {
-    const conditions = same.flatMap(({ id }) => (id === "none" ? [] : `if ${FAILURE_CONDITIONS[id]}`));
+    const conditions = same.flatMap(({ id }) => (id === "none" ? [] : `if ${nameFailure(id, own).condition}`));
     const [{ effect, length }] = same;
     return conditions.length === 0 ? `${effect}.` : `${effect} ${formatList(conditions, "or")}${length}.`;
   });

@@ -3,7 +3,7 @@ import { deepEqual } from "../../../../base/equality.ts";
 import type { RunConfig } from "../../../../model/protocol/config.ts";
 import { formatLatency } from "../../../store/format.ts";
 import { applyRegionDraft, createRegionDraft, type RegionDraft, type RegionRow } from "./regionDraft.ts";
-import { describeFailoverTime, estimateWriteLatency, mayLoseWrites, survivesRegionOutage } from "./regionTradeOffs.ts";
+import { describeFailoverTime, estimateWriteLatency, isRiskyRegion, survivesRegionOutage } from "./regionTradeOffs.ts";
 
 interface Preset {
   readonly name: string;
@@ -31,7 +31,7 @@ function FirstRegionOutage({ run }: { readonly run: RunConfig }) {
   return (
     <>
       {pause === undefined ? "writes continue" : `writes resume after ${pause}`}
-      {mayLoseWrites(run, first) ? <span className="block small strong"> recent writes may be lost</span> : null}
+      {isRiskyRegion(run, first) ? <span className="block small strong"> recent writes may be lost</span> : null}
     </>
   );
 }

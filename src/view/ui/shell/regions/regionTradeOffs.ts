@@ -1,7 +1,8 @@
 /** Estimates a region layout's write latency, and which region outages it survives. */
 
 import { type ReplicaId, replicaId, replicaIds } from "../../../../base/ids.ts";
-import { after, type Micros, ZERO } from "../../../../base/units.ts";
+import { type Micros, ZERO } from "../../../../base/units.ts";
+import { mayLoseWrites } from "../../../../data/dataLossRisk.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
 import type { Region, RunConfig } from "../../../../model/protocol/config.ts";
 import { listSinglePointsOfFailure } from "../../../../model/protocol/controllerMembers.ts";
@@ -11,9 +12,9 @@ import {
   firstAssignmentOf,
   replicasToAcknowledge,
   silenceLimitOf,
-  usesRegionalQuorums,
 } from "../../../../model/protocol/effectiveConfig.ts";
-import { canSustainWrites, keepsWritesOnFailover, quorumRulesOf } from "../../../../model/protocol/quorumRules.ts";
+import { findFailoverTime } from "../../../../model/protocol/failoverTime.ts";
+import { canSustainWrites, quorumRulesOf } from "../../../../model/protocol/quorumRules.ts";
 import { replicationDelays } from "../../../../model/protocol/roundTrips.ts";
 import { describeDuration, formatList, formatShortDuration } from "../../../store/format.ts";
 
@@ -64,17 +65,15 @@ export function survivesRegionOutage(config: RunConfig, { name, replicas }: Regi
 
 /** How long writes pause if the leader's region fails; undefined without a leader. */
 export function describeFailoverTime({ cluster }: RunConfig): string | undefined {
-  const { controller } = cluster;
-  if (controller !== undefined)
-    return `about ${formatShortDuration(after(silenceLimitOf(controller), controller.promotionTime ?? ZERO))}`;
-  const timeout = electionTimeoutOf(cluster);
-  return timeout && `${formatShortDuration(timeout.min)} or more`;
+  const time = findFailoverTime(cluster);
+  if (time === undefined) return undefined;
+  // The controller needs an election of its own only if its leading member was in that region.
+  return `${cluster.controller?.members === undefined ? "about" : "up to"} ${formatShortDuration(time)}`;
 }
 
 /** True if the other regions may carry on without a write that was acknowledged in `region`, where the leader is. */
-export function mayLoseWrites({ cluster }: RunConfig, { replicas }: Region): boolean {
-  if (hasLeader(cluster)) return !keepsWritesOnFailover(cluster);
-  return usesRegionalQuorums(cluster) || replicasToAcknowledge(cluster) <= replicas.length;
+export function isRiskyRegion({ cluster }: RunConfig, { replicas }: Region): boolean {
+  return mayLoseWrites(cluster, hasLeader(cluster) ? "failover" : "diskLoss", replicas.length);
 }
 
 /** Sentences about the regions that may fail, and about the election if the leader's region fails. */
@@ -96,7 +95,7 @@ export function describeRegionOutages(config: RunConfig): string {
       `If ${home.name} fails, a new leader must be elected first. The election starts ${describeDuration(timeout.min)} to ${describeDuration(timeout.max)} later.`,
     );
   }
-  if (home !== undefined && spare.includes(home) && mayLoseWrites(config, home))
+  if (home !== undefined && spare.includes(home) && isRiskyRegion(config, home))
     sentences.push(`Recent writes may be lost if ${home.name} fails.`);
   if (controller !== undefined) {
     const { zones } = listSinglePointsOfFailure(config);

@@ -13,7 +13,7 @@ import {
 } from "../../../../base/units.ts";
 import type { ComparedSettings, ComparisonBasis, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import { findReelectionTime } from "../../../../model/protocol/controllerMembers.ts";
+import { findControllerFailoverTime } from "../../../../model/protocol/failoverTime.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import type { Branch, BranchName } from "../../../store/viewStore.ts";
 import { findFaultPeriod } from "./ownFaults.ts";
@@ -41,8 +41,7 @@ const MIN_FULL_SPAN_SECONDS = 60;
 /** Adds the whole seconds that a controller may take to replace a leader, so that the comparison shows the failover. */
 function extendByFailover(duration: Micros, { controller }: ClusterConfig): Micros {
   if (controller === undefined) return duration;
-  const { failoverAfter, demoteAfter, promotionTime = ZERO } = controller;
-  const failover = micros(findReelectionTime(controller) + failoverAfter + promotionTime + demoteAfter);
+  const failover = after(findControllerFailoverTime(controller), controller.demoteAfter);
   return after(duration, seconds(Math.floor(toSeconds(failover))));
 }
 

@@ -1,4 +1,5 @@
 /** The selected cell: why it is as it is, what real servers did, and the changes that help. */
+
 import { X } from "lucide-react";
 import { type ReactNode, useEffect, useMemo, useRef } from "react";
 import {
@@ -9,7 +10,7 @@ import {
 } from "../../../../data/drill/causeText.ts";
 import { describeCell, describeTrial, NOT_GUARANTEED } from "../../../../data/drill/drillText.ts";
 import type { CellResult, DrillColumn, DrillTable, FailureTrial } from "../../../../data/drill/drillTypes.ts";
-import { FAILURE_TITLES } from "../../../../data/drill/failures.ts";
+import { nameFailure } from "../../../../data/drill/failureTable.ts";
 import { describeRecordedRuns } from "../../../../data/drill/recordedRuns.ts";
 import { isBadCell } from "../../../../data/drill/suggestions/compareCells.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -94,7 +95,7 @@ export function CellDetail({
   const cell = column?.cells.find(({ id }) => id === selected.failure);
   if (column === undefined || cell === undefined) return null;
   const result = "result" in cell ? cell.result : undefined;
-  const risk = result?.lostWrites.max === 0 ? explainRisk(cell.id, column) : undefined;
+  const risk = result?.lostWrites.max === 0 ? explainRisk(result, column) : undefined;
   const notes = describeCell(cell, column).notes.filter((note) => risk === undefined || note !== NOT_GUARANTEED);
   const close = (): void => {
     document.getElementById(cellId)?.focus();
@@ -104,7 +105,7 @@ export function CellDetail({
     <section id={DETAIL_ID} className="drill-detail" aria-labelledby={`${DETAIL_ID}-title`}>
       <div className="row apart whole-row">
         <h3 id={`${DETAIL_ID}-title`} className="large bold narrow breaks">
-          {FAILURE_TITLES[cell.id]}
+          {nameFailure(cell.id, column).title}
           {table.columns.length === 1 ? null : <span className="medium plain quiet"> · {column.name}</span>}
         </h3>
         <div className="row fixed">

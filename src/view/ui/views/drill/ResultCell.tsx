@@ -1,9 +1,10 @@
 /** One failure's figures for one cluster. A cell with a result is a button that shows its details. */
+
 import { ChevronRight } from "lucide-react";
 import type { ReactNode } from "react";
 import { describeCell } from "../../../../data/drill/drillText.ts";
 import type { DrillCell, DrillColumn } from "../../../../data/drill/drillTypes.ts";
-import { FAILURE_TITLES } from "../../../../data/drill/failures.ts";
+import { nameFailure } from "../../../../data/drill/failureTable.ts";
 import { DETAIL_ID } from "./cellSelection.ts";
 
 interface ResultCellProps {
@@ -32,7 +33,7 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
         onClick={onToggle}
       >
         <span className="only-read">
-          {FAILURE_TITLES[cell.id]}, {column.name}:
+          {nameFailure(cell.id, column).title}, {column.name}:
         </span>{" "}
         {brief === undefined ? (
           <span className="faint">{isRunning ? "Waiting…" : "Not run"}</span>

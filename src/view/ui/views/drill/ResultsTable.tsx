@@ -1,7 +1,9 @@
 /** The drill's table: one row for each failure, one column for each cluster, and the details below the selected row. */
+
 import { Fragment, type ReactNode } from "react";
 import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
-import { FAILURE_IDS, FAILURE_TITLES } from "../../../../data/drill/failures.ts";
+import { FAILURE_IDS } from "../../../../data/drill/failures.ts";
+import { nameFailure } from "../../../../data/drill/failureTable.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { CellDetail } from "./CellDetail.tsx";
 import { ClusterFacts, ClusterNames, type ColumnActions, FigureLabels } from "./ClusterHeads.tsx";
@@ -44,7 +46,7 @@ export function ResultsTable({
         {FAILURE_IDS.map((failure, row) => (
           <Fragment key={failure}>
             <tr className="drill-row" data-selected={selected?.failure === failure ? "" : undefined}>
-              <th scope="row">{FAILURE_TITLES[failure]}</th>
+              <th scope="row">{nameFailure(failure, ...columns).title}</th>
               {columns.map((column, index) => {
                 const [cell, place] = [column.cells[row], { column: index, failure }];
                 const isSelected = selected?.column === index && selected.failure === failure;

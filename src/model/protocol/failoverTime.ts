@@ -1,0 +1,20 @@
+/** How long a cluster takes to replace a leader that has fallen silent. */
+import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import type { ClusterConfig } from "./config.ts";
+import type { ControllerConfig } from "./controller.ts";
+import { findReelectionTime } from "./controllerMembers.ts";
+import { electionTimeoutOf, fetchTimeoutOf, silenceLimitOf, waitsForPredecessor } from "./effectiveConfig.ts";
+
+/** Includes the controller's own election, because its leading member may fail together with the leader. */
+export function findControllerFailoverTime(controller: ControllerConfig): Micros {
+  return micros(findReelectionTime(controller) + silenceLimitOf(controller) + (controller.promotionTime ?? 0));
+}
+
+/** The longest time until another leader takes writes, apart from latency and split votes. Undefined without a leader. */
+export function findFailoverTime(cluster: ClusterConfig): Micros | undefined {
+  const { controller, predecessorTimeout = ZERO } = cluster;
+  if (controller !== undefined) return findControllerFailoverTime(controller);
+  const timeout = electionTimeoutOf(cluster)?.max;
+  if (timeout === undefined || !waitsForPredecessor(cluster)) return timeout;
+  return later(after(timeout, predecessorTimeout), fetchTimeoutOf(cluster));
+}
