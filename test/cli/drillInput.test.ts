@@ -115,6 +115,7 @@ it("reports a search that found nothing as null", () => {
 describe("the limits of a drill", () => {
   const zero = { min: 0, max: 0 };
   const crash: DrillFailure = {
+    lostItems: { min: 0, max: 0 },
     id: "leader-crash",
     lostWrites: { min: 0, max: 2 },
     writeOutageSeconds: { min: 1, max: 3 },
@@ -170,7 +171,11 @@ describe("the limits of a drill", () => {
 
   it("count the loss that the search found", () => {
     expect(
-      check("--max-lost 2", {}, { shortestLoss: { faults: [], lostWrites: 3, lostAfterTimeout: 0, scenario: BASE } }),
+      check(
+        "--max-lost 2",
+        {},
+        { shortestLoss: { faults: [], lostWrites: 3, lostItems: 0, lostAfterTimeout: 0, scenario: BASE } },
+      ),
     ).toEqual(["A: shortest way to lose a write: lost 3 acknowledged writes, but --max-lost is 2"]);
   });
 });

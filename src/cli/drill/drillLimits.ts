@@ -7,6 +7,7 @@ import type { DrillLimits } from "./drillOptions.ts";
 import type { DrillFailure, DrillReport } from "./reportTypes.ts";
 
 type CheckedFailure = Pick<DrillFailure, "id" | "recovery" | "hasOutage" | "finished" | "warning"> &
+  Partial<Pick<DrillFailure, "lostItems">> &
   Readonly<Record<"lostWrites" | "writeOutageSeconds", { readonly max: number }>>;
 
 /** The parts of a report that the limits apply to. */
@@ -15,9 +16,10 @@ export interface CheckedCluster extends Partial<Pick<DrillReport["clusters"][num
   readonly failures: readonly CheckedFailure[];
 }
 
-function describeExcessLoss(lost: number, { maxLost }: DrillLimits): readonly string[] {
-  if (maxLost === undefined || lost <= maxLost) return [];
-  return [`lost ${plural(lost, "acknowledged write")}, but --max-lost is ${maxLost}`];
+function describeExcessLoss(writes: number, items: number, { maxLost }: DrillLimits): readonly string[] {
+  if (maxLost === undefined || writes + items <= maxLost) return [];
+  const gone = items === 0 ? "" : ` and ${plural(items, "initial item")}`;
+  return [`lost ${plural(writes, "acknowledged write")}${gone}, but --max-lost is ${maxLost}`];
 }
 
 function describeExcessOutage(failure: CheckedFailure, { maxOutage }: DrillLimits): readonly string[] {
@@ -53,12 +55,12 @@ export function listExceededLimits(
       .filter(({ id }) => !isExempt(id, limits))
       .flatMap((failure) =>
         [
-          ...describeExcessLoss(failure.lostWrites.max, limits),
+          ...describeExcessLoss(failure.lostWrites.max, failure.lostItems?.max ?? 0, limits),
           ...describeExcessOutage(failure, limits),
           ...describeUnfinished(failure, limits),
         ].map((problem) => `${name}: ${failure.id}: ${problem}`),
       ),
-    ...describeExcessLoss(shortestLoss?.lostWrites ?? 0, limits).map(
+    ...describeExcessLoss(shortestLoss?.lostWrites ?? 0, shortestLoss?.lostItems ?? 0, limits).map(
       (problem) => `${name}: shortest way to lose a write: ${problem}`,
     ),
     ...(lossSearch?.status === "limited" && limits.maxLost !== undefined

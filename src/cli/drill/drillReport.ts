@@ -48,7 +48,12 @@ function pickFigures<Value>(figures: DrillFigures<Value>): DrillFigures<Value> {
 }
 
 function reportCase(result: CellResult): DrillCase {
-  return { ...pickFigures(result), hasOutage: result.hasOutage, recovery: result.recovery };
+  return {
+    ...pickFigures(result),
+    lostItems: result.lostItems,
+    hasOutage: result.hasOutage,
+    recovery: result.recovery,
+  };
 }
 
 function reportSuggestion(suggestion: Suggestion, failure: FailureId): DrillSuggestion {
@@ -74,6 +79,7 @@ function reportFailure(
   return {
     id,
     ...pickFigures(result),
+    lostItems: result.lostItems,
     hasOutage,
     recovery,
     recoversAlone: recovery === "alone",
@@ -103,8 +109,8 @@ function reportSearch(search: LossSearch | undefined): Pick<DrillClusterReport, 
   assert(status !== "searching", "the search has ended");
   const lossSearch = { status, sequences, includesDiskLoss };
   if (search.status !== "found") return { shortestLoss: null, lossSearch };
-  const { faults, lostWrites, lostAfterTimeout, scenario } = search.trial;
-  return { shortestLoss: { faults, lostWrites, lostAfterTimeout, scenario }, lossSearch };
+  const { faults, lostWrites, lostAfterTimeout, lostItems, scenario } = search.trial;
+  return { shortestLoss: { faults, lostWrites, lostAfterTimeout, lostItems, scenario }, lossSearch };
 }
 
 export function buildDrillReport({ table, searches, suggestions }: DrillOutcome): DrillReport {

@@ -28,6 +28,7 @@ export interface DrillFigures<Value> {
 
 /** Some of the runs of one failure. */
 export interface DrillCase extends DrillFigures<DrillRange> {
+  readonly lostItems: DrillRange;
   readonly hasOutage: boolean;
   readonly recovery: "alone" | "afterRepair" | "never";
 }
@@ -55,6 +56,8 @@ export interface DrillSuggestion extends DrillCase {
 
 export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly id: DrillFailureId;
+  /** The initial items that no replica has any more. `--max-lost` adds them to `lostWrites`. */
+  readonly lostItems: DrillRange;
   /** False if every wait in every run was ordinary latency. */
   readonly hasOutage: boolean;
   /** When writes resumed with the worst seed: during the fault, only after its repair, or not before the run ended. */
@@ -78,9 +81,9 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly warning?: string;
   /** If the controller shares the data machines: the runs in which the failed machine led it, and the other runs. */
   readonly byController?: { readonly leading: DrillCase; readonly other: DrillCase };
-  /** The figures of the run with the most lost writes, then the worst recovery, and then the longest outage. */
+  /** The figures of the run with the most lost writes and items, then the worst recovery, and then the longest outage. */
   readonly worst: DrillFigures<number>;
-  /** One sentence for the outage and one for the loss. Null if there is neither. */
+  /** One sentence each for the outage, the lost writes and the lost items. Null if there is none of these. */
   readonly cause: string | null;
   /** The outage of the worst run, in order. The seconds add up to `worst.writeOutageSeconds`. Empty without an outage. */
   readonly phases: readonly DrillPhase[];
@@ -97,6 +100,7 @@ export interface DrillLoss {
   readonly faults: readonly string[];
   readonly lostWrites: number;
   readonly lostAfterTimeout: number;
+  readonly lostItems: number;
   readonly scenario: Scenario;
 }
 

@@ -33,7 +33,7 @@ export interface LabelledPhase extends OutagePhase {
 }
 
 export interface TrialExplanation {
-  /** One sentence for the outage and one for the loss; undefined if the run has neither. */
+  /** One sentence each for the outage, the lost writes and the lost items; undefined if the run has none of these. */
   readonly cause: string | undefined;
   readonly blamed: readonly BlamedOption[];
   /** In order. Their seconds add up to the run's `writeOutageSeconds`. */
@@ -113,6 +113,11 @@ function explainLoss(trial: FailureTrial, context: CauseContext, preset: Preset 
   return [{ text: `${events.join(", and ")}${text === "" ? "" : `, because ${text}`}${timing}`, blamed }];
 }
 
+function explainLostItems({ initialItems: { lost, total } }: FailureTrial): readonly Sentence[] {
+  const text = `the data is gone: ${formatCount(lost)} of the ${formatCount(total)} initial items ${lost === 1 ? "is" : "are"} on no replica any more`;
+  return lost === 0 ? [] : [{ text, blamed: [] }];
+}
+
 /** A pause between two of the client's writes splits a phase, although the same obstacle remains. */
 function joinPhases(phases: readonly LabelledPhase[]): readonly LabelledPhase[] {
   const joined: LabelledPhase[] = [];
@@ -141,7 +146,11 @@ export function explainRisk(
 
 export function explainTrial(trial: FailureTrial, column: DrillColumn): TrialExplanation {
   const [context, preset] = [createContext(trial.failure, column), presetOfSetup(column.setup)];
-  const sentences = [...explainOutage(trial, context, preset), ...explainLoss(trial, context, preset)];
+  const sentences = [
+    ...explainOutage(trial, context, preset),
+    ...explainLoss(trial, context, preset),
+    ...explainLostItems(trial),
+  ];
   const phases = joinPhases(
     (trial.outage?.phases ?? []).map((phase) => ({
       ...phase,

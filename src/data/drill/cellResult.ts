@@ -10,13 +10,17 @@ export function roundOutage(seconds: number): number {
   return seconds < 9.95 ? Math.max(0.1, Number(seconds.toFixed(1))) : Math.round(seconds);
 }
 
+export function hasLoss({ lostWrites, lostItems }: CellResult): boolean {
+  return lostWrites.max + lostItems.max > 0;
+}
+
 export function formatRange({ min, max }: Range, format: (value: number) => string): string {
   return format(min) === format(max) ? format(max) : `${format(min)}–${format(max)}`;
 }
 
 /** The first measure counts most. */
 const SEVERITY: readonly ((trial: FailureTrial) => number)[] = [
-  ({ figures }) => figures.lostWrites,
+  ({ figures, initialItems }) => figures.lostWrites + initialItems.lost,
   ({ recovery }) => WORST_RECOVERY_FIRST.toReversed().indexOf(recovery),
   ({ isFinished }) => Number(!isFinished),
   ({ figures, hasOutage }) => (hasOutage ? roundOutage(figures.writeOutageSeconds) : 0),
@@ -51,6 +55,7 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     failedWrites: rangeOf("failedWrites"),
     failedSearches: rangeOf("failedSearches"),
     partialSearches: rangeOf("partialSearches"),
+    lostItems: findRange(({ initialItems }) => initialItems.lost),
     staleAnswers: findRange(({ baseline }) => baseline?.staleAnswers ?? 0),
     faultSeconds: findRange(({ faultLength }) => toSeconds(faultLength)),
     isFinished: trials.every(({ isFinished }) => isFinished),

@@ -1,5 +1,7 @@
 /** The sentences above the drill's table. They are true at every stage of the drill. */
+
 import { formatList, plural } from "../../base/formatText.ts";
+import { hasLoss } from "./cellResult.ts";
 import { formatOutage } from "./drillText.ts";
 import type { CellResult, DrillColumn, DrillTable, Recovery } from "./drillTypes.ts";
 
@@ -25,6 +27,11 @@ function summarizeLosses(column: DrillColumn, isComplete: boolean): string {
   const losing = results.filter(({ lostInTime }) => lostInTime.max > 0).length;
   const late = results.filter(({ lostWrites }) => lostWrites.max > 0).length - losing;
   const failures = `${plural(results.length, "failure")}${isComplete ? "" : " so far"}`;
+  const gone = results.filter(({ lostItems }) => lostItems.max > 0).length;
+  if (gone > 0) {
+    const more = results.filter(hasLoss).length - gone;
+    return `${column.name}: stored data is gone in ${gone} of ${failures}${more === 0 ? "" : `, and writes are lost in ${more} more`}.`;
+  }
   if (losing > 0)
     return `${column.name}: writes lost in ${losing} of ${failures}${late === 0 ? "" : `, and late writes in ${late} more`}.`;
   if (late > 0) return `${column.name}: only late writes lost, in ${late} of ${failures}.`;

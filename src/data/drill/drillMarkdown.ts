@@ -23,11 +23,14 @@ interface MarkdownOptions {
 }
 
 function formatCell(cell: DrillCell, column: DrillColumn): string {
-  const { main, lost, notes } = describeCell(cell, column);
+  const { main, lost, gone, notes } = describeCell(cell, column);
   const provisional = cell.status === "partial" ? ["provisional"] : [];
-  return [main, ...(lost === undefined ? [] : [`**${lost}**`]), ...notes.map(escapeMarkdown), ...provisional].join(
-    "; ",
-  );
+  return [
+    main,
+    ...[lost ?? [], gone ?? []].flat().map((loss) => `**${loss}**`),
+    ...notes.map(escapeMarkdown),
+    ...provisional,
+  ].join("; ");
 }
 
 function formatSearch(search: LossSearch | undefined): string {

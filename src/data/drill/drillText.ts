@@ -2,7 +2,7 @@
 
 import { formatCount, formatList, plural } from "../../base/formatText.ts";
 import { formatLatencyMs } from "../metricText.ts";
-import { formatRange, roundOutage } from "./cellResult.ts";
+import { formatRange, hasLoss, roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import type { CellResult, DrillCell, DrillColumn, FailureTrial, Range, TrialFigures } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
@@ -12,6 +12,8 @@ export interface CellText {
   readonly main: string;
   readonly tone: "quiet" | "ok" | "outage";
   readonly lost?: string;
+  /** The loss of the initial data, which is as prominent as `lost`. */
+  readonly gone?: string;
   readonly notes: readonly string[];
   /** For the page's table, which has a column for lost writes and room for only the weightiest notes. */
   readonly brief?: { readonly lost: string; readonly caveat: string | undefined; readonly notes: readonly string[] };
@@ -28,6 +30,10 @@ export function formatOutage(value: number): string {
 function describeCount(range: Range, one: string, many: string): readonly string[] {
   if (range.max === 0) return [];
   return [`${formatRange(range, formatCount)} ${range.min === 1 && range.max === 1 ? one : many}`];
+}
+
+export function formatLostItems({ lostItems, worst }: CellResult): string {
+  return `${formatRange(lostItems, formatCount)} of ${plural(worst.initialItems.total, "initial item")}`;
 }
 
 function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main" | "tone"> {
@@ -69,7 +75,6 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
   const { id, result } = cell;
   const config = configOfSetup(column.tested);
-  const hasLoss = result.lostWrites.max > 0;
   const [lost] = describeCount(result.lostInTime, "lost", "lost");
   const late = `${lost === undefined ? "" : "more "}acknowledged late and lost`;
   const failedRequests = [
@@ -77,7 +82,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     ...describeCount(result.failedSearches, "failed search", "failed searches"),
     ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),
   ];
-  const isUnguaranteed = !hasLoss && result.risks.length > 0;
+  const isUnguaranteed = !hasLoss(result) && result.risks.length > 0;
   const counts = [
     ...describeCount(result.lostAfterTimeout, late, late),
     ...failedRequests,
@@ -86,7 +91,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const notes = [
     ...describeControllerCases(id, result),
     ...counts,
-    ...FAILURES[id].describeLengths(result, config, hasLoss || counts.length > 0),
+    ...FAILURES[id].describeLengths(result, config, hasLoss(result) || counts.length > 0),
     ...(isUnguaranteed ? [NOT_GUARANTEED] : []),
     ...(result.warning === undefined ? [] : [result.warning]),
   ];
@@ -96,13 +101,19 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     caveat: isUnguaranteed ? "not guaranteed" : lateOnes && `plus ${lateOnes}`,
     notes: [...failedRequests, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
   };
-  return { ...describeOutage(id, result), ...(lost !== undefined && { lost }), notes, brief };
+  return {
+    ...describeOutage(id, result),
+    ...(lost !== undefined && { lost }),
+    ...(result.lostItems.max > 0 && { gone: `Data is gone: ${formatLostItems(result)}` }),
+    notes,
+    brief,
+  };
 }
 
 /** The cell on one line. */
 export function formatCell(cell: DrillCell, column: DrillColumn): string {
-  const { main, lost, notes } = describeCell(cell, column);
-  return [main, ...(lost === undefined ? [] : [lost]), ...notes].join("; ");
+  const { main, lost, gone, notes } = describeCell(cell, column);
+  return [main, lost ?? [], gone ?? [], notes].flat().join("; ");
 }
 
 function describeLosses({ lostInTime, lostAfterTimeout }: TrialFigures): string {
@@ -114,13 +125,14 @@ function describeLosses({ lostInTime, lostAfterTimeout }: TrialFigures): string 
 
 /** The figures of a single run. */
 export function describeTrial(trial: FailureTrial): string {
-  const { figures, hasOutage, recovery, isolatedClients, baseline } = trial;
+  const { figures, hasOutage, recovery, isolatedClients, baseline, initialItems } = trial;
   const { writeOutageSeconds, failedSearches, partialSearches } = figures;
   const ending = { alone: "", afterRepair: " (until the repair)", never: " (and do not resume)" }[recovery];
   const latency = baseline === undefined ? "continue" : `take ${formatLatencyMs(baseline.writeLatencyMs)}`;
   const parts = [
     hasOutage ? `writes stop for up to ${formatOutage(writeOutageSeconds)} s${ending}` : `writes ${latency}`,
     describeLosses(figures),
+    ...(initialItems.lost === 0 ? [] : [`${plural(initialItems.lost, "initial item is", "initial items are")} gone`]),
     failedSearches === 0 ? "no search fails" : plural(failedSearches, "search fails", "searches fail"),
     ...(partialSearches === 0 ? [] : [plural(partialSearches, "is incomplete", "are incomplete")]),
   ];

@@ -1,7 +1,9 @@
 /** The inputs and results of the failover drill. All of them are plain data, so they can cross threads and processes. */
+
 import type { Micros } from "../../base/units.ts";
 import type { LossGroup } from "../../model/protocol/causes.ts";
 import type { Outage } from "../../model/report/causeMeter.ts";
+import type { InitialItems } from "../../model/report/initialItemMeter.ts";
 import type { Hazard } from "../dataLossRisk.ts";
 import type { ScenarioFile } from "../scenarios/schema.ts";
 import type { FailureId } from "./failures.ts";
@@ -68,6 +70,7 @@ export interface FailureTrial {
   /** False if the failure could not be played to its end, so that the figures may be too low. `warning` says why. */
   readonly isFinished: boolean;
   readonly figures: TrialFigures;
+  readonly initialItems: InitialItems;
   /** False if every wait was ordinary latency, so that the timeline shows no outage either. */
   readonly hasOutage: boolean;
   readonly recovery: Recovery;
@@ -114,6 +117,7 @@ export interface SequenceTrial {
   readonly scenario: ScenarioFile;
   readonly lostWrites: number;
   readonly lostAfterTimeout: number;
+  readonly lostItems: number;
   /** One phrase for each step, such as "isolate the leader r1 with its client c1". */
   readonly faults: readonly string[];
   readonly roles: readonly MemberRole[];
@@ -159,6 +163,8 @@ export interface Range {
 export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> {
   /** The number of seeds that the ranges cover. */
   readonly seeds: number;
+  /** The initial items that no replica has any more. */
+  readonly lostItems: Range;
   /** Measured only for the failure `none`, and otherwise 0. */
   readonly staleAnswers: Range;
   readonly faultSeconds: Range;
@@ -168,7 +174,7 @@ export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> 
   readonly risks: readonly Hazard[];
   /** The worst recovery of any seed. */
   readonly recovery: Recovery;
-  /** The run with the most lost writes, then the worst recovery, the longest outage and the most harm to searches. */
+  /** The run with the most lost writes and items, then the worst recovery, the longest outage and the most harm to searches. */
   readonly worst: FailureTrial;
   /** The run with the worst recovery, and then the longest outage. It can be `worst`. */
   readonly slowest: FailureTrial;

@@ -1,4 +1,5 @@
 /** Runs one standard failure with one seed, and measures what the clients saw. */
+
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import { later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
@@ -11,6 +12,7 @@ import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { measureCauses } from "../../model/report/causeMeter.ts";
 import { type ClientReport, measureClients, readRequests } from "../../model/report/clientMeter.ts";
+import { measureInitialItems } from "../../model/report/initialItemMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
 import { type Hazard, mayLoseWrites } from "../dataLossRisk.ts";
 import { configOfSetup } from "./clusterSetup.ts";
@@ -66,6 +68,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const isBaseline = victim === "nothing";
   const finish = measure(run, isBaseline);
   const explain = measureCauses(run);
+  const countItems = measureInitialItems(run);
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
@@ -101,6 +104,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
       ...(repair.length > 0 && { repairAt }),
       isFinished: warning === undefined,
       ...verdict,
+      initialItems: countItems(),
       ...(verdict.hasOutage && outage && { outage }),
       risks: listRisks(setup, config, played),
       losses,

@@ -50,11 +50,12 @@ export function describeLossSearch(search: LossSearch): string {
       return `Nothing found in ${tried}, ${scope}. The search stopped at its limit of ${sequences}`;
     }
     case "found": {
-      const { faults, lostWrites, lostAfterTimeout } = search.trial;
+      const { faults, lostWrites, lostAfterTimeout, lostItems } = search.trial;
       const late = lostAfterTimeout === lostWrites ? " (loses only writes acknowledged late)" : "";
+      const extent = lostItems > 0 ? ` (also loses ${plural(lostItems, "initial item")})` : late;
       return faults.length === 0
         ? "Writes are lost without any fault"
-        : `${plural(faults.length, "step")}: ${faults.join(", then ")}${late}`;
+        : `${plural(faults.length, "step")}: ${faults.join(", then ")}${extent}`;
     }
   }
 }

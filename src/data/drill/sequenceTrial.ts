@@ -1,10 +1,12 @@
 /** Runs one sequence of faults, repairs everything, and counts the lost writes. */
+
 import { present } from "../../base/assert.ts";
 import { capitalize, formatList } from "../../base/formatText.ts";
 import { after, between, earlier, type Micros, millis, toSeconds, ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { measureClients } from "../../model/report/clientMeter.ts";
+import { measureInitialItems } from "../../model/report/initialItemMeter.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
 import { chooseAbsenceWithinLag, chooseStepInterval, chooseView } from "./drillTiming.ts";
 import type { LossStep, MemberRole, SequenceTask, SequenceTrial } from "./drillTypes.ts";
@@ -54,6 +56,7 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
   const script = new ScriptedRun(setup, SEED);
   const { run, config } = script;
   const reportNow = measureClients(run);
+  const countItems = measureInitialItems(run);
   const readRoles = (): readonly MemberRole[] => present(listRoles(run)[0], "the first shard");
   const interval = chooseStepInterval(config);
   script.wait(FIRST_STEP_AT);
@@ -94,5 +97,13 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
     view: chooseView(FIRST_STEP_AT, interval),
   });
   const { lost, lostAfterTimeout } = reportNow().writes;
-  return { kind: "sequence", scenario, lostWrites: lost, lostAfterTimeout, faults, roles };
+  return {
+    kind: "sequence",
+    scenario,
+    lostWrites: lost,
+    lostAfterTimeout,
+    lostItems: countItems().lost,
+    faults,
+    roles,
+  };
 }

@@ -1,5 +1,7 @@
 /** Decides in which respects a changed cluster does better or worse than the original in one failure. */
+
 import { between, toSeconds } from "../../../base/units.ts";
+import { hasLoss } from "../cellResult.ts";
 import type { CellResult, DrillColumn, Recovery } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 
@@ -38,7 +40,7 @@ export function isBadCell(column: DrillColumn, failure: FailureId): boolean {
 
 function isSafe(column: DrillColumn, failure: FailureId): boolean {
   const result = findResult(column, failure);
-  return !result?.risks.length && !result?.lostWrites.max;
+  return result === undefined || (result.risks.length === 0 && !hasLoss(result));
 }
 
 function measureGain(before: number, after: number, least: number, share = NOTABLE_SHARE): number {
@@ -80,12 +82,15 @@ export function compareCells(original: DrillColumn, changed: DrillColumn, failur
   const guarantee = Number(isSafe(changed, failure)) - Number(before === undefined || isSafe(original, failure));
   const searches = (result?: CellResult): number =>
     result ? result.failedSearches.max + result.partialSearches.max : 0;
+  const lost = (result?: CellResult): number => (result ? result.lostWrites.max + result.lostItems.max : 0);
   const latency = (result?: CellResult): number => result?.worst.baseline?.writeLatencyMs ?? 0;
   const gains: Readonly<Record<Aspect, number>> = {
     loss:
-      losesEverything(before) && losesEverything(after)
+      losesEverything(before) &&
+      losesEverything(after) &&
+      Boolean(before?.lostItems.max) === Boolean(after.lostItems.max)
         ? 0
-        : measureGain(before?.lostWrites.max ?? 0, after.lostWrites.max, guarantee === 0 ? NOTABLE_WRITES : 1),
+        : measureGain(lost(before), lost(after), guarantee === 0 ? NOTABLE_WRITES : 1),
     guarantee,
     recovery: Math.sign(BEST_RECOVERY_FIRST.indexOf(recovery) - BEST_RECOVERY_FIRST.indexOf(after.recovery)),
     // An outage that waits for the repair lasts as long as the drill chooses.

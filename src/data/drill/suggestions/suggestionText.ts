@@ -7,7 +7,7 @@ import { toSeconds } from "../../../base/units.ts";
 import { formatLatencyMs } from "../../metricText.ts";
 import { formatSweptValue } from "../../scenarios/applySettings.ts";
 import { formatRange } from "../cellResult.ts";
-import { formatOutage } from "../drillText.ts";
+import { formatLostItems, formatOutage } from "../drillText.ts";
 import type { CellResult } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { nameFailure } from "../failureTable.ts";
@@ -42,6 +42,9 @@ function formatLost({ lostInTime, lostAfterTimeout }: CellResult): string {
 }
 
 function describeLoss(before: CellResult | undefined, after: CellResult): string {
+  if (after.lostItems.max > 0) return `${formatLostItems(after)} are lost`;
+  if (before?.lostItems.max)
+    return `The data survives, ${after.lostWrites.max === 0 ? "and no writes are lost" : `but ${describeLoss(undefined, after)}`}`;
   if (after.lostWrites.max === 0) return "No writes are lost";
   if (before?.lostWrites.max)
     return `Lost writes ${after.lostWrites.max < before.lostWrites.max ? "fall" : "rise"} from ${formatLost(before)} to ${formatLost(after)}`;

@@ -17,7 +17,7 @@ interface ResultCellProps {
 }
 
 export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }: ResultCellProps): ReactNode {
-  const { main, tone, lost, brief } = describeCell(cell, column);
+  const { main, tone, lost, gone, brief } = describeCell(cell, column);
   if (cell.status === "notApplicable") return <td className="drill-plain small faint">{main}</td>;
   const hasLossFigure = cell.id !== "none" || (lost ?? brief?.caveat) !== undefined;
   // The button exists before its result, so that it keeps the focus when a new column fills in.
@@ -52,6 +52,7 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
                 {brief.caveat === undefined ? null : <span className="small faint">{brief.caveat}</span>}
               </span>
             ) : null}{" "}
+            {gone === undefined ? null : <span className="whole-row small strong lost">{gone}</span>}{" "}
             {brief.notes.length === 0 ? null : <span className="whole-row small faint">{brief.notes.join(" · ")}</span>}{" "}
             {cell.status === "partial" ? <span className="only-read">provisional</span> : null}
           </>

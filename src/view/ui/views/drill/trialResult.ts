@@ -30,6 +30,8 @@ function describeOutage({ recovery, hasOutage, isFinished, figures }: FailureTri
 function describeFigures(trial: FailureTrial): string {
   const { lostInTime, lostAfterTimeout } = trial.figures;
   const outage = describeOutage(trial);
+  if (trial.initialItems.lost > 0)
+    return `${outage}. ${plural(trial.initialItems.lost, "initial item is", "initial items are")} gone.`;
   if (lostInTime + lostAfterTimeout === 0) return `${outage}. Nothing was lost.`;
   if (lostInTime === 0) return `${outage}. Late writes lost: ${formatCount(lostAfterTimeout)}.`;
   return trial.hasOutage

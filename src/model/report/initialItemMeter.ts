@@ -1,0 +1,45 @@
+import { remainingReplicas } from "../cluster/membership.ts";
+import type { Run } from "../cluster/run.ts";
+import { addObserver } from "../observers/combineObservers.ts";
+import { isWrite } from "../protocol/item.ts";
+import type { Disk } from "../protocol/log.ts";
+
+export interface InitialItems {
+  readonly total: number;
+  /** The items that no replica has in any version, although they were not deleted. */
+  readonly lost: number;
+}
+
+/** Includes the ids of deletes that are still in the log, and of tombstones. */
+function listStoredIds({ snapshot, entries, peerDisk }: Disk): readonly string[] {
+  return [
+    ...snapshot.items.map(({ id }) => id),
+    ...entries.flatMap(({ operation }) => (isWrite(operation) ? operation.id : [])),
+    ...(peerDisk?.versions.keys() ?? []),
+  ];
+}
+
+function measureShard({ state }: Run["clusters"][number]): () => InitialItems {
+  const readStored = (): ReadonlySet<string> =>
+    new Set(remainingReplicas(state).flatMap(({ disk }) => listStoredIds(disk)));
+  const initial = [...readStored()];
+  const requestedDeletes = new Set<string>();
+  addObserver(state, {
+    client: (_, { input }) => {
+      if (input.kind === "ask" && input.ask.kind === "write" && input.ask.operation.kind === "delete")
+        requestedDeletes.add(input.ask.operation.id);
+    },
+  });
+  return () => {
+    const stored = readStored();
+    const missing = initial.filter((id) => !stored.has(id) && state.items.written.get(id)?.isThere !== false);
+    // A delete can take effect without an acknowledgement, and a snapshot keeps no trace of it.
+    return { total: initial.length, lost: missing.every((id) => requestedDeletes.has(id)) ? 0 : missing.length };
+  };
+}
+
+/** Begins to measure a run that has had no event yet. Returns a function that reports on the run so far. */
+export function measureInitialItems(run: Run): () => InitialItems {
+  const shards = run.clusters.map(measureShard);
+  return () => shards.map((read) => read()).reduce((a, b) => ({ total: a.total + b.total, lost: a.lost + b.lost }));
+}
