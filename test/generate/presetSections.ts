@@ -1,7 +1,7 @@
 // Renders the part of a database's page that describes its presets.
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
-import { listRows } from "../../src/data/databases/settings/settingTable.ts";
+import { findFixed, listRows } from "../../src/data/databases/settings/settingTable.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 
 /** The options as `path: value`, so that two presets can be compared. */
@@ -17,23 +17,27 @@ function formatList(sentences: readonly string[]): string {
   return sentences.map((sentence) => `- ${sentence.replace(identifier, "`$&`")}`).join("\n");
 }
 
+function formatName(name: string, prefix?: string): string {
+  return `${prefix ? `(\`${prefix}\`)` : ""}\`${name}\``;
+}
+
 function renderSettings(database: Database): readonly string[] {
-  const { groups, notSimulated, fixed = {} } = database.settings;
+  const { groups, notSimulated } = database.settings;
   const rows = listRows(...groups);
   const refused = [
-    ...Object.entries(notSimulated).map(([key, why]) => [
-      key,
-      key in fixed ? `${why} Only \`${fixed[key]}\` is accepted.` : why,
-    ]),
+    ...Object.entries(notSimulated).map(([key, why]) => {
+      const fixed = findFixed(database.settings, key);
+      return [formatName(key, fixed?.prefix), fixed ? `${why} Only \`${fixed.value}\` is accepted.` : why];
+    }),
     ...rows.flatMap((row) =>
-      Object.entries(row.notSimulated ?? {}).map(([value, why]) => [`${row.name}=${value}`, why]),
+      Object.entries(row.notSimulated ?? {}).map(([value, why]) => [formatName(`${row.name}=${value}`), why]),
     ),
   ];
   return [
     formatTable(
       ["Setting", "Meaning", "Values", "Database’s default", "Sets"],
       rows.map((row) => [
-        `${row.prefix ? `(\`${row.prefix}\`)` : ""}\`${row.name}\``,
+        formatName(row.name, row.prefix),
         row.about,
         row.format.accepts,
         row.default === undefined ? "varies" : `\`${row.format.spell?.(row.default) ?? row.default}\``,
@@ -44,7 +48,7 @@ function renderSettings(database: Database): readonly string[] {
     formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
     formatTable(
       ["Not simulated", "What it would change"],
-      refused.map(([setting, why]) => [`\`${setting}\``, `${why}`]),
+      refused,
     ),
   ];
 }

@@ -6,6 +6,7 @@ import { formatList } from "../../base/formatText.ts";
 import { DEFAULT_SHARDS } from "../../model/protocol/shards.ts";
 import type { Preset } from "../databases/presets.ts";
 import {
+  findFixed,
   findRow,
   formatAssignments,
   listRows,
@@ -51,11 +52,8 @@ function parseSettings(
   for (const [name, value] of Object.entries(file.cluster?.settings ?? {})) {
     if (preset === undefined && file.cluster?.preset !== undefined)
       return settingProblem(name, 'needs the protocol of the preset. Remove "mode" and "controller", or this setting.');
-    if (
-      typeof value !== "object" &&
-      deepEqual(ON_OR_OFF.parse(`${value}`), { value: preset?.database.settings.fixed?.[name] })
-    )
-      continue;
+    const fixed = preset && findFixed(preset.database.settings, name);
+    if (fixed && typeof value !== "object" && deepEqual(ON_OR_OFF.parse(`${value}`), { value: fixed.value })) continue;
     const row = preset && findRow(preset.database.settings, name);
     if (row === undefined) return settingProblem(name, explainUnknownSetting(name, preset));
     if (row.name in given) return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.`);

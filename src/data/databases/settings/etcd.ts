@@ -59,6 +59,7 @@ const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
   form: "more",
   settings: {
     "pre-vote": {
+      otherNames: ["ETCD_PRE_VOTE"],
       about: "Whether a member asks before it starts an election.",
       format: ON_OR_OFF,
       default: true,

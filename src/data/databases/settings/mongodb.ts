@@ -122,7 +122,7 @@ const CLIENT: SettingGroup<{ serverSelectionTimeoutMS: number }> = {
 
 export const MONGODB_SETTINGS: SettingTable = {
   groups: [WRITES, READS, ELECTIONS, CLIENT],
-  fixed: { j: true },
+  fixed: [{ name: "j", prefix: "writeConcern.", value: true }],
   notSimulated: {
     arbiterOnly:
       "An arbiter would vote without storing data. With two data members, the default becomes w: 1, which can lose writes, and majority writes stop when either member fails.",

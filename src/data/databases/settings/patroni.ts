@@ -6,6 +6,9 @@ import { checkEnoughReplicas } from "./commonSettings.ts";
 import type { SettingGroup, SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";
 
+/** What the settings of the dynamic configuration have in common. */
+const DYNAMIC = { prefix: "bootstrap.dcs." };
+
 const MINIMUM = { ttl: 20, loop_wait: 1, retry_timeout: 3 };
 const TIMING_RULE =
   "Patroni 3.2 and later enforce ttl ≥ 20, loop_wait ≥ 1, retry_timeout ≥ 3 and loop_wait + 2 × retry_timeout ≤ ttl.";
@@ -22,18 +25,21 @@ const TIMINGS: SettingGroup<typeof MINIMUM> = {
   form: "main",
   settings: {
     ttl: {
+      ...DYNAMIC,
       about: "Seconds until a silent leader is replaced.",
       format: secondsFrom(MINIMUM.ttl),
       default: 30,
       options: ["cluster.controller.failoverAfter"],
     },
     loop_wait: {
+      ...DYNAMIC,
       about: "Seconds between Patroni’s checks.",
       format: secondsFrom(MINIMUM.loop_wait, LIMITS.timing.max),
       default: 10,
       options: ["cluster.controller.pingInterval"],
     },
     retry_timeout: {
+      ...DYNAMIC,
       about: "Seconds that the leader retries etcd.",
       format: secondsFrom(MINIMUM.retry_timeout),
       default: 10,
@@ -82,6 +88,7 @@ const WRITES: SettingGroup<{
   form: "main",
   settings: {
     synchronous_mode: {
+      ...DYNAMIC,
       about: "Whether writes wait for a standby.",
       format: ON_OR_OFF,
       default: false,
@@ -92,6 +99,7 @@ const WRITES: SettingGroup<{
       },
     },
     synchronous_node_count: {
+      ...DYNAMIC,
       about: "Standbys that a write waits for.",
       format: wholeNumber("count", { min: 1 }),
       default: 1,
@@ -99,6 +107,7 @@ const WRITES: SettingGroup<{
       formula: "synchronous_node_count + 1",
     },
     synchronous_mode_strict: {
+      ...DYNAMIC,
       about: "Whether writes stop without any standby.",
       format: ON_OR_OFF,
       default: false,
@@ -150,6 +159,7 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
   form: "more",
   settings: {
     maximum_lag_on_failover: {
+      ...DYNAMIC,
       about: "Bytes of log that a new leader may lack.",
       format: wholeNumber("bytes", { min: 0, simulatedMax: Math.round(LIMITS.maxFailoverLag.max * ROW_BYTES) }),
       default: DEFAULT_LAG_BYTES,
@@ -172,6 +182,7 @@ const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
   form: "more",
   settings: {
     failsafe_mode: {
+      ...DYNAMIC,
       about: "Whether a leader that reaches all members carries on without etcd.",
       format: ON_OR_OFF,
       default: false,
@@ -184,7 +195,7 @@ const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
 
 export const PATRONI_SETTINGS: SettingTable = {
   groups: [TIMINGS, WRITES, LAG_LIMIT, FAILSAFE],
-  fixed: { synchronous_commit: true },
+  fixed: [{ name: "synchronous_commit", prefix: `${DYNAMIC.prefix}postgresql.parameters.`, value: true }],
   notSimulated: {
     synchronous_commit: "With off or local, writes would not wait for a standby even in synchronous mode.",
     synchronous_standby_names: "It would choose the standbys that writes wait for, as synchronous_mode does.",

@@ -3,11 +3,14 @@ import { countRequiredReplicas, defineReplicaCount, defineShardCount } from "./c
 import type { SettingGroup, SettingTable } from "./settingTable.ts";
 import { oneOfWords, wholeNumber } from "./settingValues.ts";
 
+const PREFIX = "config.params.";
+
 const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
   label: "Write",
   form: "main",
   settings: {
     write_consistency_factor: {
+      prefix: PREFIX,
       about: "Replicas on which a write must succeed.",
       format: wholeNumber("count", { min: 1 }),
       default: 1,
@@ -51,12 +54,12 @@ const ORDERING: SettingGroup<{ ordering: string }> = {
 
 export const QDRANT_SETTINGS: SettingTable = {
   groups: [
-    defineReplicaCount("replication_factor", { default: 1 }),
-    defineShardCount("shard_number", {}),
+    defineReplicaCount("replication_factor", { prefix: PREFIX, default: 1 }),
+    defineShardCount("shard_number", { prefix: PREFIX }),
     WRITES,
     ORDERING,
   ],
-  fixed: { wait: true },
+  fixed: [{ name: "wait", value: true }],
   notSimulated: {
     wait: "With false, a write would be acknowledged before it is applied.",
     consistency: "Above 1, a search would ask several replicas and keep only the results that they share.",

@@ -73,11 +73,17 @@ export interface SettingTable {
   /** Well-known settings that are refused, each with what it would change. */
   readonly notSimulated: Readonly<Record<string, string>>;
   /** For some of those settings, the one value that the simulation has, and therefore accepts. */
-  readonly fixed?: Readonly<Record<string, boolean>>;
+  readonly fixed?: readonly FixedSetting[];
 }
 
 export interface SettingRow extends Setting {
   readonly name: string;
+}
+
+type SettingName = Pick<SettingRow, "name" | "prefix" | "otherNames">;
+
+interface FixedSetting extends SettingName {
+  readonly value: boolean;
 }
 
 export function listRows(...groups: readonly SettingGroup[]): readonly SettingRow[] {
@@ -85,12 +91,17 @@ export function listRows(...groups: readonly SettingGroup[]): readonly SettingRo
 }
 
 /** Accepts a name with all, some or none of its prefix, and a flag with its hyphens. */
-export function findRow({ groups }: SettingTable, given: string): SettingRow | undefined {
+function matchesName({ name, prefix = "", otherNames = [] }: SettingName, given: string): boolean {
   const dotted = `.${given.replace(/^--/, "")}`;
-  return listRows(...groups).find(
-    ({ name, prefix = "", otherNames }) =>
-      (dotted.endsWith(`.${name}`) && `.${prefix}${name}`.endsWith(dotted)) || otherNames?.includes(given),
-  );
+  return (dotted.endsWith(`.${name}`) && `.${prefix}${name}`.endsWith(dotted)) || otherNames.includes(given);
+}
+
+export function findRow({ groups }: SettingTable, given: string): SettingRow | undefined {
+  return listRows(...groups).find((row) => matchesName(row, given));
+}
+
+export function findFixed({ fixed = [] }: SettingTable, given: string): FixedSetting | undefined {
+  return fixed.find((setting) => matchesName(setting, given));
 }
 
 /** What a setting that is not simulated would change. Undefined for any other name. */
