@@ -46,7 +46,8 @@ it("suggests arguments that give the promised figures", async () => {
     failures.find(({ id }) => id === "leader-isolated"),
     "the isolation",
   );
-  const { title: _, replaces: __, set, gain, price, ...figures } = present(isolated.suggestions?.[0], "a suggestion");
+  const { title: _, replaces: __, caveats, set, gain, price, ...figures } = present(isolated.suggestions?.[0], "a suggestion");
+  expect(caveats).toEqual([]);
   expect([gain[0], price.length > 0]).toEqual(["No writes are lost.", true]);
   const repeated = await runJson("--seeds", "1", ...set.flatMap((one) => ["--set", one]));
   expect(failuresOf(repeated).find(({ id }) => id === "leader-isolated")).toMatchObject(figures);
@@ -67,6 +68,18 @@ it.each([[[]], [["--markdown"]]])("shows the same causes and suggestions as text
       for (const part of [title, ...set, ...gain, ...price]) expect(text).toContain(part);
   }
   expect(text).toMatch(/Worst run: .*\d\.\d s for the election/);
+});
+
+it("says in every output what another replica takes in an existing Qdrant collection", async () => {
+  const args = ["--preset", "qdrant", "--set", "replication_factor=1", "--seeds", "1", "--suggest"];
+  const crash = failuresOf(await runJson(...args)).find(({ id }) => id === "leader-crash");
+  const advice = crash?.suggestions?.find(({ set }) => set.join().startsWith("replication_factor="));
+  const { text, source } = present(advice?.caveats[0], "a caveat");
+  expect(text).toMatch(/creates no copies of an existing collection.*replicate_shard/);
+  expect((await runCommand("drill", args)).out.replace(/\s+/g, " ")).toContain(`Caveat: ${text} ${source} `);
+  expect((await runCommand("drill", [...args, "--markdown"])).out).toContain(
+    `  - Caveat: ${text.replaceAll("_", "\\_")} [Source](${source})\n`,
+  );
 });
 
 it("documents every kind of phase", () => {

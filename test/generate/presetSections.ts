@@ -12,13 +12,33 @@ function listOptions(path: string, value: unknown): readonly string[] {
 }
 
 /** The records hold plain text for the page, so identifiers get their code formatting here. */
-function formatList(sentences: readonly string[]): string {
+function formatSentence(sentence: string): string {
   const identifier = /\b[a-z]+(?:(?:[A-Z_=]\w+)(?:\.\w+)?|(?:-[a-z]+){2,})/g;
-  return sentences.map((sentence) => `- ${sentence.replace(identifier, "`$&`")}`).join("\n");
+  return sentence.replace(identifier, "`$&`");
+}
+
+function formatList(sentences: readonly string[]): string {
+  return sentences.map((sentence) => `- ${formatSentence(sentence)}`).join("\n");
 }
 
 function formatName(name: string, prefix?: string): string {
   return `${prefix ? `(\`${prefix}\`)` : ""}\`${name}\``;
+}
+
+/** Leaves out the caveats that the page already has in a note or a pitfall. */
+function renderCaveats({ settings: { groups }, traps }: Database): readonly string[] {
+  const rows = listRows(...groups);
+  const prose = [...groups.map(({ note }) => note), ...traps].join(" ");
+  const lines = [...new Set(rows.flatMap(({ caveats = [] }) => caveats))]
+    .filter(({ text }) => !prose.includes(text))
+    .map((caveat) => {
+      const names = rows.filter(({ caveats }) => caveats?.includes(caveat)).map(({ name }) => formatName(name));
+      return [
+        names.length === rows.length ? "Any of these settings" : names.join(", "),
+        `${formatSentence(caveat.text)} [Source](${caveat.source})`,
+      ];
+    });
+  return lines.length === 0 ? [] : [formatTable(["If you change", "Caveat"], lines)];
 }
 
 function renderSettings(database: Database): readonly string[] {
@@ -46,6 +66,7 @@ function renderSettings(database: Database): readonly string[] {
       ]),
     ),
     formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
+    ...renderCaveats(database),
     formatTable(
       ["Not simulated", "What it would change"],
       refused,

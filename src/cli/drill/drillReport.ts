@@ -64,6 +64,7 @@ function reportSuggestion(suggestion: Suggestion, failure: FailureId): DrillSugg
     replaces: change.replaces,
     gain: describeGain(suggestion, failure),
     price: present(describePrice(suggestion), "the price of a finished suggestion"),
+    caveats: change.caveats,
     ...reportCase(present(findResult(own, failure), "the suggestion's cell")),
   };
 }

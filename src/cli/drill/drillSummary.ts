@@ -96,10 +96,11 @@ function layOutSection({ name }: DrillColumn, { heading, items, note }: TextSect
     wrap(text, TEXT_COLUMNS - depth * GAP.length).map((line) => GAP.repeat(depth) + line);
   return [
     ...indent(`${name}: ${heading}`, 0),
-    ...items.flatMap(({ title, flags, lines }) => [
+    ...items.flatMap(({ title, flags, lines, caveats = [] }) => [
       ...indent(title, 1),
       ...(flags === undefined ? [] : [GAP.repeat(2) + removeControlCharacters(flags)]),
       ...lines.flatMap((line) => indent(line, 2)),
+      ...caveats.flatMap(({ text, source }) => [...indent(`Caveat: ${text}`, 2), GAP.repeat(2) + source]),
     ]),
     ...(note === undefined ? [] : indent(note, 1)),
   ];

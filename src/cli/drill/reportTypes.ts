@@ -52,6 +52,8 @@ export interface DrillSuggestion extends DrillCase {
   readonly gain: readonly string[];
   /** Sentences on everything that gets worse in any failure. Never empty. */
   readonly price: readonly string[];
+  /** The vendor's warnings, and the steps that the change needs on real servers. Each `source` is a URL. */
+  readonly caveats: readonly { readonly text: string; readonly source: string }[];
 }
 
 export interface DrillFailure extends DrillFigures<DrillRange> {

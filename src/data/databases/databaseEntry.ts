@@ -153,4 +153,4 @@ export const COUNTS_ALL_REGIONS: TemplatesByQuorum = {
   other: { none: "No way to count only replicas in the local region was found in its documentation." },
 };
 
-export const SOURCES_CHECKED_ON = "22, 23, 28, 29 and 30 December 2026";
+export const SOURCES_CHECKED_ON = "22, 23, 28, 29 and 30 December 2026, and on 1 January 2027";

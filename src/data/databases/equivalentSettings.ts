@@ -99,10 +99,10 @@ function translateGroup(
   const reading = readGroup(group, config, entered);
   if (reading === undefined) return undefined;
   if ("none" in reading) return { kind: "none", text: reading.none, note: "" };
-  const { values, caveat } = reading;
+  const { values, mismatch } = reading;
   const refusal = explainRefusal(group, values, config);
   if (refusal !== undefined) return { kind: "none", text: refusal, note: "" };
-  const notes = [group.note ?? [], caveat === undefined ? [] : `This is only the closest equivalent. ${caveat}`];
+  const notes = [group.note ?? [], mismatch === undefined ? [] : `This is only the closest equivalent. ${mismatch}`];
   return { kind: "setting", text: printValues(group, values), note: notes.flat().join(" ") };
 }
 
@@ -123,11 +123,11 @@ export function listSettings(
 export function listMismatches(database: Database, config: MappedConfig): readonly string[] {
   // How a database uses its disk does not depend on the options, so its presets list that among their differences.
   const missing = listSettings(database, config).filter(([name, { kind }]) => kind === "none" && name !== "On disk");
-  const caveats = database.settings.groups.flatMap((group) => {
+  const mismatches = database.settings.groups.flatMap((group) => {
     const reading = group.read(config);
-    return reading && "values" in reading && reading.caveat ? [[group.label, { text: reading.caveat }] as const] : [];
+    return reading && "values" in reading && reading.mismatch ? [[group.label, { text: reading.mismatch }] as const] : [];
   });
-  return [...missing, ...caveats].map(
+  return [...missing, ...mismatches].map(
     ([name, { text }]) =>
       `The real database would not accept these ${name.toLowerCase().replace(/s$/, "")} options. ${text}`,
   );

@@ -1,5 +1,5 @@
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
-import { OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";
+import { CHECKED_BEFOREHAND, OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";
 
 export const OPENSEARCH: Database = {
   name: "OpenSearch and Elasticsearch",
@@ -30,7 +30,7 @@ export const OPENSEARCH: Database = {
   controller: { name: "cluster manager", decider: "the cluster manager" },
   traps: [
     "A write is not searchable until the next refresh, whatever W is. By default an index is refreshed every second, but only if it was searched in the last 30 seconds.",
-    "wait_for_active_shards does not speed up writes, which always wait for every in-sync replica. It only sets how many replicas must be active beforehand. Replicas can still fail afterwards, so check _shards in the response.",
+    `wait_for_active_shards does not speed up writes, which always wait for every in-sync replica. It only sets how many must be active. ${CHECKED_BEFOREHAND.text}`,
     "With OpenSearch’s segment replication, refresh=wait_for guarantees only that the primary shows the write.",
   ],
   presets: [

@@ -1,5 +1,5 @@
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
-import { QDRANT_SETTINGS } from "./settings/qdrant.ts";
+import { PARTIAL_WRITES, QDRANT_SETTINGS } from "./settings/qdrant.ts";
 
 export const QDRANT: Database = {
   name: "Qdrant",
@@ -30,7 +30,7 @@ export const QDRANT: Database = {
     "write_consistency_factor does not speed up writes, which always wait for every active replica. It only sets how many must succeed.",
     "Concurrent writes to the same point can leave replicas inconsistent. With ordering=strong, writes go through one leader; the default is weak.",
     "With consistency set to a number, quorum or all, a search returns only what every queried replica found. consistency=majority queries all replicas and keeps what most of them have.",
-    "A write that fails because it reached too few replicas stays on those that accepted it.",
+    PARTIAL_WRITES.text,
   ],
   presets: [
     {

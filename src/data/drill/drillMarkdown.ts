@@ -66,9 +66,13 @@ function formatOverview(column: DrillColumn, all: readonly DrillColumn[]): strin
   return `- **${escapeMarkdown(column.name)}:** ${escapeMarkdown(sentences.join(" "))}`;
 }
 
-function formatItem({ title, flags, lines }: TextItem): string {
+function formatItem({ title, flags, lines, caveats = [] }: TextItem): string {
   const head = `- **${escapeMarkdown(title)}**${flags === undefined ? "" : `: ${formatMarkdownCode(flags)}`}`;
-  return [head, ...lines.map((line) => `  - ${escapeMarkdown(line)}`)].join("\n");
+  const points = [
+    ...lines.map(escapeMarkdown),
+    ...caveats.map(({ text, source }) => `Caveat: ${escapeMarkdown(text)} [Source](${source})`),
+  ];
+  return [head, ...points.map((point) => `  - ${point}`)].join("\n");
 }
 
 function formatExplanations(column: DrillColumn, suggestions: ColumnSuggestions | undefined): readonly string[] {

@@ -2,6 +2,7 @@
 
 import { formatList } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
+import type { Caveat } from "../databases/settings/settingTable.ts";
 import { describeCause, explainTrial, formatPhase, listVisiblePhases } from "./causeText.ts";
 import type { DrillColumn } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
@@ -25,6 +26,7 @@ export interface TextItem {
   /** Arguments for the command line. */
   readonly flags?: string;
   readonly lines: readonly string[];
+  readonly caveats?: readonly Caveat[];
 }
 
 export interface TextSection {
@@ -60,7 +62,7 @@ function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly
     const gains = same.map(
       ({ failure, one }) => `${nameFailure(failure, column).title}: ${describeGain(one, failure).join(" ")}`,
     );
-    const { replaces } = first.change;
+    const { replaces, caveats } = first.change;
     const price = describePrice(first)?.join(" ") ?? "Not known yet.";
     return {
       title: formatChange(first.change),
@@ -70,6 +72,7 @@ function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly
         ...gains,
         `Price: ${price}`,
       ],
+      caveats,
     };
   });
   const helpless = [...searches]

@@ -9,7 +9,7 @@ import { MAX_SHARDS } from "../../../model/protocol/shards.ts";
 import type { MappedConfig, Setting, SettingGroup } from "./settingTable.ts";
 import { wholeNumber } from "./settingValues.ts";
 
-type Details = Pick<Setting<number>, "prefix" | "default">;
+type Details = Pick<Setting<number>, "prefix" | "default" | "caveats">;
 
 /** `uncounted` is 1 if the database leaves the leader out of the number. */
 export function defineReplicaCount(name: string, details: Details, uncounted = 0): SettingGroup {

@@ -1,12 +1,17 @@
 import { toMillis } from "../../../base/units.ts";
 import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
-import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
+import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, wholeNumber } from "./settingValues.ts";
 
 const HEARTBEAT = "heartbeat-interval";
 const TIMEOUT = "election-timeout";
 const MIN_HEARTBEATS = 5;
 const RULE = `The ${TIMEOUT} must be at least ${MIN_HEARTBEATS} times the ${HEARTBEAT}.`;
+
+const TUNING: SettingCaveat = {
+text: "Give all members the same timings, and keep election-timeout at least ten times the round trip between them. A slow disk can also cause elections.",
+source: "https://etcd.io/docs/v3.5/tuning/",
+};
 
 const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>> = {
   label: "Elections",
@@ -18,6 +23,7 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
       format: wholeNumber("milliseconds", { min: 1, max: 10_000 }),
       default: 100,
       options: ["cluster.heartbeatInterval"],
+      caveats: [TUNING],
     },
     [TIMEOUT]: {
       otherNames: ["ETCD_ELECTION_TIMEOUT"],
@@ -26,6 +32,7 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
       default: 1_000,
       options: ["cluster.electionTimeout"],
       formula: "1 to 2 times election-timeout, minus heartbeat-interval",
+      caveats: [TUNING],
     },
   },
   note: RULE,
@@ -36,7 +43,7 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
     if (toMillis(max) === 2 * timeout - heartbeat) return { values: { [HEARTBEAT]: heartbeat, [TIMEOUT]: timeout } };
     return {
       values: { [HEARTBEAT]: heartbeat, [TIMEOUT]: Math.max(timeout, MIN_HEARTBEATS * heartbeat) },
-      caveat: `With a ${HEARTBEAT} H and an ${TIMEOUT} T of at least ${MIN_HEARTBEATS}H, etcd always has "electionTimeout": [T - H, 2T - H].`,
+      mismatch: `With a ${HEARTBEAT} H and an ${TIMEOUT} T of at least ${MIN_HEARTBEATS}H, etcd always has "electionTimeout": [T - H, 2T - H].`,
     };
   },
   check: (values) =>
@@ -64,6 +71,11 @@ const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
       format: ON_OR_OFF,
       default: true,
       options: ["cluster.rules.preVote"],
+      caveats: [{
+text: "Without pre-vote, a member that returns from a partition can disrupt the cluster.",
+source: "https://github.com/etcd-io/etcd/blob/main/server/embed/config.go",
+appliesTo: (value) => value === false,
+}],
     },
   },
   read: ({ cluster }) => (electsLeader(cluster) ? { values: { "pre-vote": cluster.rules.preVote } } : undefined),

@@ -23,6 +23,11 @@ const WRITES: SettingGroup<{ w: number | "majority" }> = {
       default: "majority",
       options: ["cluster.writeQuorum", "cluster.mode"],
       notSimulated: { 0: "Clients would get no acknowledgement, and would not notice a failed write. Use 1 instead." },
+      caveats: [{
+text: "With w: 1, a write is rolled back if the primary steps down before a secondary has it.",
+source: "https://www.mongodb.com/docs/manual/reference/write-concern/",
+appliesTo: (value) => value === 1,
+}],
     },
   },
   read: ({ cluster }) => {
@@ -50,6 +55,11 @@ const READS: SettingGroup<{ readPreference: (typeof READ_PREFERENCES)[number] }>
       default: "primary",
       options: ["cluster.readPolicy"],
       formula: "leader for primary, otherwise any",
+      caveats: [{
+text: "Every read preference except primary can return stale data.",
+source: "https://www.mongodb.com/docs/manual/core/read-preference/",
+appliesTo: (value) => value !== "primary",
+}],
     },
   },
   approximate: ({ readPreference }) =>
@@ -67,6 +77,7 @@ const READS: SettingGroup<{ readPreference: (typeof READ_PREFERENCES)[number] }>
 
 /** Each member adds a random offset of up to 15% to the election timeout. */
 const LONGEST_TIMEOUT_FACTOR = 1.15;
+const DEFAULT_ELECTION_TIMEOUT_MS = 10_000;
 
 const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatIntervalMillis: number }> = {
   label: "Elections",
@@ -76,9 +87,14 @@ const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatInterval
       prefix: "settings.",
       about: "Silence before an election.",
       format: MILLISECONDS,
-      default: 10_000,
+      default: DEFAULT_ELECTION_TIMEOUT_MS,
       options: ["cluster.electionTimeout"],
       formula: `1 to ${LONGEST_TIMEOUT_FACTOR} times electionTimeoutMillis`,
+      caveats: [{
+text: "Below the default, brief network delays can cause more elections, and so more rollbacks of writes with w: 1.",
+source: "https://www.mongodb.com/docs/manual/replication/",
+appliesTo: (value) => Number(value) < DEFAULT_ELECTION_TIMEOUT_MS,
+}],
     },
     heartbeatIntervalMillis: {
       prefix: "settings.",
@@ -95,7 +111,7 @@ const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatInterval
     const isExact = cluster.electionTimeout.max === millis(LONGEST_TIMEOUT_FACTOR * timeout);
     return {
       values: { electionTimeoutMillis: timeout, heartbeatIntervalMillis: toMillis(cluster.heartbeatInterval) },
-      caveat: isExact ? undefined : "The longest election timeout is always 15% above electionTimeoutMillis.",
+      mismatch: isExact ? undefined : "The longest election timeout is always 15% above electionTimeoutMillis.",
     };
   },
   listAlternatives: (values) => [{ electionTimeoutMillis: Math.round(values.electionTimeoutMillis / 2) }],

@@ -2,8 +2,14 @@ import { toMillis } from "../../../base/units.ts";
 import { allowsUncleanElection, healingTime, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
 import { checkEnoughReplicas, countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
-import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
+import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { countOr, timeWithUnit, wholeNumber } from "./settingValues.ts";
+
+export const CHECKED_BEFOREHAND: SettingCaveat = {
+text: "Active replicas are counted before a write starts. They can still fail afterwards, so check _shards in the response.",
+source: "https://www.elastic.co/docs/api/doc/elasticsearch/operation/operation-create",
+appliesTo: (value) => value === "all" || Number(value) > 1,
+};
 
 const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
   label: "Write",
@@ -15,6 +21,7 @@ const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
       format: countOr("all", 0),
       default: 1,
       options: ["cluster.controller.minInSync"],
+      caveats: [CHECKED_BEFOREHAND],
     },
   },
   read: ({ cluster }) => {
@@ -31,6 +38,11 @@ const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
   print: ({ wait_for_active_shards: count }) => `wait_for_active_shards=${count}`,
 };
 
+const INSTABILITY: SettingCaveat = {
+text: "OpenSearch and Elasticsearch both warn that changing the defaults of follower_check can make a cluster unstable.",
+source: "https://docs.opensearch.org/latest/tuning-your-cluster/discovery-cluster-formation/settings",
+};
+
 const INTERVAL = "follower_check.interval";
 const TIMEOUT = "follower_check.timeout";
 const RETRY_COUNT = "follower_check.retry_count";
@@ -42,6 +54,7 @@ const DETECTION_TIME = {
   options: ["cluster.controller.failoverAfter"],
   formula: "retry_count × (interval + timeout)",
   dependsOn: INTERVAL,
+  caveats: [INSTABILITY],
 } as const;
 
 /** Several counts give the same total. This is the default count, or else the smallest that has a valid timeout. */
@@ -62,6 +75,7 @@ const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | ty
       format: timeWithUnit({ min: 100, simulatedMax: toMillis(LIMITS.timing.max) }),
       default: 1_000,
       options: ["cluster.controller.pingInterval"],
+      caveats: [INSTABILITY],
     },
     [TIMEOUT]: {
       ...DETECTION_TIME,
@@ -76,13 +90,13 @@ const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | ty
       default: DEFAULT_RETRY_COUNT,
     },
   },
-  note: "A closed connection is noticed at once. The documentation warns against changing the defaults of follower_check.",
+  note: `A closed connection is noticed at once. ${INSTABILITY.text}`,
   read: ({ cluster }) => {
     if (cluster.controller === undefined) return undefined;
     const { pingInterval, failoverAfter, lease } = cluster.controller;
     const [interval, total] = [toMillis(pingInterval), toMillis(failoverAfter)];
     const count = chooseRetryCount(total, interval);
-    const caveats = [
+    const mismatches = [
       ...(lease === undefined ? [] : ["There is no lease."]),
       ...(allowsUncleanElection(cluster)
         ? ["An unclean election needs an operator’s allocate_stale_primary command."]
@@ -90,7 +104,7 @@ const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | ty
     ];
     return {
       values: { [INTERVAL]: interval, [TIMEOUT]: total / count - interval, [RETRY_COUNT]: count },
-      caveat: caveats.join(" ") || undefined,
+      mismatch: mismatches.join(" ") || undefined,
     };
   },
   listAlternatives: (values) => [{ [TIMEOUT]: Math.round(0.3 * values[TIMEOUT]) }],
@@ -143,7 +157,7 @@ const HEALING: SettingGroup<{ delayed_timeout: number }> = {
 
 export const OPENSEARCH_SETTINGS: SettingTable = {
   groups: [
-    defineReplicaCount("number_of_replicas", { prefix: "index.", default: 1 }, 1),
+    defineReplicaCount("number_of_replicas", { prefix: "index.", default: 1, caveats: [] }, 1),
     defineShardCount("number_of_shards", { prefix: "index.", default: 1 }, { max: 1_024 }),
     WRITES,
     FAULT_DETECTION,

@@ -3,11 +3,18 @@ import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
 import { checkEnoughReplicas } from "./commonSettings.ts";
-import type { SettingGroup, SettingTable } from "./settingTable.ts";
+import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";
 
+const DOCS = "https://github.com/patroni/patroni/blob/master/docs";
+
+const EDIT_CONFIG: SettingCaveat = {
+text: "Use patronictl edit-config, because an existing cluster ignores bootstrap.dcs.",
+source: `${DOCS}/yaml_configuration.rst`,
+};
+
 /** What the settings of the dynamic configuration have in common. */
-const DYNAMIC = { prefix: "bootstrap.dcs." };
+const DYNAMIC = { prefix: "bootstrap.dcs.", caveats: [EDIT_CONFIG] };
 
 const MINIMUM = { ttl: 20, loop_wait: 1, retry_timeout: 3 };
 const TIMING_RULE =
@@ -113,6 +120,11 @@ const WRITES: SettingGroup<{
       default: false,
       options: ["cluster.controller.minInSync"],
       formula: "2 if true, otherwise 1",
+      caveats: [{
+text: "Even in strict mode, a failover can lose a commit that was cancelled while it waited.",
+source: `${DOCS}/replication_modes.rst`,
+appliesTo: (value) => value === true,
+}, EDIT_CONFIG],
     },
   },
   note: "In Patroni’s dynamic configuration. Patroni manages synchronous_standby_names itself.",
@@ -125,7 +137,7 @@ const WRITES: SettingGroup<{
         synchronous_node_count: Math.max(1, copies - 1),
         synchronous_mode_strict: least > 1,
       },
-      caveat: least > 2 ? `Strict mode requires only two replicas in sync, not ${least}.` : undefined,
+      mismatch: least > 2 ? `Strict mode requires only two replicas in sync, not ${least}.` : undefined,
     };
   },
   listActive: (values) => (values.synchronous_mode ? Object.keys(values) : ["synchronous_mode"]),
@@ -165,6 +177,10 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
       default: DEFAULT_LAG_BYTES,
       options: ["cluster.controller.maxFailoverLag"],
       formula: "maximum_lag_on_failover ÷ the size of a write",
+      caveats: [{
+text: "Without synchronous_mode, a failover can lose this much log, plus the writes of the last ttl seconds.",
+source: `${DOCS}/replication_modes.rst`,
+}, EDIT_CONFIG],
     },
   },
   note: "The simulation assumes about 7,000 bytes for each write.",
@@ -187,6 +203,11 @@ const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
       format: ON_OR_OFF,
       default: false,
       options: ["cluster.controller.failsafe"],
+      caveats: [{
+text: "Update Patroni on every member before you turn on failsafe_mode.",
+source: `${DOCS}/dcs_failsafe_mode.rst`,
+appliesTo: (value) => value === true,
+}, EDIT_CONFIG],
     },
   },
   read: ({ cluster: { controller } }) => controller && { values: { failsafe_mode: controller.failsafe === true } },

@@ -1,9 +1,15 @@
 import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import { countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
-import type { SettingGroup, SettingTable } from "./settingTable.ts";
+import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { oneOfWords, wholeNumber } from "./settingValues.ts";
 
 const PREFIX = "config.params.";
+
+export const PARTIAL_WRITES: SettingCaveat = {
+text: "A write that fails because it reached too few replicas stays on those that accepted it. The replicas differ until the client repeats the write.",
+source: "https://github.com/qdrant/qdrant/issues/4626",
+appliesTo: (value) => value !== 1,
+};
 
 const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
   label: "Write",
@@ -15,6 +21,7 @@ const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
       format: wholeNumber("count", { min: 1 }),
       default: 1,
       options: ["cluster.controller.minInSync"],
+      caveats: [PARTIAL_WRITES],
     },
   },
   note: "Send each write with wait=true. The write fails if it reaches fewer replicas.",
@@ -47,14 +54,19 @@ const ORDERING: SettingGroup<{ ordering: string }> = {
   },
   note: "Set ordering on each write. The simulation treats weak and medium alike. A replica is deactivated when a write fails there but succeeds on write_consistency_factor others, so the controller’s timings have no equivalent.",
   read: ({ cluster: { controller } }) =>
-    controller && { values: { ordering: "weak" }, caveat: controller.lease ? "There is no lease." : undefined },
+    controller && { values: { ordering: "weak" }, mismatch: controller.lease ? "There is no lease." : undefined },
   write: () => ({}),
   print: ({ ordering }) => `ordering=${ordering}`,
 };
 
+const MANUAL_COPIES: SettingCaveat = {
+text: "In self-hosted Qdrant, raising replication_factor creates no copies of an existing collection. Copy each shard with replicate_shard.",
+source: "https://qdrant.tech/documentation/scaling/distributed_deployment/#replication-factor",
+};
+
 export const QDRANT_SETTINGS: SettingTable = {
   groups: [
-    defineReplicaCount("replication_factor", { prefix: PREFIX, default: 1 }),
+    defineReplicaCount("replication_factor", { prefix: PREFIX, default: 1, caveats: [MANUAL_COPIES] }),
     defineShardCount("shard_number", { prefix: PREFIX }),
     WRITES,
     ORDERING,

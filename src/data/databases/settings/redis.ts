@@ -1,8 +1,10 @@
 import { toMillis, toSeconds } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
 import { checkEnoughReplicas } from "./commonSettings.ts";
-import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
+import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber, YES_OR_NO } from "./settingValues.ts";
+
+const REDIS_CONF = "https://github.com/redis/redis/blob/unstable/redis.conf";
 
 const DOWN_AFTER = "down-after-milliseconds";
 
@@ -20,17 +22,21 @@ const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
       format: wholeNumber("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.controllerTimeout.max) }),
       default: 30_000,
       options: ["cluster.controller.failoverAfter"],
+      caveats: [{
+text: "Make the change on every Sentinel, because they do not pass it on to each other.",
+source: "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+}],
     },
   },
   note: "In sentinel.conf. Every failover is an unclean election.",
   read: ({ cluster: { controller } }) => {
     if (controller === undefined) return undefined;
     const downAfter = toMillis(controller.failoverAfter);
-    const caveats = [
+    const mismatches = [
       ...(controller.lease === undefined ? [] : ["There is no lease, so real writes continue without the Sentinels."]),
       ...(toMillis(controller.pingInterval) === findPingMillis(downAfter) ? [] : ["The ping interval has no setting."]),
     ];
-    return { values: { [DOWN_AFTER]: downAfter }, caveat: caveats.join(" ") || undefined };
+    return { values: { [DOWN_AFTER]: downAfter }, mismatch: mismatches.join(" ") || undefined };
   },
   listAlternatives: (values) => [{ [DOWN_AFTER]: 100 * Math.round(values[DOWN_AFTER] / 300) }],
   write: (values) => ({
@@ -44,6 +50,12 @@ const MIN_REPLICAS = "min-replicas-to-write";
 const MAX_LAG = "min-replicas-max-lag";
 const DEFAULT_MAX_LAG_SECONDS = 10;
 
+const LIMITED_PROTECTION: SettingCaveat = {
+text: "The master still does not wait for its replicas, so this only limits the time in which writes can be lost.",
+source: REDIS_CONF,
+appliesTo: (value) => value !== 0,
+};
+
 const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, number>> = {
   label: "Isolation",
   form: "more",
@@ -53,12 +65,14 @@ const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, numbe
       format: wholeNumber("count", { min: 0 }),
       default: 0,
       options: ["cluster.controller.minFollowers"],
+      caveats: [LIMITED_PROTECTION],
     },
     [MAX_LAG]: {
       about: "Seconds until a silent replica no longer counts.",
       format: wholeNumber("seconds", { min: 1, simulatedMax: toSeconds(LIMITS.controllerTimeout.max) }),
       default: DEFAULT_MAX_LAG_SECONDS,
       options: ["cluster.controller.followerTimeout"],
+      caveats: [LIMITED_PROTECTION],
     },
   },
   note: "In redis.conf, on every server.",
@@ -91,6 +105,15 @@ const PERSISTENCE: SettingGroup<{ appendonly: boolean }> = {
       format: YES_OR_NO,
       default: false,
       options: ["cluster.rules.persistLog"],
+      caveats: [{
+text: "Turn appendonly on with CONFIG SET first. Only editing redis.conf and restarting can lose the existing data.",
+source: REDIS_CONF,
+appliesTo: (value) => value === true,
+}, {
+text: "Redis strongly advises persistence, because a master that restarts empty also empties its replicas.",
+source: "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
+appliesTo: (value) => value === false,
+}],
     },
   },
   read: ({ cluster }) => ({ values: { appendonly: cluster.rules.persistLog } }),
@@ -116,6 +139,11 @@ const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
       format: { ...CLIENT_WORDS, parse: parseClient },
       default: "sticky",
       options: ["cluster.controller.client"],
+      caveats: [{
+text: "To follow a failover with ioredis, set failoverDetector. The client must be able to subscribe to the Sentinels’ messages.",
+source: "https://github.com/redis/ioredis/blob/main/lib/connectors/SentinelConnector/FailoverDetector.ts",
+appliesTo: (value) => value === "following",
+}],
     },
   },
   note: "An option of the ioredis client. Other clients have their own ways to follow a failover.",

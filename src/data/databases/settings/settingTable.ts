@@ -13,6 +13,18 @@ export interface MappedConfig extends Pick<RunConfig, "cluster" | "shards"> {
   readonly workload?: Pick<WorkloadConfig, "clientTimeout">;
 }
 
+/** What to know before changing a setting on real servers: the vendor's warning, or a step that the change needs. */
+export interface Caveat {
+  readonly text: string;
+  /** The address of the vendor's page, source file or thread that confirms the text. */
+  readonly source: string;
+}
+
+export interface SettingCaveat extends Caveat {
+  /** Whether the caveat concerns a change to this value. By default, it concerns every change. */
+  appliesTo?(value: SettingValue): boolean;
+}
+
 export interface Setting<Value extends SettingValue = SettingValue> {
   /** The part of the full name that users may leave out, such as "index.". */
   readonly prefix?: string;
@@ -30,11 +42,13 @@ export interface Setting<Value extends SettingValue = SettingValue> {
   readonly dependsOn?: string;
   /** Values that the database accepts but that are not simulated, each with what it would change. */
   readonly notSimulated?: Readonly<Record<string, string>>;
+  /** Required if the drill can suggest the setting. Empty if its documentation adds nothing to the simulated price. */
+  readonly caveats?: readonly SettingCaveat[];
 }
 
-/** The values that describe a cluster, or why there are none. A `caveat` says what the values cannot express. */
+/** The values that describe a cluster, or why there are none. A `mismatch` says what the values cannot express. */
 export type SettingReading<Values = SettingValues> =
-  | { readonly values: Values; readonly caveat?: string | undefined }
+  | { readonly values: Values; readonly mismatch?: string | undefined }
   | { readonly none: string };
 
 /** Settings that are translated together, because their options or their limits depend on each other. */
@@ -181,14 +195,14 @@ export function explainRefusal(group: SettingGroup, values: SettingValues, confi
 export function describesExactly(group: SettingGroup, config: MappedConfig): boolean {
   const reading = group.read(config);
   if (reading === undefined || "none" in reading) return false;
-  return (reading.caveat ?? explainRefusal(group, reading.values, config)) === undefined;
+  return (reading.mismatch ?? explainRefusal(group, reading.values, config)) === undefined;
 }
 
 /** The options of the cluster that this group determines. Empty if the group has no values for the cluster. */
 export function listMappedOptions(group: SettingGroup, config: MappedConfig): readonly string[] {
   const reading = group.read(config);
   if (reading === undefined || "none" in reading) return [];
-  const derived = reading.caveat === undefined ? Object.keys(group.write(reading.values, config)) : [];
+  const derived = reading.mismatch === undefined ? Object.keys(group.write(reading.values, config)) : [];
   return [...listRows(group).flatMap(({ options }) => options), ...derived];
 }
 

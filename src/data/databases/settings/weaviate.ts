@@ -1,7 +1,7 @@
 import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import { countLevel, defineReplicaCount, defineShardCount, findWriteLevel } from "./commonSettings.ts";
-import type { SettingGroup, SettingTable } from "./settingTable.ts";
+import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords } from "./settingValues.ts";
 
 const LEVELS = ["ONE", "QUORUM", "ALL"] as const;
@@ -16,6 +16,11 @@ const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
       format: oneOfWords(LEVELS),
       default: "QUORUM",
       options: ["cluster.writeQuorum"],
+      caveats: [{
+text: "Even at ONE, Weaviate needs a Raft majority. If one of only two nodes fails, the other becomes unready.",
+source: "https://github.com/weaviate/weaviate/issues/6391",
+appliesTo: (value) => value === "ONE",
+}],
     },
   },
   read: ({ cluster }) => {
@@ -40,6 +45,10 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
       about: "Whether replicas repair each other.",
       format: ON_OR_OFF,
       options: ["cluster.leaderless.antiEntropy"],
+      caveats: [{
+text: "From version 1.38, the server decides asyncEnabled, so you cannot set it on a collection.",
+source: "https://weaviate.github.io/typescript-client/types/core_src.ReplicationConfig.html",
+}],
     },
   },
   note: "Before version 1.38, asyncEnabled is false by default. From 1.38, the repair runs unless ASYNC_REPLICATION_DISABLED is true.",
@@ -48,9 +57,14 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
   write: ({ asyncEnabled }) => ({ "cluster.leaderless.antiEntropy": asyncEnabled }),
 };
 
+const MANUAL_COPIES: SettingCaveat = {
+text: "The factor of an existing collection cannot be changed. Create a new collection or, from version 1.32, copy each shard with replica movement.",
+source: "https://docs.weaviate.io/deploy/configuration/replication",
+};
+
 export const WEAVIATE_SETTINGS: SettingTable = {
   groups: [
-    defineReplicaCount("factor", { prefix: "replicationConfig.", default: 1 }),
+    defineReplicaCount("factor", { prefix: "replicationConfig.", default: 1, caveats: [MANUAL_COPIES] }),
     defineShardCount("desiredCount", { prefix: "shardingConfig." }),
     WRITES,
     REPAIR,

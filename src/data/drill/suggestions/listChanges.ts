@@ -9,6 +9,7 @@ import { planColumn } from "../drillPlan.ts";
 import type { ClusterSetup, DrillColumn } from "../drillTypes.ts";
 import { configWithoutVectors, presetOfSetup, readEnteredSettings } from "../setupChanges.ts";
 import { nameSetup } from "../setupText.ts";
+import { listCaveats } from "./changeCaveats.ts";
 import { listLayoutChanges } from "./layoutChanges.ts";
 import { listClientChanges, listDatabaseChanges, listOptionChanges } from "./settingChanges.ts";
 import type { Change, ProposedChange } from "./suggestionTypes.ts";
@@ -63,9 +64,9 @@ export function listChanges(column: DrillColumn): readonly Change[] {
       if (seen.some((other) => deepEqual(other, result))) return [];
       seen.push(result);
       const plan = planColumn({ name: nameSetup(changed), setup: changed });
-      return countWarnings(plan) > warnings
-        ? []
-        : [{ ...proposed, plan, replaces: listRemovedKeys(setup, changed, proposed) }];
+      if (countWarnings(plan) > warnings) return [];
+      const replaces = listRemovedKeys(setup, changed, proposed);
+      return [{ ...proposed, plan, replaces, caveats: listCaveats(setup, changed, proposed) }];
     },
   );
 }

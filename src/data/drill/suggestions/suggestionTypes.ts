@@ -1,4 +1,5 @@
 /** The changes that the drill tries for a bad cell, and what it finds. All of them are plain data. */
+import type { Caveat } from "../../databases/settings/settingTable.ts";
 import type { SweptSetting } from "../../scenarios/applySettings.ts";
 import type { DrillColumn, StallTask } from "../drillTypes.ts";
 
@@ -20,6 +21,7 @@ export interface Change extends ProposedChange {
   readonly plan: DrillColumn;
   /** The options and settings of the original that set the same thing under another name, and are therefore removed. */
   readonly replaces: readonly string[];
+  readonly caveats: readonly Caveat[];
 }
 
 /** The shortest stall that deposes the leader, in seconds; null if none does. */

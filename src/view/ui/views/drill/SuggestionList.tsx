@@ -1,4 +1,4 @@
-/** The changes that help in the selected cell, each with its gain, its price and a button that compares it. */
+/** The changes that help in the selected cell, each with its gain, its price, its caveats and a button that compares it. */
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
@@ -35,7 +35,7 @@ interface SuggestionItemProps extends Omit<SuggestionListProps, "column"> {
 
 function SuggestionItem({ table: { columns }, selected, suggestion }: SuggestionItemProps): ReactNode {
   const drill = getDrillSession(useServices());
-  const { title, detail, plan } = suggestion.change;
+  const { title, detail, plan, caveats } = suggestion.change;
   const [gain, ...others] = describeGain(suggestion, selected.failure);
   const price = describePrice(suggestion);
   const existing = columns.findIndex(({ setup }) => deepEqual(setup, plan.setup));
@@ -61,6 +61,15 @@ function SuggestionItem({ table: { columns }, selected, suggestion }: Suggestion
         </dd>
         <dt>Price</dt>
         <dd className="quiet">{price?.join(" ") ?? "Not known until the other failures have run."}</dd>
+        {caveats.length === 0 ? null : <dt>{caveats.length === 1 ? "Caveat" : "Caveats"}</dt>}
+        {caveats.map(({ text, source }) => (
+          <dd key={text} className="quiet">
+            {text}{" "}
+            <a href={source} target="_blank" rel="noreferrer" aria-label={`Source: ${text}`}>
+              Source
+            </a>
+          </dd>
+        ))}
       </dl>
       <Button onClick={compare}>
         {existing >= 0 ? "Show its column" : isFull ? "Replace the last column" : "Add as a column"}

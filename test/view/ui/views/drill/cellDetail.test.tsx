@@ -56,6 +56,16 @@ it("explains a cell, and adds a suggestion as a column that has the promised res
   expect(screen.getAllByRole("columnheader")).toHaveLength(2);
 });
 
+it("shows a suggestion's caveat with a link to its source", async () => {
+  await renderDrill([{ name: "Ours", setup: { cluster: { preset: "etcd" } }, selected: "leader-isolated" }]);
+  await searched();
+  expect(detail()).toHaveTextContent(/Lower election-timeout.*CaveatGive all members the same timings/);
+  expect(screen.getByRole("link", { name: /^Source: Give all/ })).toHaveAttribute(
+    "href",
+    "https://etcd.io/docs/v3.5/tuning/",
+  );
+});
+
 it("replaces the last column if the table is full", async () => {
   const { user } = await renderDrill([
     ASYNC,
