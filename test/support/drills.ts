@@ -18,12 +18,12 @@ import { createInThreadPool, WorkerPool } from "../../src/host/workerPool.ts";
 export const inlineRunner: TrialRunner = createInThreadPool(runTrial);
 
 /** Has `capacity` workers, and finishes the newest of their trials first. */
-export function createReversingRunner(capacity: number): TrialRunner {
+export function createReversingRunner(capacity: number, play: (task: TrialTask) => TrialResult = runTrial): TrialRunner {
   const running: (() => void)[] = [];
   return new WorkerPool<TrialTask, TrialResult>(capacity, () => ({
     run: (task) =>
       new Promise((resolve) => {
-        running.push(() => resolve(runTrial(task)));
+        running.push(() => resolve(play(task)));
         setImmediate(() => running.pop()?.());
       }),
     isAlive: () => true,

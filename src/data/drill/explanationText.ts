@@ -8,6 +8,7 @@ import type { DrillColumn } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { nameFailure } from "./failureTable.ts";
 import { describeRecordedRuns } from "./recordedRuns.ts";
+import { measureRisk } from "./suggestions/rankSuggestions.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -57,7 +58,9 @@ function formatFlag(assignment: string): string {
 /** A change has one price, so it appears once, with every failure for which it is suggested. */
 function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly TextItem[] {
   const all = [...searches].flatMap(([failure, { suggestions }]) => suggestions.map((one) => ({ failure, one })));
-  const changes = groupBy(all, ({ one }) => one.change.title).map((same): TextItem => {
+  const measureWorstRisk = (same: Readonly<typeof all>): number => Math.max(...same.map(({ one, failure }) => measureRisk(one, failure)));
+  const groups = groupBy(all, ({ one }) => one.change.title).toSorted((a, b) => measureWorstRisk(a) - measureWorstRisk(b));
+  const changes = groups.map((same): TextItem => {
     const [{ one: first }] = same;
     const gains = same.map(
       ({ failure, one }) => `${nameFailure(failure, column).title}: ${describeGain(one, failure).join(" ")}`,

@@ -4,42 +4,16 @@
  */
 import { assert } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
-import { groupBy } from "../../../base/groupBy.ts";
 import { electionTimeoutOf } from "../../../model/protocol/effectiveConfig.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import { planColumn } from "../drillPlan.ts";
 import type { DrillColumn, FaultTimes, StallTask, TrialRunner } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { runColumn } from "../runDrill.ts";
-import { compareCells, type Difference, findResult, isGain, scoreDifferences } from "./compareCells.ts";
+import { compareCells, findResult, isGain } from "./compareCells.ts";
 import { listChanges } from "./listChanges.ts";
+import { listGains, rankSuggestions } from "./rankSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
-
-const MAX_SUGGESTIONS = 3;
-/** Scores are compared in steps of this size, so that noise does not put a costly change before a cheap one. */
-const SCORE_STEP = 0.25;
-
-/** The gains at the original fault length, as far as the suggestion's own drill shows them too. */
-export function listGains({ original, judged, own }: Suggestion, failure: FailureId): readonly Difference[] {
-  const shown = compareCells(original, own, failure).filter(isGain);
-  return compareCells(original, judged, failure).filter(
-    (one) => isGain(one) && shown.some(({ aspect }) => aspect === one.aspect),
-  );
-}
-
-function rank(helpful: readonly Suggestion[], failure: FailureId): readonly Suggestion[] {
-  const scored = helpful.map((suggestion) => {
-    const harms = compareCells(suggestion.original, suggestion.judged, failure).filter(({ gain }) => gain < 0);
-    return {
-      suggestion,
-      score: Math.round(scoreDifferences([...listGains(suggestion, failure), ...harms]) / SCORE_STEP),
-    };
-  });
-  const best = scored.sort((a, b) => b.score - a.score).map(({ suggestion }) => suggestion);
-  return groupBy(best, ({ change }) => change.family ?? change.title)
-    .map(([first]) => first)
-    .slice(0, MAX_SUGGESTIONS);
-}
 
 /** Without `failure`, runs all cells. */
 function runCells(
@@ -123,7 +97,7 @@ export async function findSuggestions(
   const helps = (suggestion?: Suggestion): boolean =>
     suggestion !== undefined && listGains(suggestion, failure).length > 0;
   const summarize = (): SuggestionSearch => ({
-    suggestions: rank(changes.flatMap((change) => latest.get(change) ?? []).filter(helps), failure),
+    suggestions: rankSuggestions(changes.flatMap((change) => latest.get(change) ?? []).filter(helps), failure),
     tried: changes.map((change) => ({
       title: change.title,
       verdict: helps(latest.get(change)) ? "helps" : latest.has(change) ? "noGain" : "pending",
@@ -144,9 +118,10 @@ export async function findSuggestions(
   const isTypical = deepEqual(listProblems(first, failure), listProblems(all, failure));
   const promising = changes.filter((change) => !isTypical || helps(latest.get(change)));
   await advance(promising, (change) => tryChange(plan, change, failure, seeds, runner));
-  // One after another, so that the best change gets its price first.
-  for (const { change } of summarize().suggestions)
-    await advance([change], async () => {
+  // A price can only lower a change's rank. Once the best changes all have theirs, no other change can overtake them.
+  const findUnpriced = (): Suggestion | undefined => summarize().suggestions.find(({ stalls }) => stalls === undefined);
+  for (let next = findUnpriced(); next !== undefined; next = findUnpriced())
+    await advance([next.change], async (change) => {
       const [suggestion, stalls] = await Promise.all([
         tryChange(plan, change, undefined, seeds, runner),
         measureStalls(plan, change.plan, runner),

@@ -13,7 +13,7 @@ import type { FailureId } from "../failures.ts";
 import { nameFailure } from "../failureTable.ts";
 import { missesRealLoss } from "../recordedRuns.ts";
 import { type Aspect, compareCells, findResult } from "./compareCells.ts";
-import { listGains } from "./findSuggestions.ts";
+import { listGains } from "./rankSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
 
 export const PRICE_CAVEAT =

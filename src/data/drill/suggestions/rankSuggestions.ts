@@ -1,0 +1,50 @@
+/** Chooses the best of the changes that help: first by the losses that they add, and then by their gains. */
+import { groupBy } from "../../../base/groupBy.ts";
+import type { FailureId } from "../failures.ts";
+import { compareCells, type Difference, isGain, scoreDifferences } from "./compareCells.ts";
+import type { Suggestion } from "./suggestionTypes.ts";
+
+const MAX_SUGGESTIONS = 3;
+/** Scores are compared in steps of this size, so that noise does not put a costly change before a cheap one. */
+const SCORE_STEP = 0.25;
+
+/** The gains at the original fault length, as far as the suggestion's own drill shows them too. */
+export function listGains({ original, judged, own }: Suggestion, failure: FailureId): readonly Difference[] {
+  const shown = compareCells(original, own, failure).filter(isGain);
+  return compareCells(original, judged, failure).filter(
+    (one) => isGain(one) && shown.some(({ aspect }) => aspect === one.aspect),
+  );
+}
+
+const RISKS = { none: 0, noGuarantee: 1, lossHere: 2, lossElsewhere: 3 };
+
+/** Higher is worse. Covers the failures that have run, at either fault length, so a price can only raise it. */
+export function measureRisk({ original, judged, own }: Suggestion, failure: FailureId): number {
+  const risks = original.cells.flatMap(({ id }) =>
+    [judged, own]
+      .flatMap((changed) => compareCells(original, changed, id))
+      .filter(({ gain }) => gain < 0)
+      .map(({ aspect }) => {
+        if (aspect === "loss") return id === failure ? RISKS.lossHere : RISKS.lossElsewhere;
+        return aspect === "guarantee" ? RISKS.noGuarantee : RISKS.none;
+      }),
+  );
+  return Math.max(RISKS.none, ...risks);
+}
+
+/** Equally good changes keep their order. */
+export function rankSuggestions(helpful: readonly Suggestion[], failure: FailureId): readonly Suggestion[] {
+  const scored = helpful.map((suggestion) => {
+    const harms = compareCells(suggestion.original, suggestion.judged, failure).filter(({ gain }) => gain < 0);
+    return {
+      suggestion,
+      risk: measureRisk(suggestion, failure),
+      score: Math.round(scoreDifferences([...listGains(suggestion, failure), ...harms]) / SCORE_STEP),
+    };
+  });
+  const best = scored.sort((a, b) => a.risk - b.risk || b.score - a.score).map(({ suggestion }) => suggestion);
+  return groupBy(best, ({ change }) => change.family ?? change.title)
+    .map(([first]) => first)
+    .slice(0, MAX_SUGGESTIONS);
+}
+
