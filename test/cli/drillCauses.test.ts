@@ -46,7 +46,15 @@ it("suggests arguments that give the promised figures", async () => {
     failures.find(({ id }) => id === "leader-isolated"),
     "the isolation",
   );
-  const { title: _, replaces: __, caveats, set, gain, price, ...figures } = present(isolated.suggestions?.[0], "a suggestion");
+  const {
+    title: _,
+    replaces: __,
+    caveats,
+    set,
+    gain,
+    price,
+    ...figures
+  } = present(isolated.suggestions?.[0], "a suggestion");
   expect(caveats).toEqual([]);
   expect([gain[0], price.length > 0]).toEqual(["No writes are lost.", true]);
   const repeated = await runJson("--seeds", "1", ...set.flatMap((one) => ["--set", one]));

@@ -42,7 +42,7 @@ function renderCaveats({ settings: { groups }, traps }: Database): readonly stri
 }
 
 function renderSettings(database: Database): readonly string[] {
-  const { groups, notSimulated } = database.settings;
+  const { groups, notSimulated, section } = database.settings;
   const rows = listRows(...groups);
   const refused = [
     ...Object.entries(notSimulated).map(([key, why]) => {
@@ -65,12 +65,10 @@ function renderSettings(database: Database): readonly string[] {
           "nothing",
       ]),
     ),
+    ...(section === undefined ? [] : [`A name can also start with \`${section}\`.`]),
     formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
     ...renderCaveats(database),
-    formatTable(
-      ["Not simulated", "What it would change"],
-      refused,
-    ),
+    formatTable(["Not simulated", "What it would change"], refused),
   ];
 }
 

@@ -18,7 +18,10 @@ import { createInThreadPool, WorkerPool } from "../../src/host/workerPool.ts";
 export const inlineRunner: TrialRunner = createInThreadPool(runTrial);
 
 /** Has `capacity` workers, and finishes the newest of their trials first. */
-export function createReversingRunner(capacity: number, play: (task: TrialTask) => TrialResult = runTrial): TrialRunner {
+export function createReversingRunner(
+  capacity: number,
+  play: (task: TrialTask) => TrialResult = runTrial,
+): TrialRunner {
   const running: (() => void)[] = [];
   return new WorkerPool<TrialTask, TrialResult>(capacity, () => ({
     run: (task) =>

@@ -125,7 +125,9 @@ export function listMismatches(database: Database, config: MappedConfig): readon
   const missing = listSettings(database, config).filter(([name, { kind }]) => kind === "none" && name !== "On disk");
   const mismatches = database.settings.groups.flatMap((group) => {
     const reading = group.read(config);
-    return reading && "values" in reading && reading.mismatch ? [[group.label, { text: reading.mismatch }] as const] : [];
+    return reading && "values" in reading && reading.mismatch
+      ? [[group.label, { text: reading.mismatch }] as const]
+      : [];
   });
   return [...missing, ...mismatches].map(
     ([name, { text }]) =>

@@ -14,11 +14,11 @@ function expand(preset: PresetName, key: string, value: unknown) {
 }
 
 it.each(PRESETS)("accepts every name of every setting of $name", ({ name: preset, database }) => {
-  const { groups, fixed = [] } = database.settings;
+  const { groups, fixed = [], section = "" } = database.settings;
   const values = readSettings(groups, configOfSetup({ cluster: { preset }, shards: { count: 2 } }));
   const rows = listRows(...groups).map((row) => ({ ...row, value: values[row.name] ?? row.default }));
   for (const { name, prefix = "", otherNames = [], value } of [...rows, ...fixed]) {
-    const prefixed = prefix.split(".").map((_, at, parts) => parts.slice(at).join(".") + name);
+    const prefixed = (section + prefix).split(".").map((_, at, parts) => parts.slice(at).join(".") + name);
     for (const key of [...prefixed, ...otherNames, `--${name}`])
       expect(expand(preset, key, value), key).toEqual(expand(preset, name, value));
   }

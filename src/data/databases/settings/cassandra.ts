@@ -50,10 +50,12 @@ const REPLICATION: SettingGroup<{ replication_factor: number | string }> = {
       format: REPLICATION_FORMAT,
       options: ["cluster.replicas", "cluster.regions"],
       formula: "the sum of the replication factors",
-      caveats: [{
-text: "After raising replication_factor, run nodetool repair -full on one node at a time. Until then, reads at ONE can miss existing data.",
-source: "https://cassandra.apache.org/doc/latest/cassandra/overview/faq/index.html",
-}],
+      caveats: [
+        {
+          text: "After raising replication_factor, run nodetool repair -full on one node at a time. Until then, reads at ONE can miss existing data.",
+          source: "https://cassandra.apache.org/doc/latest/cassandra/overview/faq/index.html",
+        },
+      ],
     },
   },
   note: "In the keyspace’s replication. Each data centre is a region.",
@@ -145,11 +147,13 @@ const HINTS: SettingGroup<{ hinted_handoff_enabled: boolean }> = {
       format: ON_OR_OFF,
       default: true,
       options: ["cluster.leaderless.hintedHandoff"],
-      caveats: [{
-text: "Hints can miss writes, so they do not replace repairs.",
-source: "https://cassandra.apache.org/doc/latest/operating/hints.html",
-appliesTo: (value) => value === true,
-}],
+      caveats: [
+        {
+          text: "Hints can miss writes, so they do not replace repairs.",
+          source: "https://cassandra.apache.org/doc/latest/operating/hints.html",
+          appliesTo: (value) => value === true,
+        },
+      ],
     },
   },
   read: ({ cluster }) =>

@@ -9,8 +9,8 @@ const MIN_HEARTBEATS = 5;
 const RULE = `The ${TIMEOUT} must be at least ${MIN_HEARTBEATS} times the ${HEARTBEAT}.`;
 
 const TUNING: SettingCaveat = {
-text: "Give all members the same timings, and keep election-timeout at least ten times the round trip between them. A slow disk can also cause elections.",
-source: "https://etcd.io/docs/v3.5/tuning/",
+  text: "Give all members the same timings, and keep election-timeout at least ten times the round trip between them. A slow disk can also cause elections.",
+  source: "https://etcd.io/docs/v3.5/tuning/",
 };
 
 const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>> = {
@@ -71,11 +71,13 @@ const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
       format: ON_OR_OFF,
       default: true,
       options: ["cluster.rules.preVote"],
-      caveats: [{
-text: "Without pre-vote, a member that returns from a partition can disrupt the cluster.",
-source: "https://github.com/etcd-io/etcd/blob/main/server/embed/config.go",
-appliesTo: (value) => value === false,
-}],
+      caveats: [
+        {
+          text: "Without pre-vote, a member that returns from a partition can disrupt the cluster.",
+          source: "https://github.com/etcd-io/etcd/blob/main/server/embed/config.go",
+          appliesTo: (value) => value === false,
+        },
+      ],
     },
   },
   read: ({ cluster }) => (electsLeader(cluster) ? { values: { "pre-vote": cluster.rules.preVote } } : undefined),

@@ -23,11 +23,13 @@ const WRITES: SettingGroup<{ w: number | "majority" }> = {
       default: "majority",
       options: ["cluster.writeQuorum", "cluster.mode"],
       notSimulated: { 0: "Clients would get no acknowledgement, and would not notice a failed write. Use 1 instead." },
-      caveats: [{
-text: "With w: 1, a write is rolled back if the primary steps down before a secondary has it.",
-source: "https://www.mongodb.com/docs/manual/reference/write-concern/",
-appliesTo: (value) => value === 1,
-}],
+      caveats: [
+        {
+          text: "With w: 1, a write is rolled back if the primary steps down before a secondary has it.",
+          source: "https://www.mongodb.com/docs/manual/reference/write-concern/",
+          appliesTo: (value) => value === 1,
+        },
+      ],
     },
   },
   read: ({ cluster }) => {
@@ -55,11 +57,13 @@ const READS: SettingGroup<{ readPreference: (typeof READ_PREFERENCES)[number] }>
       default: "primary",
       options: ["cluster.readPolicy"],
       formula: "leader for primary, otherwise any",
-      caveats: [{
-text: "Every read preference except primary can return stale data.",
-source: "https://www.mongodb.com/docs/manual/core/read-preference/",
-appliesTo: (value) => value !== "primary",
-}],
+      caveats: [
+        {
+          text: "Every read preference except primary can return stale data.",
+          source: "https://www.mongodb.com/docs/manual/core/read-preference/",
+          appliesTo: (value) => value !== "primary",
+        },
+      ],
     },
   },
   approximate: ({ readPreference }) =>
@@ -90,11 +94,13 @@ const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatInterval
       default: DEFAULT_ELECTION_TIMEOUT_MS,
       options: ["cluster.electionTimeout"],
       formula: `1 to ${LONGEST_TIMEOUT_FACTOR} times electionTimeoutMillis`,
-      caveats: [{
-text: "Below the default, brief network delays can cause more elections, and so more rollbacks of writes with w: 1.",
-source: "https://www.mongodb.com/docs/manual/replication/",
-appliesTo: (value) => Number(value) < DEFAULT_ELECTION_TIMEOUT_MS,
-}],
+      caveats: [
+        {
+          text: "Below the default, brief network delays can cause more elections, and so more rollbacks of writes with w: 1.",
+          source: "https://www.mongodb.com/docs/manual/replication/",
+          appliesTo: (value) => Number(value) < DEFAULT_ELECTION_TIMEOUT_MS,
+        },
+      ],
     },
     heartbeatIntervalMillis: {
       prefix: "settings.",

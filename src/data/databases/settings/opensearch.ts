@@ -6,9 +6,9 @@ import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTa
 import { countOr, timeWithUnit, wholeNumber } from "./settingValues.ts";
 
 export const CHECKED_BEFOREHAND: SettingCaveat = {
-text: "Active replicas are counted before a write starts. They can still fail afterwards, so check _shards in the response.",
-source: "https://www.elastic.co/docs/api/doc/elasticsearch/operation/operation-create",
-appliesTo: (value) => value === "all" || Number(value) > 1,
+  text: "Active replicas are counted before a write starts. They can still fail afterwards, so check _shards in the response.",
+  source: "https://www.elastic.co/docs/api/doc/elasticsearch/operation/operation-create",
+  appliesTo: (value) => value === "all" || Number(value) > 1,
 };
 
 const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
@@ -39,8 +39,8 @@ const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
 };
 
 const INSTABILITY: SettingCaveat = {
-text: "OpenSearch and Elasticsearch both warn that changing the defaults of follower_check can make a cluster unstable.",
-source: "https://docs.opensearch.org/latest/tuning-your-cluster/discovery-cluster-formation/settings",
+  text: "OpenSearch and Elasticsearch both warn that changing the defaults of follower_check can make a cluster unstable.",
+  source: "https://docs.opensearch.org/latest/tuning-your-cluster/discovery-cluster-formation/settings",
 };
 
 const INTERVAL = "follower_check.interval";

@@ -9,12 +9,9 @@ import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";
 const DOCS = "https://github.com/patroni/patroni/blob/master/docs";
 
 const EDIT_CONFIG: SettingCaveat = {
-text: "Use patronictl edit-config, because an existing cluster ignores bootstrap.dcs.",
-source: `${DOCS}/yaml_configuration.rst`,
+  text: "Use patronictl edit-config, because an existing cluster ignores edits to bootstrap.dcs.",
+  source: `${DOCS}/yaml_configuration.rst`,
 };
-
-/** What the settings of the dynamic configuration have in common. */
-const DYNAMIC = { prefix: "bootstrap.dcs.", caveats: [EDIT_CONFIG] };
 
 const MINIMUM = { ttl: 20, loop_wait: 1, retry_timeout: 3 };
 const TIMING_RULE =
@@ -32,27 +29,27 @@ const TIMINGS: SettingGroup<typeof MINIMUM> = {
   form: "main",
   settings: {
     ttl: {
-      ...DYNAMIC,
       about: "Seconds until a silent leader is replaced.",
       format: secondsFrom(MINIMUM.ttl),
       default: 30,
       options: ["cluster.controller.failoverAfter"],
+      caveats: [EDIT_CONFIG],
     },
     loop_wait: {
-      ...DYNAMIC,
       about: "Seconds between Patroni’s checks.",
       format: secondsFrom(MINIMUM.loop_wait, LIMITS.timing.max),
       default: 10,
       options: ["cluster.controller.pingInterval"],
+      caveats: [EDIT_CONFIG],
     },
     retry_timeout: {
-      ...DYNAMIC,
       about: "Seconds that the leader retries etcd.",
       format: secondsFrom(MINIMUM.retry_timeout),
       default: 10,
       options: ["cluster.controller.lease"],
       formula: "loop_wait + retry_timeout",
       dependsOn: "loop_wait",
+      caveats: [EDIT_CONFIG],
     },
   },
   note: TIMING_RULE,
@@ -95,7 +92,6 @@ const WRITES: SettingGroup<{
   form: "main",
   settings: {
     synchronous_mode: {
-      ...DYNAMIC,
       about: "Whether writes wait for a standby.",
       format: ON_OR_OFF,
       default: false,
@@ -104,27 +100,30 @@ const WRITES: SettingGroup<{
       notSimulated: {
         quorum: "Any standby could then confirm a write, so one silent standby need not stop writes. Use true instead.",
       },
+      caveats: [EDIT_CONFIG],
     },
     synchronous_node_count: {
-      ...DYNAMIC,
       about: "Standbys that a write waits for.",
       format: wholeNumber("count", { min: 1 }),
       default: 1,
       options: ["cluster.writeQuorum"],
       formula: "synchronous_node_count + 1",
+      caveats: [EDIT_CONFIG],
     },
     synchronous_mode_strict: {
-      ...DYNAMIC,
       about: "Whether writes stop without any standby.",
       format: ON_OR_OFF,
       default: false,
       options: ["cluster.controller.minInSync"],
       formula: "2 if true, otherwise 1",
-      caveats: [{
-text: "Even in strict mode, a failover can lose a commit that was cancelled while it waited.",
-source: `${DOCS}/replication_modes.rst`,
-appliesTo: (value) => value === true,
-}, EDIT_CONFIG],
+      caveats: [
+        {
+          text: "Even in strict mode, a failover can lose a commit that was cancelled while it waited.",
+          source: `${DOCS}/replication_modes.rst`,
+          appliesTo: (value) => value === true,
+        },
+        EDIT_CONFIG,
+      ],
     },
   },
   note: "In Patroni’s dynamic configuration. Patroni manages synchronous_standby_names itself.",
@@ -171,16 +170,18 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
   form: "more",
   settings: {
     maximum_lag_on_failover: {
-      ...DYNAMIC,
       about: "Bytes of log that a new leader may lack.",
       format: wholeNumber("bytes", { min: 0, simulatedMax: Math.round(LIMITS.maxFailoverLag.max * ROW_BYTES) }),
       default: DEFAULT_LAG_BYTES,
       options: ["cluster.controller.maxFailoverLag"],
       formula: "maximum_lag_on_failover ÷ the size of a write",
-      caveats: [{
-text: "Without synchronous_mode, a failover can lose this much log, plus the writes of the last ttl seconds.",
-source: `${DOCS}/replication_modes.rst`,
-}, EDIT_CONFIG],
+      caveats: [
+        {
+          text: "Without synchronous_mode, a failover can lose this much log, plus the writes of the last ttl seconds.",
+          source: `${DOCS}/replication_modes.rst`,
+        },
+        EDIT_CONFIG,
+      ],
     },
   },
   note: "The simulation assumes about 7,000 bytes for each write.",
@@ -198,16 +199,18 @@ const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
   form: "more",
   settings: {
     failsafe_mode: {
-      ...DYNAMIC,
       about: "Whether a leader that reaches all members carries on without etcd.",
       format: ON_OR_OFF,
       default: false,
       options: ["cluster.controller.failsafe"],
-      caveats: [{
-text: "Update Patroni on every member before you turn on failsafe_mode.",
-source: `${DOCS}/dcs_failsafe_mode.rst`,
-appliesTo: (value) => value === true,
-}, EDIT_CONFIG],
+      caveats: [
+        {
+          text: "Update Patroni on every member before you turn on failsafe_mode.",
+          source: `${DOCS}/dcs_failsafe_mode.rst`,
+          appliesTo: (value) => value === true,
+        },
+        EDIT_CONFIG,
+      ],
     },
   },
   read: ({ cluster: { controller } }) => controller && { values: { failsafe_mode: controller.failsafe === true } },
@@ -215,8 +218,9 @@ appliesTo: (value) => value === true,
 };
 
 export const PATRONI_SETTINGS: SettingTable = {
+  section: "bootstrap.dcs.",
   groups: [TIMINGS, WRITES, LAG_LIMIT, FAILSAFE],
-  fixed: [{ name: "synchronous_commit", prefix: `${DYNAMIC.prefix}postgresql.parameters.`, value: true }],
+  fixed: [{ name: "synchronous_commit", prefix: "postgresql.parameters.", value: true }],
   notSimulated: {
     synchronous_commit: "With off or local, writes would not wait for a standby even in synchronous mode.",
     synchronous_standby_names: "It would choose the standbys that writes wait for, as synchronous_mode does.",

@@ -3,12 +3,10 @@ import { countRequiredReplicas, defineReplicaCount, defineShardCount } from "./c
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { oneOfWords, wholeNumber } from "./settingValues.ts";
 
-const PREFIX = "config.params.";
-
 export const PARTIAL_WRITES: SettingCaveat = {
-text: "A write that fails because it reached too few replicas stays on those that accepted it. The replicas differ until the client repeats the write.",
-source: "https://github.com/qdrant/qdrant/issues/4626",
-appliesTo: (value) => value !== 1,
+  text: "A write that fails because it reached too few replicas stays on those that accepted it. The replicas differ until the client repeats the write.",
+  source: "https://github.com/qdrant/qdrant/issues/4626",
+  appliesTo: (value) => value !== 1,
 };
 
 const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
@@ -16,7 +14,6 @@ const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
   form: "main",
   settings: {
     write_consistency_factor: {
-      prefix: PREFIX,
       about: "Replicas on which a write must succeed.",
       format: wholeNumber("count", { min: 1 }),
       default: 1,
@@ -60,14 +57,15 @@ const ORDERING: SettingGroup<{ ordering: string }> = {
 };
 
 const MANUAL_COPIES: SettingCaveat = {
-text: "In self-hosted Qdrant, raising replication_factor creates no copies of an existing collection. Copy each shard with replicate_shard.",
-source: "https://qdrant.tech/documentation/scaling/distributed_deployment/#replication-factor",
+  text: "In self-hosted Qdrant, raising replication_factor creates no copies of an existing collection. Copy each shard with replicate_shard.",
+  source: "https://qdrant.tech/documentation/scaling/distributed_deployment/#replication-factor",
 };
 
 export const QDRANT_SETTINGS: SettingTable = {
+  section: "config.params.",
   groups: [
-    defineReplicaCount("replication_factor", { prefix: PREFIX, default: 1, caveats: [MANUAL_COPIES] }),
-    defineShardCount("shard_number", { prefix: PREFIX }),
+    defineReplicaCount("replication_factor", { default: 1, caveats: [MANUAL_COPIES] }),
+    defineShardCount("shard_number", {}),
     WRITES,
     ORDERING,
   ],

@@ -22,10 +22,12 @@ const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
       format: wholeNumber("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.controllerTimeout.max) }),
       default: 30_000,
       options: ["cluster.controller.failoverAfter"],
-      caveats: [{
-text: "Make the change on every Sentinel, because they do not pass it on to each other.",
-source: "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
-}],
+      caveats: [
+        {
+          text: "Make the change on every Sentinel, because they do not pass it on to each other.",
+          source: "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+        },
+      ],
     },
   },
   note: "In sentinel.conf. Every failover is an unclean election.",
@@ -51,9 +53,9 @@ const MAX_LAG = "min-replicas-max-lag";
 const DEFAULT_MAX_LAG_SECONDS = 10;
 
 const LIMITED_PROTECTION: SettingCaveat = {
-text: "The master still does not wait for its replicas, so this only limits the time in which writes can be lost.",
-source: REDIS_CONF,
-appliesTo: (value) => value !== 0,
+  text: "The master still does not wait for its replicas, so min-replicas-to-write only limits the time in which writes can be lost.",
+  source: REDIS_CONF,
+  appliesTo: (value) => value !== 0,
 };
 
 const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, number>> = {
@@ -105,15 +107,18 @@ const PERSISTENCE: SettingGroup<{ appendonly: boolean }> = {
       format: YES_OR_NO,
       default: false,
       options: ["cluster.rules.persistLog"],
-      caveats: [{
-text: "Turn appendonly on with CONFIG SET first. Only editing redis.conf and restarting can lose the existing data.",
-source: REDIS_CONF,
-appliesTo: (value) => value === true,
-}, {
-text: "Redis strongly advises persistence, because a master that restarts empty also empties its replicas.",
-source: "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
-appliesTo: (value) => value === false,
-}],
+      caveats: [
+        {
+          text: "Turn appendonly on with CONFIG SET first. If you just edit redis.conf and restart, you can lose the existing data.",
+          source: REDIS_CONF,
+          appliesTo: (value) => value === true,
+        },
+        {
+          text: "Redis strongly advises persistence, because a master that restarts empty also empties its replicas.",
+          source: "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
+          appliesTo: (value) => value === false,
+        },
+      ],
     },
   },
   read: ({ cluster }) => ({ values: { appendonly: cluster.rules.persistLog } }),
@@ -139,11 +144,13 @@ const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
       format: { ...CLIENT_WORDS, parse: parseClient },
       default: "sticky",
       options: ["cluster.controller.client"],
-      caveats: [{
-text: "To follow a failover with ioredis, set failoverDetector. The client must be able to subscribe to the Sentinels’ messages.",
-source: "https://github.com/redis/ioredis/blob/main/lib/connectors/SentinelConnector/FailoverDetector.ts",
-appliesTo: (value) => value === "following",
-}],
+      caveats: [
+        {
+          text: "To follow a failover with ioredis, set failoverDetector. The client must be able to subscribe to the Sentinels’ messages.",
+          source: "https://github.com/redis/ioredis/blob/main/lib/connectors/SentinelConnector/FailoverDetector.ts",
+          appliesTo: (value) => value === "following",
+        },
+      ],
     },
   },
   note: "An option of the ioredis client. Other clients have their own ways to follow a failover.",

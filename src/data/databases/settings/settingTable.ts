@@ -82,6 +82,8 @@ export interface SettingGroup<Values extends SettingValues = SettingValues> {
 }
 
 export interface SettingTable {
+  /** Where a file or an API shows the settings. A name can start with it, but unlike a prefix, it is never exported. */
+  readonly section?: string;
   /** The groups that set the cluster's size come first. */
   readonly groups: readonly SettingGroup[];
   /** Well-known settings that are refused, each with what it would change. */
@@ -105,17 +107,17 @@ export function listRows(...groups: readonly SettingGroup[]): readonly SettingRo
 }
 
 /** Accepts a name with all, some or none of its prefix, and a flag with its hyphens. */
-function matchesName({ name, prefix = "", otherNames = [] }: SettingName, given: string): boolean {
+function matchesName({ name, prefix = "", otherNames = [] }: SettingName, given: string, section = ""): boolean {
   const dotted = `.${given.replace(/^--/, "")}`;
-  return (dotted.endsWith(`.${name}`) && `.${prefix}${name}`.endsWith(dotted)) || otherNames.includes(given);
+  return (dotted.endsWith(`.${name}`) && `.${section}${prefix}${name}`.endsWith(dotted)) || otherNames.includes(given);
 }
 
-export function findRow({ groups }: SettingTable, given: string): SettingRow | undefined {
-  return listRows(...groups).find((row) => matchesName(row, given));
+export function findRow({ groups, section }: SettingTable, given: string): SettingRow | undefined {
+  return listRows(...groups).find((row) => matchesName(row, given, section));
 }
 
-export function findFixed({ fixed = [] }: SettingTable, given: string): FixedSetting | undefined {
-  return fixed.find((setting) => matchesName(setting, given));
+export function findFixed({ fixed = [], section }: SettingTable, given: string): FixedSetting | undefined {
+  return fixed.find((setting) => matchesName(setting, given, section));
 }
 
 /** What a setting that is not simulated would change. Undefined for any other name. */

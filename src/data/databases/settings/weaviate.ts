@@ -16,11 +16,13 @@ const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
       format: oneOfWords(LEVELS),
       default: "QUORUM",
       options: ["cluster.writeQuorum"],
-      caveats: [{
-text: "Even at ONE, Weaviate needs a Raft majority. If one of only two nodes fails, the other becomes unready.",
-source: "https://github.com/weaviate/weaviate/issues/6391",
-appliesTo: (value) => value === "ONE",
-}],
+      caveats: [
+        {
+          text: "Even at ONE, Weaviate needs a Raft majority. If one of only two nodes fails, the other becomes unready.",
+          source: "https://github.com/weaviate/weaviate/issues/6391",
+          appliesTo: (value) => value === "ONE",
+        },
+      ],
     },
   },
   read: ({ cluster }) => {
@@ -45,10 +47,12 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
       about: "Whether replicas repair each other.",
       format: ON_OR_OFF,
       options: ["cluster.leaderless.antiEntropy"],
-      caveats: [{
-text: "From version 1.38, the server decides asyncEnabled, so you cannot set it on a collection.",
-source: "https://weaviate.github.io/typescript-client/types/core_src.ReplicationConfig.html",
-}],
+      caveats: [
+        {
+          text: "From version 1.38, the server decides asyncEnabled, so you cannot set it on a collection.",
+          source: "https://weaviate.github.io/typescript-client/types/core_src.ReplicationConfig.html",
+        },
+      ],
     },
   },
   note: "Before version 1.38, asyncEnabled is false by default. From 1.38, the repair runs unless ASYNC_REPLICATION_DISABLED is true.",
@@ -58,8 +62,8 @@ source: "https://weaviate.github.io/typescript-client/types/core_src.Replication
 };
 
 const MANUAL_COPIES: SettingCaveat = {
-text: "The factor of an existing collection cannot be changed. Create a new collection or, from version 1.32, copy each shard with replica movement.",
-source: "https://docs.weaviate.io/deploy/configuration/replication",
+  text: "The factor of an existing collection cannot be changed. Create a new collection or, from version 1.32, copy each shard with replica movement.",
+  source: "https://docs.weaviate.io/deploy/configuration/replication",
 };
 
 export const WEAVIATE_SETTINGS: SettingTable = {

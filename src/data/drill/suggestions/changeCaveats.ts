@@ -21,7 +21,11 @@ function readValues({ groups }: SettingTable, setup: ClusterSetup): SettingValue
   );
 }
 
-export function listCaveats(setup: ClusterSetup, changed: ClusterSetup, { settings }: ProposedChange): readonly Caveat[] {
+export function listCaveats(
+  setup: ClusterSetup,
+  changed: ClusterSetup,
+  { settings }: ProposedChange,
+): readonly Caveat[] {
   const table = presetOfSetup(setup)?.database.settings;
   if (table === undefined) return [];
   const [before, after] = [readValues(table, setup), readValues(table, changed)];

@@ -47,4 +47,3 @@ export function rankSuggestions(helpful: readonly Suggestion[], failure: Failure
     .map(([first]) => first)
     .slice(0, MAX_SUGGESTIONS);
 }
-
