@@ -8,7 +8,7 @@ import type { DrillColumn } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { nameFailure } from "./failureTable.ts";
 import { describeRecordedRuns } from "./recordedRuns.ts";
-import { measureRisk } from "./suggestions/rankSuggestions.ts";
+import { gradeAddedLoss } from "./suggestions/rankSuggestions.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -58,11 +58,9 @@ function formatFlag(assignment: string): string {
 /** A change has one price, so it appears once, with every failure for which it is suggested. */
 function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly TextItem[] {
   const all = [...searches].flatMap(([failure, { suggestions }]) => suggestions.map((one) => ({ failure, one })));
-  const measureWorstRisk = (same: Readonly<typeof all>): number =>
-    Math.max(...same.map(({ one, failure }) => measureRisk(one, failure)));
-  const groups = groupBy(all, ({ one }) => one.change.title).toSorted(
-    (a, b) => measureWorstRisk(a) - measureWorstRisk(b),
-  );
+  const grade = (same: Readonly<typeof all>): number =>
+    Math.max(...same.map(({ one, failure }) => gradeAddedLoss(one, failure)));
+  const groups = groupBy(all, ({ one }) => one.change.title).toSorted((a, b) => grade(a) - grade(b));
   const changes = groups.map((same): TextItem => {
     const [{ one: first }] = same;
     const gains = same.map(

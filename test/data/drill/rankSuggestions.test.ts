@@ -14,7 +14,13 @@ import { createReversingRunner } from "../../support/drills.ts";
 const column = planColumn({ name: "Ours", setup: { cluster: { preset: "patroni-sync" } } });
 const changes = listChanges(column);
 const { tested, faultLength } = column;
-const template = runTrial({ kind: "failure", setup: tested, failure: "leader-crash", seed: 1, faultLength });
+const template = runTrial({
+  kind: "failure",
+  setup: tested,
+  failure: "leader-crash",
+  seed: 1,
+  faultLength,
+});
 
 const ORIGINAL_OUTAGE_SECONDS = 100;
 const [TTL, LOOP, RETRY] = ["Lower ttl to 20", "Lower loop_wait to 5", "Lower retry_timeout to 5"];
@@ -32,7 +38,11 @@ async function search(script: Script, workers = 1, failure: FailureId = "leader-
     if (title !== undefined && task.failure !== failure) priced.add(title);
     const [writeOutageSeconds, losesIn] = script[title ?? ""] ?? [ORIGINAL_OUTAGE_SECONDS];
     const lostWrites = task.failure === losesIn && task.seed === 2 ? 20 : 0;
-    return { ...template, figures: { ...template.figures, writeOutageSeconds, lostWrites } };
+    return {
+      ...template,
+      risks: title === ASYNC ? ["failover"] : [],
+      figures: { ...template.figures, writeOutageSeconds, lostWrites },
+    };
   };
   const found = await findSuggestions(column, failure, 2, createReversingRunner(workers, play));
   return { found, titles: found.suggestions.map(({ change }) => change.title), priced: [...priced] };

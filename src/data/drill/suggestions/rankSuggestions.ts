@@ -16,20 +16,20 @@ export function listGains({ original, judged, own }: Suggestion, failure: Failur
   );
 }
 
-const RISKS = { none: 0, noGuarantee: 1, lossHere: 2, lossElsewhere: 3 };
+const LOSS_GRADES = { none: 0, noGuarantee: 1, lossHere: 2, lossElsewhere: 3 };
 
 /** Higher is worse. Covers the failures that have run, at either fault length, so a price can only raise it. */
-export function measureRisk({ original, judged, own }: Suggestion, failure: FailureId): number {
-  const risks = original.cells.flatMap(({ id }) =>
+export function gradeAddedLoss({ original, judged, own }: Suggestion, failure: FailureId): number {
+  const grades = original.cells.flatMap(({ id }) =>
     [judged, own]
       .flatMap((changed) => compareCells(original, changed, id))
       .filter(({ gain }) => gain < 0)
       .map(({ aspect }) => {
-        if (aspect === "loss") return id === failure ? RISKS.lossHere : RISKS.lossElsewhere;
-        return aspect === "guarantee" ? RISKS.noGuarantee : RISKS.none;
+        if (aspect === "loss") return id === failure ? LOSS_GRADES.lossHere : LOSS_GRADES.lossElsewhere;
+        return aspect === "guarantee" ? LOSS_GRADES.noGuarantee : LOSS_GRADES.none;
       }),
   );
-  return Math.max(RISKS.none, ...risks);
+  return Math.max(LOSS_GRADES.none, ...grades);
 }
 
 /** Equally good changes keep their order. */
@@ -38,11 +38,11 @@ export function rankSuggestions(helpful: readonly Suggestion[], failure: Failure
     const harms = compareCells(suggestion.original, suggestion.judged, failure).filter(({ gain }) => gain < 0);
     return {
       suggestion,
-      risk: measureRisk(suggestion, failure),
+      grade: gradeAddedLoss(suggestion, failure),
       score: Math.round(scoreDifferences([...listGains(suggestion, failure), ...harms]) / SCORE_STEP),
     };
   });
-  const best = scored.sort((a, b) => a.risk - b.risk || b.score - a.score).map(({ suggestion }) => suggestion);
+  const best = scored.sort((a, b) => a.grade - b.grade || b.score - a.score).map(({ suggestion }) => suggestion);
   return groupBy(best, ({ change }) => change.family ?? change.title)
     .map(([first]) => first)
     .slice(0, MAX_SUGGESTIONS);
