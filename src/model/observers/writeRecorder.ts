@@ -90,12 +90,11 @@ export class WriteRecorder {
     for (const { requestId } of losses.doomed) fates.set(requestId, "doomed");
     for (const { requestId } of listStrandedWrites(this.#state, monitor.truth, losses))
       fates.set(requestId, "stranded");
-    const findCause = this.#losses.indexCauses();
     return [...this.#acknowledged].flatMap(([requestId, { write, isLate, entryId, loss }]) => {
       const isRecovered = entryId !== undefined && isInRanges(monitor.discarded.recovered, entryId);
       const fate = loss === undefined || isRecovered ? fates.get(requestId) : "lost";
       if (fate === undefined) return [];
-      const cause = loss?.isOverwritten ? "overwritten" : findCause(requestId);
+      const cause = loss?.isOverwritten ? "overwritten" : this.#losses.explainWrite(requestId);
       return { ...write, fate, lost: fate === "lost" ? loss?.moment : undefined, isLate, cause };
     });
   }
