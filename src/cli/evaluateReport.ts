@@ -2,7 +2,7 @@
 import type { Report } from "../model/protocol/report.ts";
 import type { Requirement } from "../model/protocol/requirement.ts";
 import type { VerdictName } from "../model/protocol/verdict.ts";
-import { readRequirementValue } from "../model/report/requirementValue.ts";
+import { describeUncheckedRequirement, readRequirementValue } from "../model/report/requirementValue.ts";
 
 const UNITS = { ms: " ms", s: " s", share: "", count: "" } as const;
 
@@ -15,12 +15,11 @@ export function describeLimits({ unit, least, most }: Extract<Requirement, { fig
 
 /** Returns undefined if the requirement is met. A metric without a value fails every limit. */
 export function describeUnmetRequirement(report: Report, requirement: Requirement): string | undefined {
+  const unchecked = describeUncheckedRequirement(report, requirement);
+  if (unchecked !== undefined) return unchecked;
   if ("verdict" in requirement) {
-    const { verdict: name } = requirement;
-    const verdict = report.verdicts[name];
-    if (verdict === undefined)
-      return `${name} is required, but does not apply to this kind of cluster. Remove it from "require".`;
-    return verdict.holds ? undefined : `${name} is required but was violated: ${verdict.message}`;
+    const verdict = report.verdicts[requirement.verdict];
+    return verdict?.holds ? undefined : `${requirement.verdict} is required but was violated: ${verdict?.message}`;
   }
   const { figure, unit, most = Number.POSITIVE_INFINITY, least = Number.NEGATIVE_INFINITY } = requirement;
   const value = readRequirementValue(report, requirement);
@@ -28,6 +27,14 @@ export function describeUnmetRequirement(report: Report, requirement: Requiremen
   if (value === undefined) return `${figure} has a limit, but this run produced no value for it`;
   if (value > most) return `${figure} is ${withUnit(value)}, but must be at most ${withUnit(most)}`;
   return value < least ? `${figure} is ${withUnit(value)}, but must be at least ${withUnit(least)}` : undefined;
+}
+
+/** A clause that says why an expected violation is absent; undefined if the violation occurred. */
+export function explainMissingViolation({ verdicts }: Report, name: string): string | undefined {
+  if (verdicts[name] === undefined) return "it does not apply to this kind of cluster";
+  const { holds, untested } = verdicts[name];
+  if (untested !== undefined) return `it could not be checked (${untested.reason})`;
+  return holds ? "it held" : undefined;
 }
 
 /**
@@ -45,10 +52,12 @@ export function evaluateReport(
   expect: readonly VerdictName[],
   require: readonly Requirement[] = [],
 ): ReportEvaluation {
-  const reasons: string[] = [];
-  for (const [name, { holds, brokenPromise, message }] of Object.entries(report.verdicts)) {
+  const reasons = expect.flatMap((name) => {
+    const why = explainMissingViolation(report, name);
+    return why === undefined ? [] : `${name} was expected to be violated, but ${why}`;
+  });
+  for (const [name, { brokenPromise, message }] of Object.entries(report.verdicts)) {
     const expected = expect.some((wanted) => wanted === name);
-    if (expected && holds) reasons.push(`${name} was expected to be violated, but it held`);
     if (!expected && brokenPromise) reasons.push(`${name} is guaranteed but was violated: ${message}`);
   }
   const missed = require.flatMap((requirement) => describeUnmetRequirement(report, requirement) ?? []);

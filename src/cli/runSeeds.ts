@@ -62,15 +62,6 @@ export interface SeedResults extends ReportEvaluation {
 /** Maximum number of warnings for one run: a scenario can repeat an action without effect thousands of times. */
 const MAX_WARNINGS = 20;
 
-/** One sentence for each required verdict that holds only because no read was answered. */
-function listUntestedRequirements(report: Report, require: Scenario["require"]): readonly string[] {
-  return require.flatMap((one) =>
-    "verdict" in one && report.verdicts[one.verdict]?.reads === 0
-      ? `${one.verdict} is required but was not tested, because no read of an item was answered. Check workload.readsPerSecond.`
-      : [],
-  );
-}
-
 /** A violated guarantee takes precedence over an unmet requirement. */
 function combineEvaluations(judgements: readonly ReportEvaluation[]): ReportEvaluation {
   const codes = judgements.map(({ exitCode }) => exitCode);
@@ -106,11 +97,9 @@ export async function runSeeds(
     puzzleResults.push(...named(puzzle.reasons));
     const told = leftOut.length <= MAX_WARNINGS ? leftOut : leftOut.slice(0, MAX_WARNINGS);
     const more = leftOut.length - told.length;
-    const idle = listUntestedRequirements(report, own.require);
     const lines = [
       ...told,
       ...(more === 0 ? [] : [`${more} more ${more === 1 ? "warning is" : "warnings are"} not shown.`]),
-      ...idle,
     ];
     for (const line of named(lines)) warnings.push(line);
   }

@@ -22,7 +22,7 @@ function describeOutcome({ goal, moves: allowed }: PuzzleRules, { readings, move
   const numbers = goal.map((requirement, place) => describeReading(requirement, readings.at(-1)?.values[place]));
   const used = `${moves} of ${allowed} ${allowed === 1 ? "move" : "moves"}`;
   const sentence = `The goal is ${isSolved ? "" : "not "}reached with ${used}: ${numbers.join("; ")}.`;
-  return foul === undefined ? sentence : `${sentence} ${foul}`;
+  return [sentence, readings.at(-1)?.unchecked, foul].filter(Boolean).join(" ");
 }
 
 /** Also fails a puzzle that is solved without any move. Returns an empty list if the scenario has no puzzle. */

@@ -38,7 +38,7 @@ describe("an action that does not apply", () => {
 });
 
 describe("a verdict on reads", () => {
-  it("counts the reads that it checked, and warns if there were none", async () => {
+  it("counts the reads that it checked, and fails as a requirement if there were none", async () => {
     const required = { require: ["FreshReads"], workload: { writesPerSecond: 5, searchesPerSecond: 2 } };
     const idle = await runSeeds(
       compileTestScenario({ ...head, ...required }, seconds(3)),
@@ -50,8 +50,9 @@ describe("a verdict on reads", () => {
       Linearizability: { holds: true, reads: 0 },
     });
     expect(idle.reports[0]?.verdicts.ElectionSafety).not.toHaveProperty("reads");
-    expect(idle.warnings).toEqual([
-      expect.stringMatching(/^FreshReads is required but was not tested, because no read/),
+    expect(idle.exitCode).toBe(3);
+    expect(idle.reasons).toEqual([
+      expect.stringMatching(/^FreshReads is required but could not be checked, because no item was read/),
     ]);
     const workload = { writesPerSecond: 5, readsPerSecond: 10 };
     const { report } = runScenario(compileTestScenario({ ...head, shards: {}, workload }, seconds(3)));

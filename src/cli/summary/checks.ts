@@ -1,8 +1,9 @@
 /** The part of a summary that says which guarantees held and which requirements were met, in one run or several. */
+import { groupBy } from "../../base/groupBy.ts";
 import type { Scenario } from "../../data/scenarios/scenario.ts";
 import type { Report, VerdictReport } from "../../model/protocol/report.ts";
 import type { Requirement } from "../../model/protocol/requirement.ts";
-import { describeLimits, describeUnmetRequirement } from "../evaluateReport.ts";
+import { describeLimits, describeUnmetRequirement, explainMissingViolation } from "../evaluateReport.ts";
 import type { LabelledText } from "../textLayout.ts";
 import { describeSeeds } from "./manySeeds.ts";
 import { formatQuantity } from "./quantities.ts";
@@ -51,25 +52,30 @@ function describeAnomalies(anomalies: readonly Failure[], runs: number): readonl
   });
 }
 
-/** Groups the properties that never failed, so that luck or a lack of reads is not mistaken for a guarantee. */
+/** Groups the properties that never failed, so that luck or a lack of cases is not mistaken for a guarantee. */
 function describeIntact(reports: readonly Report[]): readonly string[] {
   const always = (name: string, test: VerdictTest): boolean => runsWhere(reports, name, test).length === reports.length;
   const intact = Object.keys(reports[0]?.verdicts ?? {}).filter((name) => always(name, ({ holds }) => holds));
-  const tested = intact.filter((name) => !always(name, ({ reads }) => reads === 0));
+  const tested = intact.filter((name) => !always(name, ({ untested }) => untested !== undefined));
   const guaranteed = tested.filter((name) => always(name, ({ promised }) => promised));
+  const labelUntested = (name: string): string => `Untested (${reports[0]?.verdicts[name]?.untested?.reason})`;
+  const untested = groupBy(
+    intact.filter((name) => !tested.includes(name)),
+    labelUntested,
+  );
   return Object.entries({
     Held: guaranteed,
     "Held, but not guaranteed": tested.filter((name) => !guaranteed.includes(name)),
-    "Untested (no item was read)": intact.filter((name) => !tested.includes(name)),
+    ...Object.fromEntries(untested.map((names) => [labelUntested(names[0]), names])),
   }).flatMap(([label, names]) => (names.length === 0 ? [] : `${label}: ${names.join(", ")}`));
 }
 
 function describeMissingFailures(reports: readonly Report[], expected: readonly string[]): readonly string[] {
   return expected.flatMap((name) => {
-    const held = runsWhere(reports, name, ({ holds }) => holds);
-    if (held.length === 0) return [];
+    const held = reports.filter((report) => explainMissingViolation(report, name) !== undefined);
+    if (held[0] === undefined) return [];
     const where = reports.length === 1 ? "" : ` ${describeSeeds(held, reports)}`;
-    return `UNEXPECTED: the scenario expects ${name} to be violated, but it held${where}.`;
+    return `UNEXPECTED: the scenario expects ${name} to be violated, but ${explainMissingViolation(held[0], name)}${where}.`;
   });
 }
 

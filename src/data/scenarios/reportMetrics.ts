@@ -66,7 +66,7 @@ const clusterMetrics = {
   recallAtK: { k: "count", queries: "count", ...recall, ifRefreshed: recall, replicas: { r1: recall } },
   latencyMs: { ...latencies, client: latencies },
   verdicts: Object.fromEntries(
-    VERDICT_NAMES.map((name) => [name, { count: "count", at: "s", reads: "count" } as const]),
+    VERDICT_NAMES.map((name) => [name, { count: "count", at: "s", reads: "count", untested: {} } as const]),
   ),
   replicas: {
     r1: {

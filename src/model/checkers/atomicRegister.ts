@@ -72,6 +72,14 @@ export class AtomicRegisterChecker {
     if (position >= 0) this.openReads.splice(position, 1);
   }
 
+  /** True if {@link endRead} would accept this answer without checking it. */
+  skips(version: Version | undefined): boolean {
+    if (this.blind) return true;
+    return (
+      this.forgetful && (version === undefined || (this.zoneOf(version) === undefined && !this.isOutdated(version)))
+    );
+  }
+
   /** Ends a read that has shown `version`, or absence. Returns the conflict if that answer is impossible. */
   endRead(version: Version | undefined, startedAt: Micros, at: Micros): Conflict | undefined {
     this.dropRead(startedAt);

@@ -28,6 +28,7 @@ function isOf(answer: VersionRead, by: ReplicaId, term: Term): boolean {
 
 export class DirtyReadTracker {
   private readonly byIndex = new Map<LogIndex, ReadRecord>();
+  private highestForgotten = 0;
 
   /** Records an answer. Only the first one for each replica and version counts. */
   read(answer: VersionRead): void {
@@ -54,9 +55,25 @@ export class DirtyReadTracker {
     return dirty;
   }
 
+  /** True if {@link removed} may miss a read of these entries. */
+  mayHaveForgotten(entries: readonly Pick<Entry, "index">[]): boolean {
+    return entries.some(({ index }) => index <= this.highestForgotten);
+  }
+
+  /** True if every version that was read, and that its replica has not removed, passes `test`. */
+  everyVersion(test: (version: Version) => boolean): boolean {
+    for (const newest of this.byIndex.values()) {
+      for (let known: ReadRecord | undefined = newest; known !== undefined; known = known.earlier)
+        if (!test(known.version)) return false;
+    }
+    return true;
+  }
+
   private forgetOldest(): void {
     if (this.byIndex.size <= MAX_TRACKED_INDEXES) return;
     const oldest = this.byIndex.keys().next().value;
-    if (oldest !== undefined) this.byIndex.delete(oldest);
+    if (oldest === undefined) return;
+    this.byIndex.delete(oldest);
+    this.highestForgotten = Math.max(this.highestForgotten, oldest);
   }
 }

@@ -110,6 +110,11 @@ export class Linearizability {
     return found;
   }
 
+  /** True if {@link answered} would accept this answer without checking it. */
+  skips(requestId: RequestId, version: Version | undefined): boolean {
+    return this.operations.get(requestId)?.entry.register.skips(version) === true;
+  }
+
   /** Checks the answer to a read. `version` is the item's version, or undefined if the item was absent. */
   answered(at: Micros, requestId: RequestId, version: Version | undefined): LinearizabilityViolation | undefined {
     const operation = this.close(requestId);

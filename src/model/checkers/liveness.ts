@@ -108,6 +108,14 @@ export class Liveness {
     return this.ledAt <= since ? this.nobodyLed(at, since) : this.stuck(at, since);
   }
 
+  /** True if no leader is committing now, whether or not the cluster has had the health and the time to recover. */
+  isStalled(at: Micros): boolean {
+    const since = timeBefore(at, this.circumstances.longestTimeout);
+    return !this.leaderships.some(
+      (one) => one?.commits && (one.pending[0]?.at ?? at) > since && this.circumstances.reachesMajority(one.id, at),
+    );
+  }
+
   private begin(id: ReplicaId, { term, lastIndex }: LeaderObservation): Leadership {
     const leadership = {
       id,

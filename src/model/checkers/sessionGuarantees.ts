@@ -33,9 +33,6 @@ interface OpenRead {
   readonly seen: Version | undefined;
 }
 
-/** Maximum number of open reads. Each client has few open operations, so there are never that many in practice. */
-const MAX_OPEN_READS = 4_096;
-
 function newer(a: Version | undefined, b: Version): Version {
   return a === undefined || compareVersions(b, a) > 0 ? b : a;
 }
@@ -49,6 +46,7 @@ export class SessionChecker {
   private readonly newest = new Map<string, Version>();
   private readonly own = new Map<string, Version>();
   private readonly seen = new Map<string, Version>();
+  /** Bounded by the clients' `maxInFlight`. */
   private readonly open = new Map<RequestId, OpenRead>();
 
   acknowledged(client: ClientId, id: string, version: Version): void {
@@ -67,9 +65,10 @@ export class SessionChecker {
       own: this.own.get(own),
       seen: this.seen.get(own),
     });
-    if (this.open.size <= MAX_OPEN_READS) return;
-    const oldest = this.open.keys().next().value;
-    if (oldest !== undefined) this.open.delete(oldest);
+  }
+
+  findOpenRead(requestId: RequestId): OpenRead | undefined {
+    return this.open.get(requestId);
   }
 
   /** Forgets a read that its client gave up. */

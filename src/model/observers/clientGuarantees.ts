@@ -6,6 +6,7 @@ import type { ClientRecord } from "../cluster/world.ts";
 import type { ClientEvent } from "../protocol/events.ts";
 import type { Version } from "../protocol/item.ts";
 import type { ClientReply, Message } from "../protocol/messages.ts";
+import { recordAnsweredRead } from "./checkCoverage.ts";
 import { whyNotDurable } from "./guaranteeStatus.ts";
 import {
   checkLeaderlessAnswer,
@@ -13,6 +14,7 @@ import {
   recordLeaderlessRead,
   recordLeaderlessWrite,
 } from "./leaderlessVerdicts.ts";
+import { REGIONAL_NAMES, regionOf } from "./regionSessions.ts";
 import { type CheckContext, reportNonLinearizable, reportViolation } from "./violations.ts";
 
 /** Versions that an answer shows: the version of the item that was read, or of every item that was found. */
@@ -38,20 +40,30 @@ function checkAnswer(
   if (reply.answer.kind !== "answered") return;
   const { at } = record;
   const { answer, appliedTo, answeredBy } = reply.answer;
-  const { sessions, readVersions, linearizability, looseCommits, standings, peers } = judging.verdicts;
+  const { sessions, readVersions, linearizability, looseCommits, standings, peers, coverage } = judging.verdicts;
   if (answer.kind === "item") {
+    if (isAnswerAccepted(record)) coverage.exercised.add("Linearizability");
+    if (linearizability.skips(reply.requestId, answer.item?.version)) coverage.skipped.add("Linearizability");
     reportNonLinearizable(judging, cluster, at, linearizability.answered(at, reply.requestId, answer.item?.version));
   }
   if (peers !== undefined) {
+    recordAnsweredRead(coverage, peers.sessions.open.get(reply.requestId));
+    recordAnsweredRead(
+      coverage,
+      regionOf(peers.regions, answeredBy)?.sessions.open.get(reply.requestId),
+      REGIONAL_NAMES,
+    );
     for (const found of checkLeaderlessAnswer(peers, judging.truth, client, reply)) {
       reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, whyNotDurable(standings, found));
     }
     return;
   }
   if (isAnswerAccepted(record)) {
+    coverage.exercised.add("NoDirtyReads");
     for (const shown of versionsIn(reply)) readVersions.read({ ...shown, client, askedAt: at, by: answeredBy });
   }
   if (answer.kind !== "item") return;
+  recordAnsweredRead(coverage, sessions.findOpenRead(reply.requestId));
   for (const found of sessions.answered(client, reply.requestId, answer.item?.version, appliedTo)) {
     reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, looseCommits.whyLoose(found.missed));
   }
@@ -76,10 +88,12 @@ function checkOutcome(
   event: ClientEvent,
   at: Micros,
 ): void {
-  const { sessions, linearizability, peers } = judging.verdicts;
+  const { sessions, linearizability, peers, coverage } = judging.verdicts;
   switch (event.kind) {
     case "writeAcknowledged": {
       const { operation, version } = event;
+      coverage.exercised.add("AcknowledgedWritesKept");
+      if (operation.kind === "delete") coverage.exercised.add("DeletedStaysDeleted");
       if (peers === undefined) sessions.acknowledged(client, operation.id, version);
       else recordLeaderlessWrite(peers, judging.truth, client, event);
       reportNonLinearizable(judging, cluster, at, linearizability.acknowledged(at, event.requestId, event.version));

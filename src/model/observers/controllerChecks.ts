@@ -41,6 +41,8 @@ export class ControllerChecks {
   private calmSince = ZERO;
   /** The last time at which the appointed leader committed or had nothing to commit, or progress was impossible. */
   private stalledSince = ZERO;
+  /** Like `stalledSince`, but without the times at which progress was impossible. */
+  private progressAt = ZERO;
   private commitIndex = 0;
   private nextCheckAt = ZERO;
 
@@ -69,7 +71,10 @@ export class ControllerChecks {
     const { now, controller } = cluster;
     this.followHealth(now);
     if (shown.role === "leader" && shown.currentTerm === controller?.assignment.term) {
-      if (shown.commitIndex > this.commitIndex || shown.commitIndex >= lastLogIndex(disk)) this.stalledSince = now;
+      if (shown.commitIndex > this.commitIndex || shown.commitIndex >= lastLogIndex(disk)) {
+        this.stalledSince = now;
+        this.progressAt = now;
+      }
       this.commitIndex = shown.commitIndex;
     }
     const message = this.leases.observe(id, effects);
@@ -88,6 +93,13 @@ export class ControllerChecks {
     if (event.source !== "replica" || fact.kind !== "steppedDown" || fact.reason !== "leaseExpired") return undefined;
     const isInOffice = fact.term === cluster.controller?.assignment.term;
     return isInOffice ? this.checkStability(cluster, event.replicaId, "its lease expired") : undefined;
+  }
+
+  /** True if no leader is committing now, whether or not the cluster has had the health and the time to recover. */
+  isStalled(cluster: ClusterView): boolean {
+    const { leader } = present(cluster.controller, "a controller").assignment;
+    const longestPause = cluster.config.cluster.heartbeatInterval + this.health.longestTimeout;
+    return !listRunningReplicas(cluster).includes(leader) || cluster.now - this.progressAt > longestPause;
   }
 
   private followHealth(now: Micros): void {

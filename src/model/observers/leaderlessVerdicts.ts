@@ -1,4 +1,5 @@
 /** Checks a leaderless cluster's guarantees: read consistency, deleted items staying deleted, and convergence. */
+import { hashText } from "../../base/hash.ts";
 import { type ClientId, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, later, type Micros, ZERO } from "../../base/units.ts";
 import { antiEntropyBound } from "../checkers/leaderlessGuarantees.ts";
@@ -53,6 +54,11 @@ export interface LeaderlessChecks {
   calmSince: Micros;
   /** True if a failure to converge has been reported since `calmSince`. */
   isTold: boolean;
+  /**
+   * A difference that outlasted a calm period without anti-entropy. Hints and read repair have no deadline, so it counts
+   * as a violation only until the replicas agree.
+   */
+  unrepaired: { readonly at: Micros; readonly message: string } | undefined;
 }
 
 export function createLeaderlessChecks(cluster: ClusterConfig): LeaderlessChecks {
@@ -68,6 +74,7 @@ export function createLeaderlessChecks(cluster: ClusterConfig): LeaderlessChecks
     cameBack: new Set(),
     calmSince: ZERO,
     isTold: false,
+    unrepaired: undefined,
   };
 }
 
@@ -229,7 +236,7 @@ export function endCalmPeriod(judging: LeaderlessChecks, at: Micros): void {
 
 /** True if all replicas are up, have no fault, and are connected without loss. */
 function isFaultFree({ members, network, config }: ClusterView): boolean {
-  if (!leaderlessConfigOf(config.cluster).antiEntropy || config.network.quality.loss > 0) return false;
+  if (config.network.quality.loss > 0) return false;
   if (config.network.overrides.some(({ quality }) => quality.loss > 0)) return false;
   for (const { cut } of network.links.values()) if (cut) return false;
   return members.every(({ alive, conditions, lying }) => {
@@ -246,19 +253,33 @@ export function convergenceBound(cluster: Pick<ClusterView, "config" | "group" |
   );
 }
 
+/** A clause that says how the replicas differ; undefined if they agree. */
+export function describeDivergence({ missing }: DivergenceState, { members }: ClusterView): string | undefined {
+  const lacking = members.filter(({ id }) => (missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => nameOf(id));
+  if (lacking.length > 0) return `Writes are still missing from ${lacking.join(" and ")}`;
+  // Replicas that all have an item's newest version can still differ in its concurrent versions, or by corruption.
+  const digests = new Set(members.filter(({ alive }) => alive).map(({ status }) => hashText(status.digest)));
+  return digests.size > 1 ? "The replicas still hold different data" : undefined;
+}
+
 /**
- * Replicas that still lack something, although nothing has disturbed them for {@link convergenceBound}. Call this after
- * every virtual second; the replicas are returned once for each calm period.
+ * Checks whether the replicas differ although nothing has disturbed them for {@link convergenceBound}. Call this after
+ * every virtual second. If anti-entropy has missed that deadline, it returns a message, once for each calm period.
  */
-export function replicasNotConverged(
+export function checkConvergence(
   judging: LeaderlessChecks,
   peers: DivergenceState,
   cluster: ClusterView,
   at: Micros,
-): readonly ReplicaId[] {
+): string | undefined {
   if (!isFaultFree(cluster)) endCalmPeriod(judging, at);
-  if (judging.isTold || at < after(judging.calmSince, convergenceBound(cluster))) return [];
-  const lacking = cluster.members.filter(({ id }) => (peers.missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => id);
-  judging.isTold = lacking.length > 0;
-  return lacking;
+  const difference = describeDivergence(peers, cluster);
+  if (difference === undefined) judging.unrepaired = undefined;
+  if (difference === undefined || judging.isTold || at < after(judging.calmSince, convergenceBound(cluster)))
+    return undefined;
+  judging.isTold = true;
+  if (leaderlessConfigOf(cluster.config.cluster).antiEntropy)
+    return `${difference}, although anti-entropy has had time to run.`;
+  judging.unrepaired ??= { at, message: `${difference} after a quiet period without anti-entropy.` };
+  return undefined;
 }

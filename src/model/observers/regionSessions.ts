@@ -32,7 +32,10 @@ export function createRegionSessions({ regions }: ClusterConfig): readonly Regio
   return regions.map((region) => ({ region, sessions: createLeaderlessSessions(), taken: new Map() }));
 }
 
-function regionOf(regions: readonly RegionSessions[], coordinator: ReplicaId | undefined): RegionSessions | undefined {
+export function regionOf(
+  regions: readonly RegionSessions[],
+  coordinator: ReplicaId | undefined,
+): RegionSessions | undefined {
   return regions.find(({ region }) => coordinator !== undefined && region.replicas.includes(coordinator));
 }
 
@@ -49,7 +52,7 @@ export function recordRegionWrite(
   keepLatestWrite(own.taken, id, needed);
 }
 
-const REGIONAL_NAMES = {
+export const REGIONAL_NAMES = {
   ReadYourWrites: "ReadYourWritesInRegion",
   MonotonicReads: "MonotonicReadsInRegion",
   FreshReads: "FreshReadsInRegion",

@@ -29,12 +29,12 @@ import { reasonAt, reasonSince, whyNotDurable } from "./guaranteeStatus.ts";
 import type { DivergenceState } from "./leaderlessDivergence.ts";
 import { isResurrected } from "./leaderlessTruth.ts";
 import {
+  checkConvergence,
   endCalmPeriod,
   explainLongAbsence,
   recordGivenStamps,
   recordSettled,
   recordStamps,
-  replicasNotConverged,
 } from "./leaderlessVerdicts.ts";
 import { checkLeadership, checkUnchangedReplica, recordAppend, recordEvent, whyOverloaded } from "./livenessInputs.ts";
 import { holdersOfAll, type Losses } from "./lostWrites.ts";
@@ -74,10 +74,11 @@ export function checkEverySecond(
     verdicts.withdrawals.absence = absence;
     updateGuarantees(verdicts, cluster, cluster.now);
   }
-  const lacking = replicasNotConverged(verdicts.peers, peers, cluster, at);
-  if (lacking.length === 0) return;
-  const message = `Writes are still missing from ${lacking.map(nameOf).join(" and ")}, although anti-entropy has had time to run.`;
-  reportViolation(judging, cluster, at, { name: "Convergence", since: verdicts.peers.calmSince, message });
+  const message = checkConvergence(verdicts.peers, peers, cluster, at);
+  if (message === undefined) return;
+  // Anti-entropy compares versions, so it cannot notice a corrupt record.
+  const excuse = isSettled ? verdicts.withdrawals.logs : "";
+  reportViolation(judging, cluster, at, { name: "Convergence", since: verdicts.peers.calmSince, message }, excuse);
 }
 
 /** Judges the versions of an item that a disk of a leaderless cluster holds from now on. */
@@ -207,6 +208,7 @@ export function checkReplica(
   looseCommits.observe(at, replicaId, shown, log, standings.get("AcknowledgedWritesKept")?.withdrawnBy ?? "");
   const known = safety.violations.size;
   const { role, currentTerm, commitIndex, lastApplied } = shown;
+  if (role === "leader") judging.verdicts.coverage.hadLeader = true;
   safety.observe({ at, replicaId, incarnation, role, currentTerm, commitIndex, lastApplied, log, items: noItems });
   if (safety.violations.size === known) return;
   for (const violation of [...safety.violations.values()].slice(known)) {
@@ -222,6 +224,7 @@ export function checkControllerEvent(judging: CheckContext, cluster: ClusterView
   const { fact, at } = event;
   if (fact.kind === "leaderAppointed" || fact.kind === "inSyncChanged")
     updateAfterAssignment(judging.verdicts, cluster, fact);
+  if (fact.kind === "leaderAppointed" && fact.cause === "down") judging.verdicts.coverage.exercised.add("LeaseSafety");
   const found = judging.verdicts.health.controller?.observeEvent(cluster, event);
   if (found !== undefined) reportViolation(judging, cluster, at, found, found.excuse);
 }
@@ -327,7 +330,8 @@ export function reportDirtyReads(
   undone: readonly Entry[],
   at: Micros,
 ): void {
-  const { readVersions, looseCommits } = judging.verdicts;
+  const { readVersions, looseCommits, coverage } = judging.verdicts;
+  if (readVersions.mayHaveForgotten(undone)) coverage.skipped.add("NoDirtyReads");
   for (const { client, itemId, askedAt: since, version } of readVersions.removed(id, undone)) {
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(itemId)} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
     reportViolation(judging, cluster, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
@@ -349,6 +353,9 @@ export function verdictsOf(
     const now = standing.withdrawnBy || (isOfHealth ? unable : "");
     const withdrawnBy = excusedBy === "" ? now : excusedBy;
     const verdict = { name, promised: now === "", withdrawnBy, brokenPromise, at, sequence };
+    const unrepaired = name === "Convergence" && standing.count === 0 ? verdicts.peers?.unrepaired : undefined;
+    if (unrepaired !== undefined)
+      return [{ ...verdict, ...unrepaired, count: 1, withdrawnBy: reasonSince(standing, unrepaired.at) }];
     if (name !== "AcknowledgedWritesKept") return [{ ...verdict, count: standing.count, message: standing.message }];
     const holders = new Set([...verdicts.lostFrom, ...holdersOfAll(truth, doomed)]);
     const heldBy = [...holders].sort((a, b) => a - b).map((slot) => replicaId(slot + 1));

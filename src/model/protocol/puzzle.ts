@@ -35,6 +35,8 @@ export interface Puzzle extends PuzzleRules {
 export interface GoalReading {
   readonly at: Micros;
   readonly values: readonly (number | undefined)[];
+  /** Why a property of the goal could not be checked, if one could not. */
+  readonly unchecked?: string | undefined;
 }
 
 export interface PuzzleOutcome {

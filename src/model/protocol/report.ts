@@ -36,6 +36,18 @@ export interface VerdictReport {
    * tested.
    */
   readonly reads?: number;
+  /** Present if the property was not violated, but the run does not show that it holds. */
+  readonly untested?: Untested;
+}
+
+/** Why a run could not check a property. */
+export interface Untested {
+  /** "noCase": nothing happened to which the property applies. "undecided": a case has no result. */
+  readonly kind: "noCase" | "undecided";
+  /** A clause that can follow "because". */
+  readonly reason: string;
+  /** A sentence that says how to change the scenario. */
+  readonly advice: string;
 }
 
 /** The state of one replica at the end. */

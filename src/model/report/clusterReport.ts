@@ -24,6 +24,7 @@ import { machineName } from "../protocol/shards.ts";
 import { REGIONAL_GUARANTEES, type Verdict, type VerdictName } from "../protocol/verdict.ts";
 import type { OwnWriteCounter } from "./ownWritesFound.ts";
 import type { SplitBrainTimer } from "./splitBrainTime.ts";
+import { explainUntested } from "./untestedProperties.ts";
 
 /** The measurements for a report that are not part of the run's state. */
 export interface RunMeasurements {
@@ -46,11 +47,12 @@ const GUARANTEES_CHECKED_BY_READS: ReadonlySet<VerdictName> = new Set([
   "Linearizability",
 ]);
 
-function verdictReport(verdict: Verdict, reads: number): VerdictReport {
+function verdictReport(state: ClusterState, verdict: Verdict, reads: number): VerdictReport {
   const { promised, withdrawnBy, brokenPromise, count, at, message } = verdict;
   const firstAt = at === undefined ? null : toSeconds(at);
   const told = { promised, holds: count === 0, brokenPromise, count, at: firstAt, message, withdrawnBy };
-  return GUARANTEES_CHECKED_BY_READS.has(verdict.name) ? { ...told, reads } : told;
+  const untested = told.holds ? explainUntested(state, verdict.name) : undefined;
+  return { ...told, ...(GUARANTEES_CHECKED_BY_READS.has(verdict.name) && { reads }), ...(untested && { untested }) };
 }
 
 function replicaReport(
@@ -148,7 +150,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     verdicts: Object.fromEntries(
       monitor
         .judged(state, losses)
-        .map((verdict) => [verdict.name, verdictReport(verdict, latencyMs.client.read.count)]),
+        .map((verdict) => [verdict.name, verdictReport(state, verdict, latencyMs.client.read.count)]),
     ),
     replicas: Object.fromEntries(
       members.map((member) => [nameOf(member.id), replicaReport(state, leader, member, measured.ownWrites)]),

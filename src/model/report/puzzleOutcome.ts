@@ -8,7 +8,7 @@ import { meetsRequirement } from "../protocol/requirement.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { findLateRecovery } from "./lateRecovery.ts";
 import { measureRun, REPORT_MONITORING } from "./measureRun.ts";
-import { readRequirementValue } from "./requirementValue.ts";
+import { describeUncheckedRequirement, readRequirementValue } from "./requirementValue.ts";
 
 /** The number of intervals at which the goal's metrics are sampled for display. */
 const DEFAULT_SAMPLE_COUNT = 60;
@@ -26,7 +26,8 @@ export function evaluatePuzzle(
   const readAt = (at: Micros): GoalReading => {
     replay(inputs, dataset, at, run);
     const { report } = reportNow(0);
-    return { at, values: goal.map((requirement) => readRequirementValue(report, requirement)) };
+    const unchecked = goal.map((requirement) => describeUncheckedRequirement(report, requirement)).find(Boolean);
+    return { at, unchecked, values: goal.map((requirement) => readRequirementValue(report, requirement)) };
   };
   const meetsGoal = (reading: GoalReading | undefined): boolean =>
     goal.every((requirement, place) => meetsRequirement(requirement, reading?.values[place]));

@@ -155,5 +155,5 @@ export function explainPuzzleFailure(
       : explainRequirement(requirement, reading ?? 0, puzzle, state);
   });
   const { sentence, reason } = selectShardedStory(state) ?? selectStory(state);
-  return outcome.foul ?? causes.find(Boolean) ?? `${sentence} ${reason}`;
+  return outcome.foul ?? causes.find(Boolean) ?? outcome.readings.at(-1)?.unchecked ?? `${sentence} ${reason}`;
 }

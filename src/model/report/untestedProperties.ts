@@ -1,0 +1,107 @@
+/** Decides whether a run has tested a property that it did not violate. */
+import { present } from "../../base/assert.ts";
+import { toSeconds } from "../../base/units.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import type { Verdicts } from "../observers/activeGuarantees.ts";
+import { convergenceBound, describeDivergence } from "../observers/leaderlessVerdicts.ts";
+import { createSurvivalTest } from "../observers/logSurvival.ts";
+import { computeLosses } from "../observers/lostWrites.ts";
+import { withoutDepartedReplicas } from "../observers/membershipTracking.ts";
+import { monitorOf } from "../observers/monitor.ts";
+import type { Untested } from "../protocol/report.ts";
+import type { VerdictName } from "../protocol/verdict.ts";
+
+/** Returns undefined if it finds no gap. */
+type GapFinder = (verdicts: Verdicts, name: VerdictName, state: ClusterState) => Untested | undefined;
+
+function needsCase(reason: string, advice: string): GapFinder {
+  return ({ coverage }, name) => (coverage.exercised.has(name) ? undefined : { kind: "noCase", reason, advice });
+}
+
+function needsEveryCase(reason: string, advice: string): GapFinder {
+  return ({ coverage }, name) => (coverage.skipped.has(name) ? { kind: "undecided", reason, advice } : undefined);
+}
+
+const RUN_ON = 'End the faults, and raise "until".';
+const READ_MORE = 'Raise workload.readsPerSecond, workload.writesPerSecond or "until".';
+
+const needsLeader: GapFinder = ({ coverage }) =>
+  coverage.hadLeader ? undefined : { kind: "noCase", reason: "there was never a leader", advice: RUN_ON };
+
+/** Every answered read of an item is a case of linearizability. */
+const needsRead: GapFinder = ({ coverage }) =>
+  coverage.exercised.has("Linearizability")
+    ? undefined
+    : { kind: "noCase", reason: "no item was read", advice: "Set workload.readsPerSecond, and let reads succeed." };
+
+const findDoomedWrites: GapFinder = (_verdicts, _name, state) =>
+  computeLosses(state, monitorOf(state)).count === 0
+    ? undefined
+    : { kind: "undecided", reason: "lost writes have yet to be rolled back", advice: RUN_ON };
+
+const findDoomedReads: GapFinder = ({ readVersions }, _name, state) =>
+  readVersions.everyVersion(createSurvivalTest(state, monitorOf(state).truth))
+    ? undefined
+    : {
+        kind: "undecided",
+        reason: "a client read a write that is lost, but was not rolled back",
+        advice: 'Let the replica that answered rejoin with its log, and raise "until".',
+      };
+
+const findStall: GapFinder = ({ health }, _name, state) =>
+  (health.controller?.isStalled(state) ?? health.liveness.isStalled(state.now))
+    ? { kind: "undecided", reason: "the run ended while no leader could commit", advice: RUN_ON }
+    : undefined;
+
+const findDivergence: GapFinder = (_verdicts, _name, state) => {
+  const peers = present(monitorOf(state).peers, "a leaderless cluster");
+  if (describeDivergence(peers, withoutDepartedReplicas(state)) === undefined) return undefined;
+  // The check runs once a second.
+  const quiet = Math.ceil(toSeconds(convergenceBound(state))) + 1;
+  return {
+    kind: "undecided",
+    reason: "the replicas differ, but the run did not end with a quiet period",
+    advice: `Let the run end with more than ${quiet} s without writes, repairs, actions, faults or message loss.`,
+  };
+};
+
+const GAP_FINDERS: Readonly<Record<VerdictName, readonly GapFinder[]>> = {
+  AcknowledgedWritesKept: [
+    findDoomedWrites,
+    needsCase("no write was acknowledged", "Set workload.writesPerSecond, and let writes succeed."),
+  ],
+  ElectionSafety: [needsLeader],
+  LeaderAppendOnly: [needsLeader],
+  LogMatching: [needsLeader],
+  LeaderCompleteness: [needsLeader],
+  StateMachineSafety: [needsLeader],
+  Liveness: [findStall, needsLeader],
+  LeaderStability: [needsLeader],
+  LeaseSafety: [needsCase("there was no automatic failover", "Isolate the leader until the controller replaces it.")],
+  ReadYourWrites: [needsRead, needsCase("no client read an item that it had written", READ_MORE)],
+  MonotonicReads: [needsRead, needsCase("no client read an item twice", READ_MORE)],
+  FreshReads: [needsRead, needsCase("no item was read after a write", READ_MORE)],
+  ReadYourWritesInRegion: [needsRead, needsCase("no client read its own write in the same region", READ_MORE)],
+  MonotonicReadsInRegion: [needsRead, needsCase("no client read an item twice in one region", READ_MORE)],
+  FreshReadsInRegion: [needsRead, needsCase("no item was read after a write in the same region", READ_MORE)],
+  NoDirtyReads: [
+    findDoomedReads,
+    needsEveryCase("a rollback reached further back than the checker remembers", "Shorten the faults."),
+    needsCase("no item was read", "Set workload.readsPerSecond or workload.searchesPerSecond, and let them succeed."),
+  ],
+  Linearizability: [
+    needsEveryCase(
+      "an item had too many unanswered writes, or two writes with one version",
+      "Shorten the faults, or lower workload.writesPerSecond.",
+    ),
+    needsRead,
+  ],
+  DeletedStaysDeleted: [needsCase("no delete was acknowledged", 'Add a "delete" action.')],
+  Convergence: [findDivergence],
+};
+
+/** Why the run so far does not show that `name` holds, although it was not violated; undefined if the run does. */
+export function explainUntested(state: ClusterState, name: VerdictName): Untested | undefined {
+  const verdicts = present(monitorOf(state).verdicts, "the checkers");
+  return GAP_FINDERS[name].map((find) => find(verdicts, name, state)).find((gap) => gap !== undefined);
+}
