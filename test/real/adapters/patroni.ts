@@ -61,7 +61,7 @@ export function createAdapter(layout: Layout): Adapter {
     ? Math.min(Number(settings.synchronous_node_count), members.length - 1)
     : 0;
   const inSync = (shards[0] ?? []).slice(1, 1 + synchronousCount);
-  const admin = createPools(ADMIN_TIMEOUT_MS);
+  const admin = createPools("postgres", ADMIN_TIMEOUT_MS);
 
   const readRole = async (host: Host): Promise<Role> => {
     const streams = "exists (select from pg_stat_wal_receiver where status = 'streaming')";

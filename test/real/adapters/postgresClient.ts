@@ -10,6 +10,8 @@ import { sleep } from "../rig/waiting.ts";
 import { type Client, cachePerHost } from "./adapter.ts";
 
 export const POSTGRES_PORT = 5432;
+/** A superuser would also take the connections that PostgreSQL reserves, which Patroni needs. */
+const CLIENT_ROLE = "shop";
 const MAX_CONNECTIONS = 32;
 /** The simulation turns Patroni's lag limit into writes of 1,536 dimensions, so each row is padded to that size. */
 const ROW_BYTES = 4 * 1_536;
@@ -20,10 +22,10 @@ const SEARCH = "select key from items order by embedding <=> $1 limit $2";
 /** The pool drops an idle connection that breaks, and reports that here. No request is affected. */
 function leaveToPool(): void {}
 
-export function createPools(timeoutMs: number): (host: Host) => pg.Pool {
+export function createPools(user: string, timeoutMs: number): (host: Host) => pg.Pool {
   const limits = { max: MAX_CONNECTIONS, connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
   return cachePerHost(({ ip }) =>
-    new pg.Pool({ host: ip, port: POSTGRES_PORT, user: "postgres", ...limits }).on("error", leaveToPool),
+    new pg.Pool({ host: ip, port: POSTGRES_PORT, database: "postgres", user, ...limits }).on("error", leaveToPool),
   );
 }
 
@@ -38,13 +40,15 @@ export async function createCatalogue(pool: pg.Pool, layout: Layout): Promise<vo
   const dimension = present(embeddings[0], "an embedding").length;
   await pool.query("create extension vector");
   await pool.query(`create table items (key text primary key, embedding vector(${dimension}), padding bytea)`);
+  await pool.query(`create role ${CLIENT_ROLE} login`);
+  await pool.query(`grant select, insert on items to ${CLIENT_ROLE}`);
   for (const [at, embedding] of embeddings.entries())
     await pool.query(INSERT, [`item-${at}`, JSON.stringify(embedding), null]);
 }
 
 export function connectToPostgres(layout: Layout, slot: number): Client {
   const { members, workload } = layout;
-  const poolOf = createPools(toMillis(workload.clientTimeout));
+  const poolOf = createPools(CLIENT_ROLE, toMillis(workload.clientTimeout));
   const embeddings = listEmbeddings(layout);
   const pickEmbedding = (at: number): readonly number[] => present(embeddings[at % embeddings.length], "an embedding");
   let primary: Host | undefined;

@@ -36,6 +36,7 @@ function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {
     failedWrites: result.figures.failedWrites,
     ...(plan.layout.workload.searchesPerSecond > 0 && { failedSearches }),
     ...(plan.repairAt !== undefined && { faultSeconds: toSeconds(result.faultLength) }),
+    ...(result.restarts.length > 0 && { restarts: [...result.restarts] }),
     ...(result.notes.length > 0 && { note: result.notes.join(" ") }),
   };
 }

@@ -40,7 +40,17 @@ export interface RunPlan extends JudgedFault {
   readonly settlingTime: Micros;
 }
 
+/** Both times end with the server's first answer. */
+export interface Restart {
+  readonly host: string;
+  /** From the signal that stopped the server. */
+  readonly downSeconds: number;
+  /** From the launch of its process. */
+  readonly startSeconds: number;
+}
+
 export interface RunResult extends Verdict {
+  readonly restarts: readonly Restart[];
   /** What else happened, such as a server that refused to start. */
   readonly notes: readonly string[];
   /** The signs of an overloaded machine. The result is worthless if there are any. */

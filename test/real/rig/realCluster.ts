@@ -3,7 +3,8 @@ import { assertNever, present } from "../../../src/base/assert.ts";
 import { formatList } from "../../../src/base/formatText.ts";
 import { type Micros, toMillis } from "../../../src/base/units.ts";
 import type { Adapter, Role } from "../adapters/adapter.ts";
-import type { FaultStep, Host, Layout } from "./layout.ts";
+import { DowntimeMeter } from "./downtimeMeter.ts";
+import type { FaultStep, Host, Layout, Restart } from "./layout.ts";
 import { Machine } from "./machine.ts";
 import { createNetwork, setReachable } from "./network.ts";
 import { sleep, WaitError, waitFor } from "./waiting.ts";
@@ -18,6 +19,7 @@ export class RealCluster {
   readonly #adapter: Adapter;
   readonly #machines: ReadonlyMap<string, Machine>;
   readonly #notes: string[] = [];
+  readonly #downtime = new DowntimeMeter();
 
   constructor(layout: Layout, adapter: Adapter, logFolder: string) {
     this.#layout = layout;
@@ -33,6 +35,21 @@ export class RealCluster {
       [...exitedAlone].map((service) => `${service} on ${host.name} exited by itself.`),
     );
     return [...exits, ...this.#notes];
+  }
+
+  get restarts(): readonly Restart[] {
+    return this.#downtime.restarts;
+  }
+
+  #kill(name: string): Promise<void> {
+    this.#downtime.noteStop(name);
+    return this.#machine(name).kill();
+  }
+
+  #restart(name: string): void {
+    const machine = this.#machine(name);
+    machine.start();
+    void this.#downtime.watchStart(name, () => this.#adapter.readRole(machine.host));
   }
 
   #machine(name: string): Machine {
@@ -80,16 +97,16 @@ export class RealCluster {
     const controllers = this.#layout.controllers.map(({ name }) => this.#machine(name));
     switch (step.do) {
       case "kill":
-        return this.#machine(step.host).kill();
+        return this.#kill(step.host);
       case "powerOff":
         // The port goes first, because the kernel would close the connections of a killed process.
         await setReachable(this.#machine(step.host).host, false);
-        return this.#machine(step.host).kill();
+        return this.#kill(step.host);
       case "wipe":
       case "restart":
         if (step.do === "wipe") this.#machine(step.host).wipe();
         await setReachable(this.#machine(step.host).host, true);
-        return this.#machine(step.host).start();
+        return this.#restart(step.host);
       case "pause":
         return this.#machine(step.host).signalAll("SIGSTOP");
       case "resume":
@@ -121,9 +138,10 @@ export class RealCluster {
         await this.#adapter.handOver(host, successor);
         await sleep(HANDOVER_GRACE_MS);
       }
+      this.#downtime.noteStop(host.name);
       await this.#machine(host.name).stop("SIGTERM");
       await sleep(toMillis(downtime));
-      this.#machine(host.name).start();
+      this.#restart(host.name);
     }
     await this.#settle();
   }

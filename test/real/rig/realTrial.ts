@@ -75,6 +75,7 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   const report = { clients: clientFigures, writes: meter.countLosses(stored, readAt) };
   return {
     ...judgeRequests(requests, report, plan, neededRepair === true),
+    restarts: cluster.restarts,
     notes: cluster.notes,
     overload: listOverloadSigns({
       hadOutageWithoutFault,

@@ -13,9 +13,10 @@ export async function waitFor<Value>(
   what: string,
   limitSeconds: number,
   check: () => Promise<Value | false | undefined>,
+  intervalMs: number = POLL_INTERVAL_MS,
 ): Promise<Value> {
   let lastProblem = "";
-  for (const end = performance.now() + 1_000 * limitSeconds; performance.now() < end; await sleep(POLL_INTERVAL_MS)) {
+  for (const end = performance.now() + 1_000 * limitSeconds; performance.now() < end; await sleep(intervalMs)) {
     try {
       const value = await check();
       if (value !== false && value !== undefined) return value;

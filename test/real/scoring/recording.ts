@@ -20,6 +20,8 @@ const runSchema = z.strictObject({
   /** Absent if the clients did not search. */
   failedSearches: countSchema.optional(),
   faultSeconds: z.number().positive().optional(),
+  /** Absent if no server restarted, and in the recordings from before the rig measured this. */
+  restarts: z.array(z.strictObject({ host: z.string(), downSeconds: z.number(), startSeconds: z.number() })).optional(),
   /** Whether the failed machine led the controller, in a cell that mixes both cases. */
   led: z.boolean().optional(),
   note: z.string().optional(),
