@@ -1,4 +1,5 @@
 // Renders the part of a database's page that describes its presets.
+import { toSeconds } from "../../src/base/units.ts";
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
 import { findFixed, listRows } from "../../src/data/databases/settings/settingTable.ts";
@@ -101,6 +102,23 @@ function mergeSentences(presets: readonly Preset[], select: (preset: Preset) => 
   );
 }
 
+function describeRestart({ measuredRestartTime: time }: Preset): readonly string[] {
+  if (time === undefined) return [];
+  return [
+    `An almost empty real server restarts in about ${toSeconds(time)} s. The drill assumes that [restart time](../guides/failover-drill.md#restart-time), but at least 1 s.`,
+  ];
+}
+
+function renderWarnings({ cellWarnings = [] }: Database): readonly string[] {
+  const lines = cellWarnings.map(
+    ({ text, source }) =>
+      `${formatList([text])} Source: ${source.startsWith("https:") ? `<${source}>` : `\`${source}\``}.`,
+  );
+  return lines.length === 0
+    ? []
+    : ["The drill shows these warnings in the cells that they concern:", [...new Set(lines)].join("\n")];
+}
+
 /** Describes the presets of one database. */
 export function renderPresets(first: Preset, others: readonly Preset[]): string {
   const presets = [first, ...others];
@@ -113,8 +131,13 @@ export function renderPresets(first: Preset, others: readonly Preset[]): string 
     ...renderSettings(first.database),
     "## Assumptions",
     ...renderOptions(first, others),
-    mergeSentences(presets, ({ derivation, clients }) => [...derivation, clients.sticky ?? clients.following]),
+    mergeSentences(presets, (preset) => [
+      ...preset.derivation,
+      ...describeRestart(preset),
+      preset.clients.sticky ?? preset.clients.following,
+    ]),
     "## Differences from the real database",
     mergeSentences(presets, ({ differences }) => differences),
+    ...renderWarnings(first.database),
   ].join("\n\n");
 }

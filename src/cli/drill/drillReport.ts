@@ -1,6 +1,8 @@
 /** Converts a finished drill to its public form, so that the engine's own types can change. */
+
 import { assert, present } from "../../base/assert.ts";
 import { toSeconds } from "../../base/units.ts";
+import { listCellWarnings } from "../../data/databases/cellWarnings.ts";
 import { describeCause, explainTrial } from "../../data/drill/causeText.ts";
 import { describeColumn, describeMethod } from "../../data/drill/drillAssumptions.ts";
 import { describeCell } from "../../data/drill/drillText.ts";
@@ -86,6 +88,7 @@ function reportFailure(
     recoversAlone: recovery === "alone",
     finished: result.isFinished,
     notes: describeCell(cell, column).notes,
+    databaseWarnings: listCellWarnings(column, id).map(({ error, text, source }) => ({ error, text, source })),
     isolatedClients,
     ...(zone !== undefined && { zone }),
     ...(baseline !== undefined && { baseline }),

@@ -53,8 +53,8 @@ function listRows(columns: readonly DrillColumn[], isStacked: boolean): readonly
     ...columns.map((column) => {
       const cell = present(column.cells[at], "a cell");
       if (!isStacked) return [formatCell(cell, column)];
-      const { main, lost, gone, notes } = describeCell(cell, column);
-      return [main, lost ?? [], gone ?? [], notes].flat();
+      const { main, lost, gone, notes, warnings = [] } = describeCell(cell, column);
+      return [main, lost ?? [], gone ?? [], notes, warnings].flat();
     }),
   ]);
 }

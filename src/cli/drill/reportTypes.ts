@@ -56,6 +56,15 @@ export interface DrillSuggestion extends DrillCase {
   readonly caveats: readonly { readonly text: string; readonly source: string }[];
 }
 
+/** A way in which the real database can do worse than the simulation. It changes no figure. */
+export interface DrillDatabaseWarning {
+  /** The part of the result that can be too optimistic. Later versions may add values. */
+  readonly error: "recovery" | "loss" | "time" | "searches";
+  readonly text: string;
+  /** A web address, or the path of a recording in Replicascope's repository. */
+  readonly source: string;
+}
+
 export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly id: DrillFailureId;
   /** The initial items that no replica has any more. `--max-lost` adds them to `lostWrites`. */
@@ -69,6 +78,7 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly finished: boolean;
   /** The qualifications in the table's cell, such as "None lost here, but not guaranteed". */
   readonly notes: readonly string[];
+  readonly databaseWarnings: readonly DrillDatabaseWarning[];
   /** The clients that the figures of the worst run leave out, such as `c1`. */
   readonly isolatedClients: readonly string[];
   /** The zone or region that went down in the worst run. Only for `zone-outage`. */

@@ -4,6 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { ClusterConfig, ReadPolicy, Rules } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import type { LeaderlessConfig } from "../../model/protocol/leaderless.ts";
+import type { WarningRule } from "./cellWarnings.ts";
 import type { SettingTable, SettingValues } from "./settings/settingTable.ts";
 
 /**
@@ -94,6 +95,11 @@ export interface PresetEntry {
   readonly keywords: readonly string[];
   /** How the drill fares against recordings of the real database. Absent if the preset was never run for real. */
   readonly realScore?: { readonly predicted?: Score; readonly calibrated: Score };
+  /**
+   * The median time from a real server's launch to its first answer, to one digit. A test checks it against the
+   * recordings. Only the drill uses it: in `cluster`, it would change the runs of stored files that name the preset.
+   */
+  readonly measuredRestartTime?: Micros;
   readonly cluster: PresetCluster;
   /** Applies only if the scenario has shards. */
   readonly shards?: { readonly healAfter?: string; readonly partialAnswers?: boolean };
@@ -136,6 +142,7 @@ export interface Database {
   };
   /** The presets, or why there is none. */
   readonly presets: readonly PresetEntry[] | { readonly none: string };
+  readonly cellWarnings?: readonly WarningRule[];
   /** Settings that guarantee less than their names suggest, worst first. */
   readonly traps: readonly string[];
   /** The pages and source files on which the entry is based. */

@@ -1,3 +1,4 @@
+import { millis } from "../../base/units.ts";
 import { type Database, type SettingTemplate, toSourceList } from "./databaseEntry.ts";
 import { ETCD_SETTINGS } from "./settings/etcd.ts";
 
@@ -36,6 +37,7 @@ export const ETCD: Database = {
       summary: "Three replicas run Raft. Writes wait for a majority, and reads are linearizable.",
       keywords: ["Raft"],
       realScore: { predicted: [3, 3], calibrated: [12, 16] },
+      measuredRestartTime: millis(200),
       cluster: {
         replicas: 3,
         mode: "quorum",

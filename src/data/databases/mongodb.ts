@@ -1,3 +1,4 @@
+import { millis } from "../../base/units.ts";
 import { type Database, type SettingTemplate, toSourceList } from "./databaseEntry.ts";
 import { MONGODB_SETTINGS } from "./settings/mongodb.ts";
 
@@ -42,6 +43,7 @@ export const MONGODB: Database = {
       summary: "Three replicas elect a leader, which answers all reads. Writes wait for a majority.",
       keywords: ["Mongo", "Atlas", "replica set"],
       realScore: { predicted: [3, 3], calibrated: [21, 24] },
+      measuredRestartTime: millis(800),
       cluster: {
         replicas: 3,
         mode: "quorum",

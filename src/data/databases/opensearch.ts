@@ -1,3 +1,4 @@
+import { seconds } from "../../base/units.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { CHECKED_BEFOREHAND, OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";
 
@@ -42,6 +43,7 @@ export const OPENSEARCH: Database = {
       alias: "Elasticsearch",
       keywords: ["Elasticsearch", "Elastic"],
       realScore: { predicted: [3, 3], calibrated: [19, 24] },
+      measuredRestartTime: seconds(5),
       cluster: {
         replicas: 2,
         mode: "sync",

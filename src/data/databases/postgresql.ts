@@ -1,9 +1,12 @@
+import { seconds } from "../../base/units.ts";
+import type { WarningRule } from "./cellWarnings.ts";
 import { type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { DEFAULT_LAG_ROWS, PATRONI_SETTINGS } from "./settings/patroni.ts";
 
 const PATRONI = {
   shortTitle: "Patroni",
   keywords: ["pgvector", "PostgreSQL", "Postgres"],
+  measuredRestartTime: seconds(1),
   cluster: {
     replicas: 2,
     controller: {
@@ -36,6 +39,40 @@ const PATRONI = {
   ],
 } as const;
 
+/** One page of the log. The reported standbys lacked only 176 bytes, so this bound is an estimate. */
+const TINY_LAG_BYTES = 8_192;
+
+const EXHAUSTED_CONNECTIONS = {
+  error: "searches",
+  text: "Real writes that wait for a standby can use up max_connections, and then searches on the primary fail too.",
+  source: "test/real/recordings/patroni-strict.json",
+} as const;
+
+const CELL_WARNINGS: readonly WarningRule[] = [
+  {
+    when: (_, { cluster }) => cluster.replicaCount > 1,
+    failures: ["leader-pause"],
+    error: "loss",
+    server: "Patroni 3.0.2",
+    text: "In Patroni 3.0.2, a frozen leader can wake up and discard its successor’s writes, which 4.0.7 did not do.",
+    source: "test/real/recordings/patroni-defaults.json",
+  },
+  {
+    when: (settings, { cluster }) =>
+      cluster.replicaCount > 1 && Number(settings.maximum_lag_on_failover) < TINY_LAG_BYTES,
+    failures: ["leader-crash", "leader-pause", "leader-isolated", "follower-then-leader", "zone-outage", "disk-loss"],
+    error: "recovery",
+    text: "A tiny maximum_lag_on_failover can prevent a real failover, because even a synchronous standby can lack some internal log.",
+    source: "https://github.com/patroni/patroni/issues/3703",
+  },
+  { ...EXHAUSTED_CONNECTIONS, when: (settings) => settings.synchronous_mode === true, failures: ["follower-pause"] },
+  {
+    ...EXHAUSTED_CONNECTIONS,
+    when: (settings, { cluster }) => settings.synchronous_mode_strict === true && cluster.replicaCount === 2,
+    failures: ["leader-crash", "leader-pause", "leader-isolated", "follower-then-leader", "zone-outage", "disk-loss"],
+  },
+];
+
 export const POSTGRESQL: Database = {
   name: "PostgreSQL with pgvector",
   version: "18 and 19",
@@ -63,6 +100,7 @@ export const POSTGRESQL: Database = {
     },
   },
   controller: { name: "etcd", decider: "a tool such as Patroni" },
+  cellWarnings: CELL_WARNINGS,
   traps: [
     "A commit waits indefinitely while fewer standbys respond than synchronous_standby_names requires. A cancelled commit succeeds with a warning, although only the primary has it.",
     "A commit keeps waiting after its client disconnects. Its rows stay invisible until enough standbys respond, or until the primary restarts, which makes them visible on the primary alone.",
@@ -94,7 +132,7 @@ export const POSTGRESQL: Database = {
       derivation: ["W = 2 is synchronous_mode with one synchronous standby.", ...PATRONI.derivation],
       differences: [
         ...PATRONI.differences,
-        "Real writes that wait for a silent standby keep their connections. Once they have used up max_connections, searches fail too.",
+        "Real writes that wait for a silent standby keep their connections. Once they have used up max_connections, searches fail too. Superusers also take the reserved connections, which a former leader needs to rejoin.",
       ],
     },
   ],

@@ -1,3 +1,4 @@
+import { millis } from "../../base/units.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { REDIS_SETTINGS } from "./settings/redis.ts";
 
@@ -35,6 +36,15 @@ export const REDIS: Database = {
       },
     },
   },
+  cellWarnings: [
+    {
+      when: (settings) => Number(settings["min-replicas-to-write"]) > 0,
+      failures: ["follower-then-leader", "rolling-restart", "leader-restart"],
+      error: "time",
+      text: "With min-replicas-to-write, real writes can stop for 5 s longer, while a replica waits for a full copy (repl-diskless-sync-delay).",
+      source: "test/real/recordings/redis-min-replicas.json",
+    },
+  ],
   traps: [
     "WAITAOF also returns when its timeout (in ms) expires, so check the two counts that it returns. A failover can lose the write even if enough replicas have it.",
     "WAITAOF waits only for writes on its own connection. A connection pool may send it on a different one, where it does not wait for your write.",
@@ -49,6 +59,7 @@ export const REDIS: Database = {
       summary: "Three replicas with asynchronous replication. Sentinel replaces a leader that is silent for 30 s.",
       keywords: ["Redis", "Sentinel"],
       realScore: { predicted: [3, 3], calibrated: [18, 20] },
+      measuredRestartTime: millis(100),
       cluster: {
         replicas: 3,
         mode: "async",

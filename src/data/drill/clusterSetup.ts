@@ -1,8 +1,11 @@
 /** Converts between a cluster's description, scenario files and run configurations. */
+
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 import { buildRunConfig } from "../scenarios/buildConfig.ts";
+import { serializeDuration } from "../scenarios/duration.ts";
 import { checkScenario, type ScenarioResult } from "../scenarios/scenario.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile } from "../scenarios/schema.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
@@ -35,4 +38,8 @@ export function configOfSetup(setup: ClusterSetup, seed?: number): RunConfig {
 /** The name of a replica or, with shards, of a machine. */
 export function nameMember({ shards }: RunConfig, id: ReplicaId): string {
   return shards === undefined ? nameOf(id) : machineName(id);
+}
+
+export function withRestartTime(setup: ClusterSetup, time: Micros): ClusterSetup {
+  return { ...setup, cluster: { ...setup.cluster, restartTime: serializeDuration(time) } };
 }

@@ -23,13 +23,14 @@ interface MarkdownOptions {
 }
 
 function formatCell(cell: DrillCell, column: DrillColumn): string {
-  const { main, lost, gone, notes } = describeCell(cell, column);
+  const { main, lost, gone, notes, warnings } = describeCell(cell, column);
   const provisional = cell.status === "partial" ? ["provisional"] : [];
   return [
     main,
     ...[lost ?? [], gone ?? []].flat().map((loss) => `**${loss}**`),
     ...notes.map(escapeMarkdown),
     ...provisional,
+    ...(warnings === undefined ? [] : [escapeMarkdown(warnings.join(" "))]),
   ].join("; ");
 }
 

@@ -2,19 +2,23 @@
 
 import { later, ZERO } from "../../base/units.ts";
 import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { selectWarnings } from "../databases/cellWarnings.ts";
 import { listMismatches } from "../databases/equivalentSettings.ts";
+import type { Preset } from "../databases/presets.ts";
+import { readSettings } from "../databases/settings/settingTable.ts";
 import { MACHINE_NAME } from "../scenarios/controllerOptions.ts";
 import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { compileScenario } from "../scenarios/scenario.ts";
-import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
+import { configOfSetup, scenarioOfSetup, setupOfScenario, withRestartTime } from "./clusterSetup.ts";
 import { warnAboutMajority } from "./controllerText.ts";
 import { listControllerVariants, type VictimRole } from "./controllerVariants.ts";
-import { chooseFaultLength, chooseQuickRestartTime } from "./drillTiming.ts";
+import { chooseFaultLength, chooseQuickRestartTime, chooseRestartTime } from "./drillTiming.ts";
 import type { ClusterSetup, DrillCell, DrillCluster, DrillColumn, DrillTable, FailureTask } from "./drillTypes.ts";
 import { planWorkload, warnAboutWorkload } from "./drillWorkload.ts";
 import { FAILURE_IDS } from "./failures.ts";
 import { FAILURES, type Failure } from "./failureTable.ts";
-import { presetOfSetup } from "./setupChanges.ts";
+import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
 import { shouldSlowHeartbeats, withSlowHeartbeats } from "./slowHeartbeats.ts";
 
 export const DEFAULT_DRILL_SEEDS = 5;
@@ -72,15 +76,22 @@ function prepareRun(setup: ClusterSetup): ClusterSetup {
   };
 }
 
+function applyRestartTime(setup: ClusterSetup, preset: Preset | undefined): ClusterSetup {
+  const config = configOfSetup(setup);
+  const time = chooseRestartTime(config, preset);
+  return time === restartTimeOf(config.cluster) ? setup : withRestartTime(setup, time);
+}
+
 /** The setup must have passed `checkSetup`. */
 export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster): DrillColumn {
-  const tested = prepareRun(renameAmbiguousRegions(setup));
+  // An exported run does not name its preset, but its column still carries the database's name.
+  const preset = presetOfSetup(setup);
+  const tested = applyRestartTime(prepareRun(renameAmbiguousRegions(setup)), preset);
   const compiled = compileScenario(scenarioOfSetup(tested));
   if (!compiled.ok) throw new Error(`${name}: ${compiled.problem}`);
   const { config, warnings } = compiled.value;
-  // An exported run does not name its preset, but its column still carries the database's name.
-  const preset = presetOfSetup(setup);
   const mismatches = preset === undefined ? [] : listMismatches(preset.database, config);
+  const { cellWarnings = [], settings } = preset?.database ?? {};
   const cells = FAILURE_IDS.map((id): DrillCell => {
     const reason = FAILURES[id].explainInapplicable(config);
     return reason === undefined ? { id, status: "pending" } : { id, status: "notApplicable", reason };
@@ -93,6 +104,11 @@ export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillC
     faultLength: chooseFaultLength(config),
     quickRestartTime: chooseQuickRestartTime(config),
     hasLeader: hasLeader(config.cluster),
+    cellWarnings: selectWarnings(
+      cellWarnings,
+      readSettings(settings?.groups ?? [], config, readEnteredSettings(setup)),
+      config,
+    ),
     warnings: [
       ...new Set([
         ...inputWarnings,

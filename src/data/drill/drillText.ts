@@ -1,6 +1,7 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
 
 import { formatCount, formatList, plural } from "../../base/formatText.ts";
+import { abbreviateWarning, listCellWarnings } from "../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { formatRange, hasLoss, roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
@@ -15,8 +16,15 @@ export interface CellText {
   /** The loss of the initial data, which is as prominent as `lost`. */
   readonly gone?: string;
   readonly notes: readonly string[];
+  /** Sentences on where real servers can do worse. */
+  readonly warnings?: readonly string[];
   /** For the page's table, which has a column for lost writes and room for only the weightiest notes. */
-  readonly brief?: { readonly lost: string; readonly caveat: string | undefined; readonly notes: readonly string[] };
+  readonly brief?: {
+    readonly lost: string;
+    readonly caveat: string | undefined;
+    readonly notes: readonly string[];
+    readonly warnings: readonly string[];
+  };
 }
 
 export const NOT_GUARANTEED = "None lost here, but not guaranteed";
@@ -96,24 +104,27 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     ...(result.warning === undefined ? [] : [result.warning]),
   ];
   const [lateOnes] = describeCount(result.lostAfterTimeout, "late", "late");
+  const warnings = listCellWarnings(column, id);
   const brief = {
     lost: formatRange(result.lostInTime, formatCount),
     caveat: isUnguaranteed ? "not guaranteed" : lateOnes && `plus ${lateOnes}`,
     notes: [...failedRequests, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
+    warnings: [...new Set(warnings.map(abbreviateWarning))],
   };
   return {
     ...describeOutage(id, result),
     ...(lost !== undefined && { lost }),
     ...(result.lostItems.max > 0 && { gone: `Data is gone: ${formatLostItems(result)}` }),
     notes,
+    ...(warnings.length > 0 && { warnings: warnings.map(({ text }) => `Warning: ${text}`) }),
     brief,
   };
 }
 
 /** The cell on one line. */
 export function formatCell(cell: DrillCell, column: DrillColumn): string {
-  const { main, lost, gone, notes } = describeCell(cell, column);
-  return [main, lost ?? [], gone ?? [], notes].flat().join("; ");
+  const { main, lost, gone, notes, warnings } = describeCell(cell, column);
+  return [main, lost ?? [], gone ?? [], notes, warnings?.join(" ") ?? []].flat().join("; ");
 }
 
 function describeLosses({ lostInTime, lostAfterTimeout }: TrialFigures): string {

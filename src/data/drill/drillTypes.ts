@@ -4,6 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { LossGroup } from "../../model/protocol/causes.ts";
 import type { Outage } from "../../model/report/causeMeter.ts";
 import type { InitialItems } from "../../model/report/initialItemMeter.ts";
+import type { CellWarning } from "../databases/cellWarnings.ts";
 import type { Hazard } from "../dataLossRisk.ts";
 import type { ScenarioFile } from "../scenarios/schema.ts";
 import type { FailureId } from "./failures.ts";
@@ -198,9 +199,11 @@ export interface FaultTimes {
 export interface DrillColumn extends DrillCluster, FaultTimes {
   /** One cell for each of `FAILURE_IDS`, in that order. */
   readonly cells: readonly DrillCell[];
-  /** The setup that the runs use: the cluster's own, with a first leader and the drill's workload. */
+  /** The setup that the runs use: the cluster's own, with a first leader, any slow restart of its preset and the drill's workload. */
   readonly tested: ClusterSetup;
   readonly hasLeader: boolean;
+  /** Where the real database, with these settings, can do worse than the cells say. */
+  readonly cellWarnings: readonly CellWarning[];
   /** Problems with the input or the settings that do not prevent a run, such as timeouts that are too short. */
   readonly warnings: readonly string[];
 }

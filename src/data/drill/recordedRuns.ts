@@ -4,8 +4,8 @@ import { deepEqual } from "../../base/equality.ts";
 import { formatCount, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
-import { checkSetup } from "./clusterSetup.ts";
 import { formatRange } from "./cellResult.ts";
+import { checkSetup } from "./clusterSetup.ts";
 import { formatOutage } from "./drillText.ts";
 import type { CellResult, ClusterSetup, Range } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
@@ -55,12 +55,6 @@ function listRuns(some: Readonly<typeof recordings>, failure: FailureId): Record
 
 function isLossMissed(runs: RecordedRuns, { lostWrites }: CellResult): boolean {
   return lostWrites.max === 0 && runs.some(([, , lost]) => lost > 0);
-}
-
-/** True if real servers with this setup lost writes in a failure in which the simulation loses none. */
-export function missesRealLoss(setup: ClusterSetup, result: CellResult): boolean {
-  const { failure } = result.worst;
-  return isLossMissed(listRuns(findRecordings(setup, failure), failure), result);
 }
 
 /** One sentence for each version of the server that was recorded. */

@@ -4,8 +4,8 @@ import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { waitsForW } from "../../model/protocol/effectiveConfig.ts";
 import { listSettings } from "../databases/equivalentSettings.ts";
-import { listZoneNames } from "./faultTargets.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
+import { listZoneNames } from "./faultTargets.ts";
 import { configWithoutVectors, findChanges, formatChanges, presetOfSetup } from "./setupChanges.ts";
 
 /** A column's notes list all changes, so its name has them only if they are short. */

@@ -1,4 +1,5 @@
 // Turns a batch into a prediction or a recording, and saves it. A saved file is never replaced.
+
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
@@ -7,9 +8,23 @@ import { deepEqual } from "../../../src/base/equality.ts";
 import { groupBy } from "../../../src/base/groupBy.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { InputError } from "../../../src/cli/exit.ts";
+import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
+import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
+import { hasSameSettings } from "../../../src/data/scenarios/setupOfConfig.ts";
+import type { RunConfig } from "../../../src/model/protocol/config.ts";
+import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
 import { predictCell, readVerdict } from "../scoring/predictCell.ts";
 import { MIN_PREDICTED_RUNS, PREDICTIONS_FOLDER, type Prediction, readPrediction } from "../scoring/prediction.ts";
-import { type CellKey, nameCell, RECORDINGS_FOLDER, type RecordedRun, type Recording } from "../scoring/recording.ts";
+import {
+  type CellKey,
+  listRecordingNames,
+  nameCell,
+  RECORDINGS_FOLDER,
+  type RecordedRun,
+  type Recording,
+  readRecording,
+} from "../scoring/recording.ts";
 import type { Batch, PlannedRun } from "./planBatch.ts";
 import { type FinishedRun, type RunStore, wasAttempted } from "./runStore.ts";
 
@@ -99,9 +114,22 @@ export function explainMismatch({ setup, cells }: Prediction, batch: Batch): str
   return isThin ? `a prediction needs ${MIN_PREDICTED_RUNS} runs of each failure. Raise --runs.` : undefined;
 }
 
+function readTestedConfig({ tested }: DrillColumn): RunConfig {
+  return configOfSetup(withRestartTime(tested, restartTimeOf(configOfSetup(tested).cluster)));
+}
+
+/** True if a recording has one of the batch's failures with the same cluster, however its setup is spelled. */
+function wasRecorded({ column, runs }: Batch): boolean {
+  const config = readTestedConfig(column);
+  return listRecordingNames()
+    .map(readRecording)
+    .filter(({ cells }) => cells.some(({ failure }) => runs.some(({ cell }) => cell.failure === failure)))
+    .some((recording) => hasSameSettings(readTestedConfig(planColumn(recording)), config));
+}
+
 /** `folder` has the runs of earlier calls. */
-export function checkUnseen(name: string, { runs }: Batch, folder: string): void {
-  if (runs.some((run) => wasAttempted(folder, run)))
+export function checkUnseen(name: string, batch: Batch, folder: string): void {
+  if (wasRecorded(batch) || batch.runs.some((run) => wasAttempted(folder, run)))
     throw new InputError(
       `--predict ${name}: this setup has already run for real, so its results can no longer be predicted. Choose other settings.`,
     );

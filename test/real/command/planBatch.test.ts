@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
-import { toSeconds } from "../../../src/base/units.ts";
+import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { planDrill } from "../../../src/data/drill/drillPlan.ts";
 import { caseCount } from "../../support/cases.ts";
 import { REAL_PRESETS } from "../adapters/realDatabases.ts";
 import { nameCell, readRecording } from "../scoring/recording.ts";
-import { buildPrediction, checkNewFile, explainMismatch } from "./evidenceFiles.ts";
+import { buildPrediction, checkNewFile, checkUnseen, explainMismatch } from "./evidenceFiles.ts";
 import { planBatch } from "./planBatch.ts";
 import { readRealOptions } from "./realOptions.ts";
 
@@ -49,6 +49,12 @@ describe("the real runs of a drill", () => {
     const { layout } = planOne("--preset patroni --set ttl=25 --set cluster.replicas=3 --failure leader-crash");
     expect(layout.settings).toMatchObject({ ttl: 25, loop_wait: 5, retry_timeout: 10, synchronous_mode: false });
     expect([names(layout.members), names(layout.controllers)]).toEqual([["r1", "r2", "r3"], ["controller1"]]);
+  });
+
+  it("do not add the restart time to a server's own start", () => {
+    const line = "--preset opensearch --failure rolling-restart";
+    expect(planOne(line).steps).toMatchObject([{ downtime: millis(1) }]);
+    expect(planOne(`${line} --set cluster.restartTime=20s`).steps).toMatchObject([{ downtime: seconds(15) }]);
   });
 
   it("take an ordinary option that a setting stands for", () => {
@@ -116,6 +122,16 @@ describe("a new recording or prediction", () => {
   it.each(["record", "predict"] as const)("never replaces or follows a recording with --%s", (flag) => {
     expect(() => checkNewFile(flag, "etcd-defaults", [batch])).toThrow("is never replaced");
     expect(() => checkNewFile(flag, "unused-name", [batch])).not.toThrow();
+  });
+
+  it.each([
+    "etcd",
+    "etcd --set election-timeout=1000 --set cluster.restartTime=1s",
+    "pgvector --set synchronous_mode=on",
+    "redis-sentinel --set min-replicas-to-write=0",
+  ])("cannot predict the recorded setup %s, even in a fresh clone", (setup) => {
+    const recorded = plan(`--preset ${setup} --failure leader-crash`);
+    expect(() => checkUnseen("again", recorded, "no-such-folder")).toThrow("has already run for real");
   });
 
   it("must test its prediction in full", () => {

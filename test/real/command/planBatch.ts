@@ -1,14 +1,18 @@
 // Lists the real runs for one column of the drill. Run N repeats the simulated trial with seed N.
+
 import { present } from "../../../src/base/assert.ts";
-import { toSeconds, ZERO } from "../../../src/base/units.ts";
+import { later, micros, toSeconds, ZERO } from "../../../src/base/units.ts";
 import { InputError } from "../../../src/cli/exit.ts";
-import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
-import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
+import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
+import { listCellTasks, planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { chooseExtendedLength } from "../../../src/data/drill/drillTiming.ts";
 import type { DrillCell, DrillColumn, FailureTask } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
 import { listMemberMachines } from "../../../src/model/protocol/controllerMembers.ts";
+import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
+import { LIMITS } from "../../../src/model/protocol/limits.ts";
 import type { RealDatabase } from "../adapters/realDatabases.ts";
 import type { RunPlan } from "../rig/layout.ts";
 import type { CellKey } from "../scoring/recording.ts";
@@ -35,6 +39,13 @@ export interface Batch {
   readonly runs: readonly PlannedRun[];
   /** The failures that the drill simulates but that real servers cannot have, each with the reason. */
   readonly omitted: readonly string[];
+}
+
+/** The restart time includes a server's own start, so the rig waits only for the rest before it launches one. */
+function withoutOwnStart({ name, setup, tested }: DrillColumn): DrillColumn {
+  const ownStart = findAppliedPreset(setup)?.measuredRestartTime ?? ZERO;
+  const pause = later(LIMITS.restartTime.min, micros(restartTimeOf(configOfSetup(tested).cluster) - ownStart));
+  return planColumn({ name, setup: withRestartTime(setup, pause) });
 }
 
 function planTask(task: FailureTask, database: RealDatabase): PlannedRun {
@@ -74,7 +85,7 @@ function explainImpossible({ id }: DrillCell, { tested }: DrillColumn, database:
 export function planBatch(column: DrillColumn, failures: readonly FailureId[], runs: number): Batch {
   const database = checkReproducible(column);
   const planCell = (cell: DrillCell, seed: number): readonly PlannedRun[] =>
-    listCellTasks(column, cell, seed).map((task) => planTask(task, database));
+    listCellTasks(withoutOwnStart(column), cell, seed).map((task) => planTask(task, database));
   const omitted: string[] = [];
   const cells = column.cells.filter((cell) => {
     if (cell.id === "none" || (failures.length > 0 && !failures.includes(cell.id))) return false;

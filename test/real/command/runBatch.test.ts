@@ -14,7 +14,11 @@ import { createProgress, estimateSecondsLeft } from "./progress.ts";
 import { runBatch } from "./runBatch.ts";
 import { RunStore } from "./runStore.ts";
 
-const column = present(planDrill([{ name: "etcd", setup: { cluster: { preset: "etcd" } } }]).columns[0], "a column");
+const column = present(
+  planDrill([{ name: "etcd", setup: { cluster: { preset: "etcd", settings: { "election-timeout": 1_100 } } } }])
+    .columns[0],
+  "a column",
+);
 const batch = planBatch(column, ["leader-crash", "leader-pause", "leader-isolated"], 1);
 const VERSIONS = { servers: { etcd: "3.4.16" }, client: "etcd3 1.1.2" };
 const FIGURES = {
@@ -30,6 +34,7 @@ const CALM: RunResult = {
   figures: FIGURES,
   hasOutage: true,
   recovery: "alone",
+  restarts: [],
   notes: [],
   overload: [],
   loadAverage: 1,

@@ -1,17 +1,25 @@
 // Holds the drill to the recordings. `npx tsx test/real/score.ts` prints every cell.
+
 import { readdirSync } from "node:fs";
+import { median } from "d3";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
+import { toSeconds } from "../../../src/base/units.ts";
 import { PRESETS } from "../../../src/data/databases/presets.ts";
+import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
 import { readRepositoryFile } from "../../docs/markdown.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "../../generate/outagePlot.ts";
 import { regenerateSections } from "../../generate/referenceSections.ts";
 import { renderScorePages } from "../../generate/scorePages.ts";
 import { isLongSuite } from "../../support/cases.ts";
+import { summarizeReal } from "./cellFigures.ts";
 import { collectEvidence, collectEvidenceOf, listChangedCells, scorePreset } from "./evidence.ts";
 import { FITTED_CELLS, KNOWN_MISSES } from "./knownMisses.ts";
+import { predictCell } from "./predictCell.ts";
 import { PREDICTIONS_FOLDER, readPrediction, scorePrediction } from "./prediction.ts";
 import { listRecordingNames, readRecording } from "./recording.ts";
+import { listUnwarnedPromises, scoreCell } from "./scoreRecording.ts";
 
 const knownMisses = KNOWN_MISSES.flatMap(({ cells }) => cells);
 
@@ -24,12 +32,10 @@ describe.each(RECORDINGS)("the drill against the recording %s", (name) => {
     expect(listChangedCells(collectEvidenceOf(readRecording(name)), knownMisses)).toEqual([]);
   });
 
-  it("promises nothing that the cluster did not keep", () => {
-    const promises = collectEvidenceOf(readRecording(name)).flatMap(({ recording, today }) => {
-      // A frozen primary of Patroni 3.0.2 can wake up and overwrite the leader key. The model leaves this defect out.
-      const isExcused = recording.servers.Patroni === "3.0.2" && today.cell.failure === "leader-pause";
-      return today.falsePromises.filter((promise) => !(isExcused && promise === "noLoss"));
-    });
+  it("promises nothing that the cluster did not keep, unless the cell warns of it", () => {
+    const promises = collectEvidenceOf(readRecording(name)).flatMap(({ recording, today }) =>
+      listUnwarnedPromises(recording, today),
+    );
     expect(promises).toEqual([]);
   });
 });
@@ -47,6 +53,46 @@ describe("the check of a recording", () => {
     expect(listChangedCells(collectEvidenceOf(recording), [...knownMisses, "etcd-defaults: leader-crash"])).toEqual([
       "etcd-defaults: leader-crash agrees now, so remove it from the known misses",
     ]);
+  });
+});
+
+describe("the check for false promises", () => {
+  const promised = summarizeReal([{ recovery: "alone", outageSeconds: 30, lostInTime: 0 }]);
+
+  it.each([
+    ["leader-pause", "3.0.2", 1_048_576, ["recovery"]],
+    ["leader-pause", "4.0.7", 1_048_576, ["recovery", "noLoss"]],
+    ["leader-crash", "3.0.2", 1_048_576, ["recovery", "noLoss"]],
+    ["leader-crash", "3.0.2", 0, ["noLoss"]],
+    ["follower-pause", "3.0.2", 0, ["recovery", "noLoss"]],
+  ] as const)("in %s of Patroni %s with a lag limit of %i finds %j", (failure, Patroni, lag, expected) => {
+    const setup = { cluster: { preset: "patroni-sync", settings: { maximum_lag_on_failover: lag } } } as const;
+    const score = scoreCell(
+      { failure, ledController: "either", runs: [{ recovery: "never", outageSeconds: 90, lostInTime: 5 }] },
+      promised,
+    );
+    expect(listUnwarnedPromises({ name: "Patroni", setup, servers: { Patroni } }, score)).toEqual(expected);
+  });
+});
+
+describe("the measured restart times", () => {
+  const recordings = listRecordingNames().map(readRecording);
+
+  it.each(PRESETS)("are in the preset $name", ({ database, measuredRestartTime, realScore }) => {
+    const restarts = recordings
+      .filter(({ setup }) => findAppliedPreset(setup)?.database === database)
+      .flatMap(({ cells }) => cells.flatMap(({ runs }) => runs.flatMap((run) => run.restarts ?? [])));
+    const measured = median(restarts, ({ startSeconds }) => startSeconds);
+    expect(measuredRestartTime && toSeconds(measuredRestartTime)).toBe(realScore && Number(measured?.toPrecision(1)));
+  });
+
+  it.each(["rolling-restart", "leader-restart"])("let OpenSearch's %s agree without the recorded downtime", (id) => {
+    const recording = readRecording("opensearch-all-active");
+    const { runs, ...key } = present(
+      recording.cells.find(({ failure }) => failure === id),
+      id,
+    );
+    expect(scoreCell({ ...key, runs }, predictCell(planColumn(recording), key, 1)).misses).toEqual([]);
   });
 });
 

@@ -9,16 +9,31 @@ const column = present(planDrill([{ name: "etcd", setup: { cluster: { preset: "e
 const RUN: RecordedRun = { recovery: "alone", outageSeconds: 2, lostInTime: 0, faultSeconds: 77 };
 const CELL: RecordedCell = { failure: "leader-crash", ledController: "either", runs: [RUN] };
 
+const restartIn = (restartTime: string) => ({ setup: { cluster: { restartTime } } });
+
 describe("the trials of a recorded cell", () => {
   it("keep the drill's fault length if the real cluster recovered alone", () => {
     expect(listTasks(column, CELL, RUN, 1)).toMatchObject([{ faultLength: column.faultLength }]);
   });
 
-  it("take the recorded fault length if it did not", () => {
+  it("take the recorded fault length, and the server's start, if it did not", () => {
     expect(listTasks(column, CELL, { ...RUN, recovery: "afterRepair" }, 1)).toMatchObject([
-      { faultLength: seconds(77) },
+      { faultLength: seconds(77.2) },
     ]);
   });
+
+  it.each([
+    ["leader-restart", { downtime: seconds(0.6) }, { downtime: seconds(4) }],
+    ["rolling-restart", restartIn("1200ms"), restartIn("4s")],
+    ["follower-then-leader", restartIn("3200ms"), restartIn("5s")],
+  ] as const)(
+    "take the downtime of %s, or else the rig's pause and the usual start",
+    (failure, estimated, measured) => {
+      const restarts = [{ host: "r1", downSeconds: 4, startSeconds: 2 }];
+      expect(listTasks(column, { ...CELL, failure }, RUN, 1)).toMatchObject([estimated]);
+      expect(listTasks(column, { ...CELL, failure }, { ...RUN, restarts }, 1)).toMatchObject([measured]);
+    },
+  );
 
   it("take the recorded absence of the follower", () => {
     const cell: RecordedCell = { ...CELL, failure: "follower-then-leader", absenceSeconds: 9 };

@@ -1,14 +1,13 @@
 // Runs the drill's trials that stand for a recorded cell.
+
 import { assert, present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { type CellFigures, type RunFigures, summarizePrediction } from "./cellFigures.ts";
-import type { CellKey, RecordedCell, RecordedRun } from "./recording.ts";
-
-/** What a prediction may know about a real run. */
-type RunLength = Pick<RecordedRun, "recovery" | "faultSeconds">;
+import { type RunTimes, withRecordedTimes } from "./recordedTimes.ts";
+import type { CellKey, RecordedCell } from "./recording.ts";
 
 /** The runs of a cell, and the cells of one failure, mostly need the same trials. */
 const trialsByTask = new Map<string, FailureTrial>();
@@ -24,7 +23,7 @@ function runOnce(task: FailureTask): FailureTrial {
 export function listTasks(
   column: DrillColumn,
   { failure, absenceSeconds }: CellKey,
-  { recovery, faultSeconds }: RunLength,
+  run: RunTimes | undefined,
   seed: number,
 ): readonly FailureTask[] {
   const cell = present(
@@ -32,8 +31,7 @@ export function listTasks(
     `the drill's cell for ${failure}`,
   );
   return listCellTasks(column, cell, seed).map((task) => ({
-    ...task,
-    ...(recovery !== "alone" && faultSeconds !== undefined && { faultLength: seconds(faultSeconds) }),
+    ...(run === undefined ? task : withRecordedTimes(task, run)),
     ...(absenceSeconds !== undefined && { absence: seconds(absenceSeconds) }),
   }));
 }
@@ -52,13 +50,13 @@ export function readVerdict({ recovery, figures }: Pick<FailureTrial, "recovery"
   return { recovery, outageSeconds: writeOutageSeconds, lostInTime, lostLate: lostAfterTimeout, failedSearches };
 }
 
-/** A cell without `runs` has not been recorded yet, and gets the drill's own fault length. */
+/** A cell without `runs` has not been recorded yet, and gets the drill's own times. */
 export function predictCell(
   column: DrillColumn,
-  cell: CellKey & { readonly runs?: readonly RunLength[] },
+  cell: CellKey & { readonly runs?: readonly RunTimes[] },
   seeds: number,
 ): CellFigures {
-  const runs: readonly RunLength[] = cell.runs ?? [{ recovery: "alone" }];
+  const runs = cell.runs ?? [undefined];
   const trialsByRun = runs.map((run) => {
     const tasks = Array.from({ length: seeds }, (_, at) => listTasks(column, cell, run, at + 1)).flat();
     const trials = tasks.map(runOnce).filter((trial) => matchesController(cell.ledController, trial));

@@ -4,6 +4,7 @@ import { present } from "../../../base/assert.ts";
 import { formatCount, formatList, plural } from "../../../base/formatText.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import { toSeconds } from "../../../base/units.ts";
+import { listCellWarnings } from "../../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../../metricText.ts";
 import { formatSweptValue } from "../../scenarios/applySettings.ts";
 import { formatRange } from "../cellResult.ts";
@@ -11,7 +12,6 @@ import { formatLostItems, formatOutage } from "../drillText.ts";
 import type { CellResult } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { nameFailure } from "../failureTable.ts";
-import { missesRealLoss } from "../recordedRuns.ts";
 import { type Aspect, compareCells, findResult } from "./compareCells.ts";
 import { listGains } from "./rankSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
@@ -99,8 +99,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
     .filter(({ aspect, gain }) => gain < 0 && (aspect === "loss" || aspect === "recovery" || aspect === "outage"))
     .map(({ aspect }) => describeEffect(aspect, before, after).replace(/^./, (first) => first.toLowerCase()));
   const isDoubtful =
-    gains.includes("guarantee") &&
-    ((before && missesRealLoss(original.setup, before)) || missesRealLoss(own.setup, after));
+    gains.includes("guarantee") && listCellWarnings(own, failure).some(({ error }) => error === "loss");
   const atOriginal = findResult(judged, failure);
   const dependsOnLength =
     gains.includes("loss") && atOriginal && compareCells(judged, own, failure).some(({ aspect }) => aspect === "loss");
@@ -152,11 +151,27 @@ function listHarms({ original, judged, own }: Suggestion): readonly string[] {
   });
 }
 
+/** The warnings that the change adds to any cell. */
+function listNewWarnings({ original, own }: Suggestion): readonly string[] {
+  const added = own.cells.flatMap(({ id }) => {
+    const [before = [], after = []] = [original, own].map((column) =>
+      findResult(column, id) === undefined ? [] : listCellWarnings(column, id).map(({ text }) => text),
+    );
+    return after.filter((text) => !before.includes(text));
+  });
+  return [...new Set(added)];
+}
+
 /** Undefined while the suggestion is provisional. */
 export function describePrice(suggestion: Suggestion): readonly string[] | undefined {
   const { change, stalls } = suggestion;
   if (stalls === undefined) return undefined;
-  const prices = [...(change.cost ? [change.cost] : []), ...listHarms(suggestion), ...stalls.flatMap(describeStall)];
+  const prices = [
+    ...(change.cost ? [change.cost] : []),
+    ...listHarms(suggestion),
+    ...stalls.flatMap(describeStall),
+    ...listNewWarnings(suggestion),
+  ];
   return prices.length === 0 ? [NO_PRICE] : prices;
 }
 

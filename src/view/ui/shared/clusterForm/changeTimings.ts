@@ -1,10 +1,11 @@
 /** Reads the fields behind "More", mostly timeouts and the latency, into a configuration. */
 
 import type { Micros } from "../../../../base/units.ts";
+import type { Preset } from "../../../../data/databases/presets.ts";
+import { chooseRestartTime } from "../../../../data/drill/drillTiming.ts";
 import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../../../model/protocol/controller.ts";
-import { restartTimeOf } from "../../../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../../../model/protocol/features.ts";
 import type { LatencyModel } from "../../../../model/protocol/latency.ts";
 import { LIMITS, type Limit } from "../../../../model/protocol/limits.ts";
@@ -64,7 +65,8 @@ function readNetwork(reader: FieldReader, before: NetworkConfig): NetworkConfig 
   return { ...before, quality: { ...before.quality, latency, latencyByClass: undefined } };
 }
 
-export function readTimings(reader: FieldReader, config: RunConfig): RunConfig {
+/** `drilledPreset` is undefined outside the drill, where a preset does not affect the restart time. */
+export function readTimings(reader: FieldReader, config: RunConfig, drilledPreset: Preset | undefined): RunConfig {
   const { controller } = config.cluster;
   const cluster = electsLeader(config.cluster)
     ? readElections(reader, config.cluster)
@@ -74,7 +76,11 @@ export function readTimings(reader: FieldReader, config: RunConfig): RunConfig {
   const healAfter = supports("healing", config)
     ? reader.read("healAfter", config.shards?.healAfter, optionalFormat(LONG_TIMEOUT, "never"))
     : undefined;
-  const restartTime = reader.read("restartTime", restartTimeOf(cluster), timeFormat(LIMITS.restartTime));
+  const restartTime = reader.read(
+    "restartTime",
+    chooseRestartTime(config, drilledPreset),
+    timeFormat(LIMITS.restartTime),
+  );
   const shards = config.shards && { ...config.shards, healAfter };
   return {
     ...config,

@@ -170,7 +170,11 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const resized = readQuorums(reader, draft, converted, changeSize(converted, size));
   const searched = keepsSettings && before.shards ? resized : followPartialAnswers(resized, draft);
   const keepsDelay = keepsSettings && supports("healing", before);
-  const timed = readTimings(reader, keepsDelay ? searched : followHealDelay(searched, draft, purpose));
+  const timed = readTimings(
+    reader,
+    keepsDelay ? searched : followHealDelay(searched, draft, purpose),
+    purpose === "stage" ? undefined : preset,
+  );
   const { config: renamed, warning } = renameReservedZone(timed);
   const config = readPlacement(reader, converted, renamed);
 

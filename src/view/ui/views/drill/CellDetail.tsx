@@ -96,7 +96,8 @@ export function CellDetail({
   if (column === undefined || cell === undefined) return null;
   const result = "result" in cell ? cell.result : undefined;
   const risk = result?.lostWrites.max === 0 ? explainRisk(result, column) : undefined;
-  const notes = describeCell(cell, column).notes.filter((note) => risk === undefined || note !== NOT_GUARANTEED);
+  const text = describeCell(cell, column);
+  const notes = text.notes.filter((note) => risk === undefined || note !== NOT_GUARANTEED);
   const close = (): void => {
     document.getElementById(cellId)?.focus();
     drill.select(undefined);
@@ -127,6 +128,11 @@ export function CellDetail({
               <Cause {...risk} />
             </p>
           )}
+          {text.warnings?.map((warning) => (
+            <p key={warning} className="warning">
+              {warning}
+            </p>
+          ))}
           <RecordedRuns column={column} result={result} />
           <p className="small quiet">
             {notes.length === 0 ? null : <span className="block">{notes.join(" · ")}</span>}

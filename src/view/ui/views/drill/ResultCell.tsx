@@ -54,6 +54,9 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
             ) : null}{" "}
             {gone === undefined ? null : <span className="whole-row small strong lost">{gone}</span>}{" "}
             {brief.notes.length === 0 ? null : <span className="whole-row small faint">{brief.notes.join(" · ")}</span>}{" "}
+            {brief.warnings.length === 0 ? null : (
+              <span className="whole-row small warning">{brief.warnings.join(" · ")}</span>
+            )}{" "}
             {cell.status === "partial" ? <span className="only-read">provisional</span> : null}
           </>
         )}

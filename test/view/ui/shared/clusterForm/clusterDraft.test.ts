@@ -118,6 +118,13 @@ describe("a draft", () => {
     expect(edit({}, {}, { system: name }).texts.replicas).toBe(String(cluster.replicas));
   });
 
+  it("shows a preset's restart time only for the drill, where the usual default can replace it", () => {
+    const initial: ClusterSetup = { cluster: { preset: "opensearch" } };
+    expect(edit(initial, {}).texts.restartTime).toBe("1 s");
+    expect(edit(initial, {}, {}, "drill").texts.restartTime).toBe("5 s");
+    expect(edit(initial, { restartTime: "1 s" }, {}, "drill").setup?.cluster?.restartTime).toBe("1s");
+  });
+
   it("writes only the timeouts that were changed, and keeps the default rates", () => {
     const typed = { "settings.ttl": "45", restartTime: "2 min", latency: "0,5-2 ms", clientTimeout: "1,500 ms" };
     expect(edit({ cluster: { preset: "patroni" } }, typed).setup).toEqual({

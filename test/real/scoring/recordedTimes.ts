@@ -1,0 +1,33 @@
+// Gives a simulated trial the times that a real run had. A simulated server serves as soon as it is restarted, whereas
+// a real one is down until it has started.
+import { after, earlier, later, type Micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
+import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
+import { chooseBothDownTime, MIN_BOTH_DOWN_TIME } from "../../../src/data/drill/drillTiming.ts";
+import type { FailureTask } from "../../../src/data/drill/drillTypes.ts";
+import { FAILURES } from "../../../src/data/drill/failureTable.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import type { RecordedRun } from "./recording.ts";
+
+/** What a simulated trial may know about a real run. */
+export type RunTimes = Pick<RecordedRun, "recovery" | "faultSeconds" | "restarts">;
+
+/** In the recordings without `restarts`, the rig waited this long before it launched a server again. */
+const UNMEASURED_PAUSE = seconds(1);
+
+function findLongest({ restarts }: RunTimes, time: "downSeconds" | "startSeconds"): Micros | undefined {
+  return restarts && millis(Math.round(1_000 * Math.max(...restarts.map((restart) => restart[time]))));
+}
+
+export function withRecordedTimes(task: FailureTask, run: RunTimes): FailureTask {
+  const { setup, failure, downtime } = task;
+  const { victim, ending } = FAILURES[failure];
+  const start = findLongest(run, "startSeconds") ?? findAppliedPreset(setup)?.measuredRestartTime ?? ZERO;
+  const down = findLongest(run, "downSeconds") ?? after(earlier(downtime ?? UNMEASURED_PAUSE, UNMEASURED_PAUSE), start);
+  if (downtime !== undefined) return { ...task, downtime: down };
+  if (victim === "each") return { ...task, setup: withRestartTime(setup, down) };
+  const bothDown = later(chooseBothDownTime(configOfSetup(setup)), after(MIN_BOTH_DOWN_TIME, start));
+  const timed = victim === "both" ? { ...task, setup: withRestartTime(setup, bothDown) } : task;
+  // If the cluster recovered alone, the fault's length does not decide the result.
+  if (run.recovery === "alone" || run.faultSeconds === undefined) return timed;
+  return { ...timed, faultLength: after(seconds(run.faultSeconds), ending === "restart" ? start : ZERO) };
+}
