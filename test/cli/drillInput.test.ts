@@ -122,7 +122,7 @@ describe("the limits of a drill", () => {
     ...{ failedWrites: zero, failedSearches: zero, partialSearches: zero },
     ...{ lostInTime: zero, lostAfterTimeout: { min: 0, max: 2 }, finished: true, notes: [] },
     ...{ hasOutage: true, recovery: "alone", recoversAlone: true, isolatedClients: [], scenario: BASE },
-    ...{ cause: null, phases: [], recorded: [] },
+    ...{ cause: null, phases: [], recorded: [], databaseWarnings: [] },
     worst: {
       lostWrites: 2,
       lostInTime: 0,

@@ -1,6 +1,14 @@
 import { seconds } from "../../base/units.ts";
+import { minimumInSync } from "../../model/protocol/effectiveConfig.ts";
+import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { CHECKED_BEFOREHAND, OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";
+
+const WAITS_FOR_EVERY_COPY: Pick<WarningRule, "when" | "error" | "source"> = {
+  when: (_, { cluster }) => cluster.replicaCount > 1 && minimumInSync(cluster) === cluster.replicaCount,
+  error: "time",
+  source: "test/real/recordings/opensearch-all-active-rest.json",
+};
 
 export const OPENSEARCH: Database = {
   name: "OpenSearch and Elasticsearch",
@@ -29,6 +37,18 @@ export const OPENSEARCH: Database = {
     note: "Also set node.attr.zone on each node. Otherwise all replicas of a shard can be in one zone.",
   },
   controller: { name: "cluster manager", decider: "the cluster manager" },
+  cellWarnings: [
+    {
+      ...WAITS_FOR_EVERY_COPY,
+      failures: ["disk-loss"],
+      text: "Real writes that need every copy also wait for delayed_timeout, a minute by default, before an empty node gets its copy.",
+    },
+    {
+      ...WAITS_FOR_EVERY_COPY,
+      failures: ["leader-pause"],
+      text: "Real writes that need every copy resumed up to 12 s after a frozen primary woke up.",
+    },
+  ],
   traps: [
     "A write is not searchable until the next refresh, whatever W is. By default an index is refreshed every second, but only if it was searched in the last 30 seconds.",
     `wait_for_active_shards does not speed up writes, which always wait for every in-sync replica. It only sets how many must be active. ${CHECKED_BEFOREHAND.text}`,
@@ -42,8 +62,8 @@ export const OPENSEARCH: Database = {
         "Two replicas and a cluster manager. Writes wait for every in-sync replica, and are searchable within a second.",
       alias: "Elasticsearch",
       keywords: ["Elasticsearch", "Elastic"],
-      realScore: { predicted: [3, 3], calibrated: [19, 24] },
-      measuredRestartTime: seconds(5),
+      realScore: { predicted: [3, 3], calibrated: [25, 33] },
+      measuredRestartTime: seconds(6),
       cluster: {
         replicas: 2,
         mode: "sync",

@@ -127,7 +127,7 @@ export const POSTGRESQL: Database = {
       title: "PostgreSQL with Patroni, synchronous",
       summary: "Two replicas. Writes wait for one follower while it is healthy, and the leader holds a lease in etcd.",
       selectedBy: { synchronous_mode: true },
-      realScore: { calibrated: [21, 22] },
+      realScore: { calibrated: [30, 31] },
       cluster: { mode: "quorum", writeQuorum: 2, ...PATRONI.cluster },
       derivation: ["W = 2 is synchronous_mode with one synchronous standby.", ...PATRONI.derivation],
       differences: [

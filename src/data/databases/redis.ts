@@ -58,7 +58,7 @@ export const REDIS: Database = {
       shortTitle: "Redis",
       summary: "Three replicas with asynchronous replication. Sentinel replaces a leader that is silent for 30 s.",
       keywords: ["Redis", "Sentinel"],
-      realScore: { predicted: [3, 3], calibrated: [18, 20] },
+      realScore: { predicted: [3, 3], calibrated: [24, 29] },
       measuredRestartTime: millis(100),
       cluster: {
         replicas: 3,

@@ -2,7 +2,7 @@
 import { present } from "../../../src/base/assert.ts";
 import type { Score } from "../../../src/data/databases/databaseEntry.ts";
 import type { Preset } from "../../../src/data/databases/presets.ts";
-import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
 import { FITTED_CELLS } from "./knownMisses.ts";
 import { readPrediction, scorePrediction } from "./prediction.ts";
 import { type CellKey, listRecordingNames, nameCell, type Recording, readRecording } from "./recording.ts";
@@ -38,7 +38,7 @@ export function collectEvidenceOf(recording: Recording): readonly Evidence[] {
   const prediction = readPrediction(recording.name);
   const predicted = prediction === undefined ? [] : scorePrediction(prediction, recording);
   const otherwise = !recording.scored ? "unscored" : recording.busyMachine ? "busy" : "calibration";
-  const preset = present(findAppliedPreset(recording.setup), "the recording's preset");
+  const preset = present(presetOfSetup(recording.setup), "the recording's preset");
   return scoreRecording(recording).map((today) => {
     const id = identifyCell(recording, today.cell);
     const asPredicted = predicted.find(({ cell }) => cell === today.cell);

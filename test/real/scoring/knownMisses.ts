@@ -27,6 +27,28 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     cells: ["redis-defaults: disk-loss", "redis-sentinel: disk-loss"],
   },
   {
+    title: "With min-replicas-to-write, writes wait for a full copy",
+    explanation:
+      "A replica needs a full copy after its own restart, after the master's, or if it got ahead of the new master in a forced failover. The master starts that copy after `repl-diskless-sync-delay` (5 s), and refuses writes while it has too few other replicas. Simulated replicas catch up at once, so these cells have a warning.",
+    cells: [
+      "redis-min-replicas: follower-then-leader after 7 s",
+      "redis-min-replicas: rolling-restart",
+      "redis-min-replicas: leader-restart",
+    ],
+  },
+  {
+    title: "Writes that need every copy resume late",
+    explanation:
+      "A node with an empty disk joins as a new node, and gets its copy only when `delayed_timeout` has passed since the old one left. After the freeze, the former primary needed 4 s to rejoin, and writes timed out for another 8 s, probably behind the queued ones. Both cells have a warning.",
+    cells: ["opensearch-all-active-rest: disk-loss", "opensearch-all-active-rest: leader-pause"],
+  },
+  {
+    title: "OpenSearch counts the active copies only before a write",
+    explanation:
+      "When the frozen follower was removed, the writes that waited for it were acknowledged without it, which split the outage in two. The simulated leader acknowledges none until the follower returns.",
+    cells: ["opensearch-all-active: follower-pause"],
+  },
+  {
     title: "The etcd client also writes through followers",
     explanation:
       "A frozen follower therefore holds up some writes until their deadline. Simulated clients write only to the leader.",
@@ -34,8 +56,8 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   },
   {
     title: "Elections vary more than a few runs show",
-    explanation: "The run below was just below the 1 s that counts as a pause.",
-    cells: ["etcd-defaults: leader-restart"],
+    explanation: "These runs were just below the 1 s that counts as a pause.",
+    cells: ["etcd-defaults: leader-restart", "etcd-restarts: leader-restart"],
   },
   {
     title: "The wait for a silent primary is either short or long",
@@ -46,13 +68,13 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "A busy machine starts servers slowly",
     explanation:
-      "The simulator has the times of an idle machine, and restarts are instant. The rig's runs of the same failure agree, although their settings can differ. Expect such delays in an overloaded cluster.",
+      "The simulator has the times of an idle machine. The rig's runs of the same failure agree, although their settings can differ. Expect such delays in an overloaded cluster.",
     cells: ["etcd: rolling-restart", "mongodb-w1: follower-then-leader after 10 s"],
   },
   {
     title: "A busy machine starts servers and promotes replicas slowly",
     explanation:
-      "The simulator has the times of an idle machine, and restarts are instant. The rig's runs of the same failures agree, although some had other settings, and none had only two OpenSearch nodes. Expect such delays in an overloaded cluster.",
+      "The simulator has the times of an idle machine. The rig's runs of the same failures agree, although some had other settings, and none had only two OpenSearch nodes. Expect such delays in an overloaded cluster.",
     cells: [
       "opensearch: leader-crash, does not lead the controller",
       "opensearch: leader-crash, leads the controller",

@@ -24,8 +24,8 @@ describe("the trials of a recorded cell", () => {
 
   it.each([
     ["leader-restart", { downtime: seconds(0.6) }, { downtime: seconds(4) }],
-    ["rolling-restart", restartIn("1200ms"), restartIn("4s")],
-    ["follower-then-leader", restartIn("3200ms"), restartIn("5s")],
+    ["rolling-restart", restartIn("1.2s"), restartIn("4s")],
+    ["follower-then-leader", restartIn("3.2s"), restartIn("5s")],
   ] as const)(
     "take the downtime of %s, or else the rig's pause and the usual start",
     (failure, estimated, measured) => {
