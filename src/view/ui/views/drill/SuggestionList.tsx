@@ -65,7 +65,7 @@ function SuggestionItem({ table: { columns }, selected, suggestion }: Suggestion
         {caveats.map(({ text, source }) => (
           <dd key={text} className="quiet">
             {text}{" "}
-            <a href={source} target="_blank" rel="noreferrer" aria-label={`Source: ${text}`}>
+            <a className="quiet" href={source} target="_blank" rel="noreferrer" aria-label={`Source: ${text}`}>
               Source
             </a>
           </dd>
