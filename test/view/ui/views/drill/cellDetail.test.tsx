@@ -113,10 +113,7 @@ it("stops trying when asked or when the cell is closed, and reports a failed wor
 });
 
 it("shows a warning about real servers briefly in its cell, and in full in the details", async () => {
-  const { user } = await renderDrill(
-    [{ name: "Ours", setup: { cluster: { preset: "patroni" } } }],
-    createWorkers().open,
-  );
+  const { user } = await renderDrill([{ name: "Ours", setup: { cluster: { preset: "patroni" } } }]);
   await user.click(button(/Patroni 3\.0\.2 may lose writes/));
   expect(screen.getByRole("region", { name: "The leader freezes" })).toHaveTextContent("Warning: In Patroni 3.0.2,");
 });
