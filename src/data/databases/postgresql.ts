@@ -50,7 +50,8 @@ const EXHAUSTED_CONNECTIONS = {
 
 const CELL_WARNINGS: readonly WarningRule[] = [
   {
-    when: (_, { cluster }) => cluster.replicaCount > 1,
+    // In strict mode, a successor acknowledges writes only if it has a standby of its own.
+    when: (settings, { cluster }) => cluster.replicaCount > (settings.synchronous_mode_strict === true ? 2 : 1),
     failures: ["leader-pause"],
     error: "loss",
     server: "Patroni 3.0.2",
@@ -69,7 +70,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   {
     ...EXHAUSTED_CONNECTIONS,
     when: (settings, { cluster }) => settings.synchronous_mode_strict === true && cluster.replicaCount === 2,
-    failures: ["leader-crash", "leader-pause", "leader-isolated", "follower-then-leader", "zone-outage", "disk-loss"],
+    failures: ["leader-crash", "leader-pause", "leader-isolated", "zone-outage", "disk-loss"],
   },
 ];
 

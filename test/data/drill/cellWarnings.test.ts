@@ -27,7 +27,7 @@ it.each<[Cluster, FailureId, readonly string[]]>([
   [{ preset: "patroni", replicas: 1 }, "leader-pause", []],
   [{ preset: "patroni-sync" }, "leader-crash", []],
   [{ preset: "patroni-sync" }, "follower-pause", ["searches"]],
-  [{ preset: "patroni-sync", settings: STRICT }, "leader-crash", ["searches"]],
+  [{ preset: "patroni-sync", settings: STRICT }, "leader-pause", ["searches"]],
   [{ preset: "redis-sentinel" }, "leader-restart", []],
   [{ preset: "redis-sentinel", settings: { "min-replicas-to-write": 1 } }, "leader-restart", ["time"]],
   [{ mode: "async" }, "leader-pause", []],
