@@ -5,8 +5,10 @@
 
 import { deepEqual } from "../../base/equality.ts";
 import { millis } from "../../base/units.ts";
+import { presetNamed } from "../databases/presets.ts";
 import { serializeDuration } from "../scenarios/duration.ts";
 import { configOfSetup } from "./clusterSetup.ts";
+import { chooseRestartTime } from "./drillTiming.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
 import { FAILURE_IDS, type FailureId } from "./failures.ts";
 import { FAILURES } from "./failureTable.ts";
@@ -17,8 +19,10 @@ const SLOW_HEARTBEAT = millis(250);
 const MIN_SHARDS = 13;
 
 function readTimingSettings(setup: ClusterSetup): readonly unknown[] {
-  const { cluster, network, shards } = configOfSetup(setup);
-  return [cluster, network, shards?.healAfter];
+  const config = configOfSetup(setup);
+  const { cluster, network, shards } = config;
+  const restartTime = chooseRestartTime(config, presetNamed("opensearch"));
+  return [{ ...cluster, restartTime }, network, shards?.healAfter];
 }
 
 /** True only for OpenSearch's defaults. With a third replica, or with other presets, an outage can change by 0.1 s. */

@@ -74,13 +74,12 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "A busy machine starts servers and promotes replicas slowly",
     explanation:
-      "The simulator has the times of an idle machine. The rig's runs of the same failures agree, although some had other settings, and none had only two OpenSearch nodes. Expect such delays in an overloaded cluster.",
+      "The simulator has the times of an idle machine. The rig's runs of the same failures agree, although some had other settings. Expect such delays in an overloaded cluster.",
     cells: [
       "opensearch: leader-crash, does not lead the controller",
       "opensearch: leader-crash, leads the controller",
       "opensearch: follower-then-leader after 24 s",
       "opensearch: rolling-restart",
-      "opensearch-two-nodes: leader-crash, leads the controller",
     ],
   },
   {
