@@ -28,7 +28,9 @@ function readTimingSettings(setup: ClusterSetup): readonly unknown[] {
 /** True only for OpenSearch's defaults. With a third replica, or with other presets, an outage can change by 0.1 s. */
 export function ignoresHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {
   const usual = readTimingSettings({ cluster: { preset: "opensearch" }, shards: {} });
-  return !FAILURES[failure].isBrief && deepEqual(readTimingSettings(setup), usual);
+  const { isBrief, victim } = FAILURES[failure];
+  // With two machines down, the number of incomplete searches can change by one.
+  return !isBrief && victim !== "both" && deepEqual(readTimingSettings(setup), usual);
 }
 
 export function shouldSlowHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {
@@ -42,5 +44,5 @@ export function withSlowHeartbeats(setup: ClusterSetup): ClusterSetup {
 /** The assumption to state beside the results; empty if every failure keeps its heartbeats. */
 export function describeSlowHeartbeats(setup: ClusterSetup): readonly string[] {
   if (!FAILURE_IDS.some((failure) => shouldSlowHeartbeats(setup, failure))) return [];
-  return [`To save time, the long failures send a heartbeat only every ${SLOW_HEARTBEAT / 1_000} ms.`];
+  return [`To save time, most long failures send a heartbeat only every ${SLOW_HEARTBEAT / 1_000} ms.`];
 }
