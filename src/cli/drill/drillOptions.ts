@@ -53,7 +53,7 @@ export const DRILL_OPTIONS = {
   "disk-loss": { about: "let that search wipe disks; implies --find-loss" },
   json: { about: "print one JSON object, with a scenario for every result" },
   markdown: { about: "print Markdown, with each cluster's settings" },
-  "max-lost": { value: "N", about: "exit with code 3 if any run loses more than N acknowledged writes" },
+  "max-lost": { value: "N", about: "exit with code 3 if any run loses more than N writes and initial items" },
   "max-outage": {
     value: "TIME",
     about: "exit with code 3 if a write outage is longer than TIME, such as 30s, or lasts until the repair",

@@ -1,0 +1,35 @@
+/** Checks that the good news in a drill's cells does not depend on the fault's ending early. */
+import { micros } from "../../src/base/units.ts";
+import { hasLoss, summarizeCell } from "../../src/data/drill/cellResult.ts";
+import { listCellTasks } from "../../src/data/drill/drillPlan.ts";
+import type { CellResult, DrillColumn } from "../../src/data/drill/drillTypes.ts";
+import { FAILURES } from "../../src/data/drill/failureTable.ts";
+import { runFailureTrial } from "../../src/data/drill/failureTrial.ts";
+
+const LENGTH_FACTOR = 5;
+
+function listPromises(result: CellResult): readonly string[] {
+  return [
+    ...(result.hasOutage ? [] : ["no outage"]),
+    ...(hasLoss(result) ? [] : ["no loss"]),
+    ...(result.recovery === "alone" ? ["recovery without a repair"] : []),
+  ];
+}
+
+/** The promises that a longer fault breaks, and any loss that the drill considers impossible. */
+export function listBrokenPromises(column: DrillColumn): readonly string[] {
+  return column.cells.flatMap((cell) => {
+    const tasks = listCellTasks(column, cell, 1);
+    if (tasks.length === 0) return [];
+    const trials = tasks.map(runFailureTrial);
+    const result = summarizeCell([trials]);
+    const broken = hasLoss(result) && result.risks.length === 0 ? ["no risk of a loss"] : [];
+    const promises = listPromises(result);
+    if (promises.length > 0 && FAILURES[cell.id].ending !== "itself") {
+      const faultLength = micros(LENGTH_FACTOR * Math.max(...trials.map((trial) => trial.faultLength)));
+      const kept = listPromises(summarizeCell([tasks.map((task) => runFailureTrial({ ...task, faultLength }))]));
+      broken.push(...promises.filter((promise) => !kept.includes(promise)));
+    }
+    return broken.map((promise) => `${cell.id}: ${promise}`);
+  });
+}
