@@ -16,6 +16,12 @@ function listPromises(result: CellResult): readonly string[] {
   ];
 }
 
+/** True if the drill's first row already shows that the cluster stops or loses writes. */
+export function failsWithoutFault(column: DrillColumn): boolean {
+  const result = summarizeCell([listCellTasks(column, { id: "none", status: "pending" }, 1).map(runFailureTrial)]);
+  return hasLoss(result) || result.recovery !== "alone";
+}
+
 /** The promises that a longer fault breaks, and any loss that the drill considers impossible. */
 export function listBrokenPromises(column: DrillColumn): readonly string[] {
   return column.cells.flatMap((cell) => {

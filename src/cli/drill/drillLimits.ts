@@ -33,6 +33,12 @@ function describeExcessOutage(failure: CheckedFailure, { maxOutage }: DrillLimit
   return isTooLong ? [`writes stopped for ${writeOutageSeconds.max} s, ${limit}`] : [];
 }
 
+/** Losing nothing means nothing in a cluster that acknowledges no writes. */
+function describeIdleCluster({ id, recovery }: CheckedFailure, { maxLost }: DrillLimits): readonly string[] {
+  if (maxLost === undefined || FAILURES[id].victim !== "nothing" || recovery === "alone") return [];
+  return ["writes fail even when nothing is broken, so the cluster cannot pass --max-lost"];
+}
+
 function describeUnfinished(
   { finished, warning }: CheckedFailure,
   { maxLost, maxOutage }: DrillLimits,
@@ -57,6 +63,7 @@ export function listExceededLimits(
         [
           ...describeExcessLoss(failure.lostWrites.max, failure.lostItems?.max ?? 0, limits),
           ...describeExcessOutage(failure, limits),
+          ...describeIdleCluster(failure, limits),
           ...describeUnfinished(failure, limits),
         ].map((problem) => `${name}: ${failure.id}: ${problem}`),
       ),

@@ -68,6 +68,12 @@ it("counts no item as lost that another replica has, or that a client deleted", 
   expect(lostItems.max).toBe(0);
 });
 
+it("does not let a cluster pass --max-lost by acknowledging nothing", async () => {
+  const { lostWrites, report } = await runCell("none", { cluster: { mode: "async", scanTime: "34s" } });
+  expect(lostWrites.max).toBe(0);
+  expect(listExceededLimits(report, { ...NO_LIMITS, maxLost: 0 }).join()).toContain("even when nothing is broken");
+});
+
 it("waits until a leader misses its follower", async () => {
   const settings = {
     client: "following",

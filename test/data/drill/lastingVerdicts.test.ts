@@ -7,15 +7,17 @@ import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
 import { readOption } from "../../../src/data/scenarios/optionPaths.ts";
 import { caseCount } from "../../support/cases.ts";
-import { listBrokenPromises } from "../../support/lastingVerdicts.ts";
+import { failsWithoutFault, listBrokenPromises } from "../../support/lastingVerdicts.ts";
 import { drawSetup, listOptions } from "../../support/randomSetups.ts";
 
 const listSeeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
 describe("the drill's good verdicts", () => {
-  it.each(listSeeds(caseCount(200, 8)))("survive a longer fault in random cluster %i", (seed) => {
+  it.for(listSeeds(caseCount(200, 8)))("survive a longer fault in random cluster %i", (seed, { skip }) => {
     const setup = drawSetup(seed);
-    expect(listBrokenPromises(planColumn({ name: "", setup })), JSON.stringify(setup)).toEqual([]);
+    const column = planColumn({ name: "", setup });
+    skip(failsWithoutFault(column), "this cluster fails by itself, whatever the length of the fault");
+    expect(listBrokenPromises(column), JSON.stringify(setup)).toEqual([]);
   });
 
   it("do not survive it if the fault ends before the leader misses its follower", () => {
