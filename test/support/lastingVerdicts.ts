@@ -1,8 +1,11 @@
 /** Checks that the good news in a drill's cells does not depend on the fault's ending early. */
-import { micros } from "../../src/base/units.ts";
+
+import { micros, NEVER } from "../../src/base/units.ts";
 import { hasLoss, summarizeCell } from "../../src/data/drill/cellResult.ts";
+import { configOfSetup } from "../../src/data/drill/clusterSetup.ts";
 import { listCellTasks } from "../../src/data/drill/drillPlan.ts";
-import type { CellResult, DrillColumn } from "../../src/data/drill/drillTypes.ts";
+import { chooseAbsenceWithinLag } from "../../src/data/drill/drillTiming.ts";
+import type { CellResult, DrillColumn, FailureTask } from "../../src/data/drill/drillTypes.ts";
 import { FAILURES } from "../../src/data/drill/failureTable.ts";
 import { runFailureTrial } from "../../src/data/drill/failureTrial.ts";
 
@@ -14,6 +17,12 @@ function listPromises(result: CellResult): readonly string[] {
     ...(hasLoss(result) ? [] : ["no loss"]),
     ...(result.recovery === "alone" ? ["recovery without a repair"] : []),
   ];
+}
+
+/** A lag limit makes the outcome depend on the absence by design, and the cell says so. */
+function lengthenAbsence(task: FailureTask): FailureTask {
+  if (task.absence === undefined || chooseAbsenceWithinLag(configOfSetup(task.setup)) !== NEVER) return task;
+  return { ...task, absence: micros(LENGTH_FACTOR * task.absence) };
 }
 
 /** True if the drill's first row already shows that the cluster stops or loses writes. */
@@ -33,7 +42,9 @@ export function listBrokenPromises(column: DrillColumn): readonly string[] {
     const promises = listPromises(result);
     if (promises.length > 0 && FAILURES[cell.id].ending !== "itself") {
       const faultLength = micros(LENGTH_FACTOR * Math.max(...trials.map((trial) => trial.faultLength)));
-      const kept = listPromises(summarizeCell([tasks.map((task) => runFailureTrial({ ...task, faultLength }))]));
+      const kept = listPromises(
+        summarizeCell([tasks.map((task) => runFailureTrial({ ...lengthenAbsence(task), faultLength }))]),
+      );
       broken.push(...promises.filter((promise) => !kept.includes(promise)));
     }
     return broken.map((promise) => `${cell.id}: ${promise}`);

@@ -28,13 +28,21 @@ const ERROR_TEXT: Readonly<Record<WarnedError, string>> = {
   searches: "may fail searches",
 };
 
+/** With several shards, a follower's machine may lead one of them. */
+function withFrozenLeaders(warning: CellWarning, { shards }: MappedConfig): CellWarning {
+  const { failures } = warning;
+  return (shards?.count ?? 1) > 1 && failures.includes("leader-pause")
+    ? { ...warning, failures: [...failures, "follower-pause"] }
+    : warning;
+}
+
 /** The warnings of one cluster, as plain data. */
 export function selectWarnings(
   rules: readonly WarningRule[],
   settings: SettingValues,
   config: MappedConfig,
 ): readonly CellWarning[] {
-  return rules.flatMap(({ when, ...warning }) => (when(settings, config) ? [warning] : []));
+  return rules.flatMap(({ when, ...warning }) => (when(settings, config) ? [withFrozenLeaders(warning, config)] : []));
 }
 
 export function listCellWarnings(

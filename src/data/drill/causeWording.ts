@@ -138,7 +138,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   replicaRestart: ({ failure }) => ({
     label: "waiting for a restart",
     clause: "writes waited for a replica that was back before any timeout ran out",
-    // The drill itself chooses how long the other restarts take.
+    // The drill bounds the other restarts, so a shorter restart time need not change them.
     options: failure?.victim === "each" ? ["cluster.restartTime"] : [],
   }),
   catchUp: () => ({

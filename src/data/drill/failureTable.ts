@@ -50,8 +50,8 @@ export interface Failure {
   readonly ending: "repair" | "restart" | "itself";
   /** True if the leader's process stays dead while its machine refuses connections. */
   readonly closesConnections: boolean;
-  /** True if the outage can be a fraction of a second, which the heartbeat interval can change. */
-  readonly isBrief: boolean;
+  /** True if the heartbeat interval can change a figure, such as an outage of a fraction of a second. */
+  readonly dependsOnHeartbeats: boolean;
   /** `--exempt` with any of these failures also exempts this one. */
   readonly exemptWith: readonly FailureId[];
   /** The cell's text if writes resume only with the repair. */
@@ -72,7 +72,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "nothing",
     ending: "itself",
     closesConnections: false,
-    isBrief: true,
+    dependsOnHeartbeats: true,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: () => [],
@@ -86,7 +86,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "leader",
     ending: "restart",
     closesConnections: true,
-    isBrief: true,
+    dependsOnHeartbeats: true,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: describeFaultLength,
@@ -100,7 +100,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "leader",
     ending: "repair",
     closesConnections: false,
-    isBrief: false,
+    dependsOnHeartbeats: false,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: describeFaultLength,
@@ -114,7 +114,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "follower",
     ending: "repair",
     closesConnections: false,
-    isBrief: false,
+    dependsOnHeartbeats: false,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: describeFaultLength,
@@ -128,7 +128,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "leader",
     ending: "repair",
     closesConnections: false,
-    isBrief: false,
+    dependsOnHeartbeats: false,
     exemptWith: [],
     untilRepair: "Until it heals",
     describeLengths: describeFaultLength,
@@ -143,7 +143,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "both",
     ending: "repair",
     closesConnections: true,
-    isBrief: false,
+    dependsOnHeartbeats: true,
     exemptWith: [],
     untilRepair: "Until both return",
     describeLengths: describeBothDown,
@@ -157,7 +157,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "controller",
     ending: "repair",
     closesConnections: false,
-    isBrief: false,
+    dependsOnHeartbeats: false,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: describeFaultLength,
@@ -171,7 +171,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "zone",
     ending: "restart",
     closesConnections: false,
-    isBrief: false,
+    dependsOnHeartbeats: false,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: describeFaultLength,
@@ -185,7 +185,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "leader",
     ending: "restart",
     closesConnections: false,
-    isBrief: false,
+    dependsOnHeartbeats: false,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: describeFaultLength,
@@ -199,7 +199,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "each",
     ending: "itself",
     closesConnections: false,
-    isBrief: true,
+    dependsOnHeartbeats: true,
     exemptWith: [],
     untilRepair: "Until it returns",
     describeLengths: describeRollingRestart,
@@ -213,7 +213,7 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
     victim: "leader",
     ending: "itself",
     closesConnections: false,
-    isBrief: true,
+    dependsOnHeartbeats: true,
     // A quick restart is a kind of crash, so a build that exempts crashes need not know of it.
     exemptWith: ["leader-crash"],
     untilRepair: "Until it returns",

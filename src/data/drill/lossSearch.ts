@@ -33,7 +33,7 @@ async function runUntilLoss(
       // A loss ends the search only once every earlier sequence is known to lose nothing.
       for (let next = arrived.get(trials.length); next !== undefined; next = arrived.get(trials.length)) {
         trials.push(next);
-        if (next.lostWrites > 0) return "stop";
+        if (next.lostWrites + next.lostItems > 0) return "stop";
         onTrial?.(trials.length);
       }
       return "continue";
@@ -63,7 +63,8 @@ export async function findShortestLoss(
     const trials = await runUntilLoss(tested, allowed, runner, length === 0 ? undefined : report);
     if (length > 0) sequences += trials.length;
     const trial = trials.at(-1);
-    if (trial !== undefined && trial.lostWrites > 0) return { status: "found", trial, sequences, includesDiskLoss };
+    if (trial !== undefined && trial.lostWrites + trial.lostItems > 0)
+      return { status: "found", trial, sequences, includesDiskLoss };
     if (allowed.length < level.length)
       return { status: "limited", sequences, includesDiskLoss, level: { ...size, tried: trials.length } };
     if (length === MAX_LOSS_STEPS) break;

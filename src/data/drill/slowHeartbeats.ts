@@ -28,9 +28,7 @@ function readTimingSettings(setup: ClusterSetup): readonly unknown[] {
 /** True only for OpenSearch's defaults. With a third replica, or with other presets, an outage can change by 0.1 s. */
 export function ignoresHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {
   const usual = readTimingSettings({ cluster: { preset: "opensearch" }, shards: {} });
-  const { isBrief, victim } = FAILURES[failure];
-  // With two machines down, the number of incomplete searches can change by one.
-  return !isBrief && victim !== "both" && deepEqual(readTimingSettings(setup), usual);
+  return !FAILURES[failure].dependsOnHeartbeats && deepEqual(readTimingSettings(setup), usual);
 }
 
 export function shouldSlowHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {

@@ -34,6 +34,7 @@ function measureShard({ state }: Run["clusters"][number]): () => InitialItems {
     const stored = readStored();
     const missing = initial.filter((id) => !stored.has(id) && state.items.written.get(id)?.isThere !== false);
     // A delete can take effect without an acknowledgement, and a snapshot keeps no trace of it.
+    // Once other items are gone too, such a delete is more likely one that the failed cluster never carried out.
     return { total: initial.length, lost: missing.every((id) => requestedDeletes.has(id)) ? 0 : missing.length };
   };
 }

@@ -84,8 +84,8 @@ function narrateCluster(context: ControllerContext): Story {
 /** When the cluster last reacted to the command at `commandAt`. Requests from before then may still time out. */
 function findLastReaction({ past, options }: ControllerContext, commandAt: Micros): Micros | undefined {
   // Later changes mean that the cluster is not settling, which is no excuse for failing requests.
-  const followerTimeout = Math.max(silenceLimitOf(options), options.maxLag);
-  const limit = commandAt + findControllerFailoverTime(options) + options.demoteAfter + followerTimeout;
+  const followerWait = Math.max(silenceLimitOf(options), options.maxLag);
+  const limit = commandAt + findControllerFailoverTime(options) + options.demoteAfter + followerWait;
   const reaction = past.events.findLast(
     ({ at, fact }) =>
       at <= limit && (fact.kind === "waitsFor" || fact.kind === "steppedDown" || fact.kind === "takeoverEnded"),

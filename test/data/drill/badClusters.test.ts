@@ -1,10 +1,12 @@
 // Clusters that are broken must not look sound in any output.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
 import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
 import { formatDrillSummary } from "../../../src/cli/drill/drillSummary.ts";
+import { listCellWarnings } from "../../../src/data/databases/cellWarnings.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { formatCell, NOT_GUARANTEED } from "../../../src/data/drill/drillText.ts";
@@ -94,6 +96,15 @@ it("guarantees nothing if a frozen follower's machine leads another shard", asyn
     NOT_GUARANTEED,
   );
   expect((await runCell("follower-pause", { cluster })).text).not.toContain(NOT_GUARANTEED);
+});
+
+it("warns of a frozen leader wherever a follower's machine can lead another shard", () => {
+  const cluster = { preset: "patroni-sync" } as const;
+  const { columns } = planSetups([{ cluster }, { cluster, shards: { count: 2, machines: 2 } }]);
+  const warnsOfLoss = columns.map((column) =>
+    listCellWarnings(column, "follower-pause").some(({ error }) => error === "loss"),
+  );
+  expect(warnsOfLoss).toEqual([false, true]);
 });
 
 it("keeps the controller's members in a region that is named like a client", async () => {

@@ -8,10 +8,11 @@ import { listCellWarnings } from "../../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../../metricText.ts";
 import { formatSweptValue } from "../../scenarios/applySettings.ts";
 import { formatRange } from "../cellResult.ts";
+import { configOfSetup } from "../clusterSetup.ts";
 import { formatLostItems, formatOutage } from "../drillText.ts";
-import type { CellResult } from "../drillTypes.ts";
+import type { CellResult, DrillColumn } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
-import { nameFailure } from "../failureTable.ts";
+import { FAILURES, nameFailure } from "../failureTable.ts";
 import { type Aspect, compareCells, findResult } from "./compareCells.ts";
 import { listGains } from "./rankSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
@@ -34,6 +35,11 @@ function formatSeconds({ writeOutageSeconds }: CellResult): string {
   return `${formatRange(writeOutageSeconds, formatOutage)} s`;
 }
 
+function formatLength(column: DrillColumn, failure: FailureId): string {
+  const [variant] = FAILURES[failure].listVariants(configOfSetup(column.tested), column);
+  return `${toSeconds(variant?.downtime ?? column.faultLength)} s`;
+}
+
 /** As in the table, writes that were acknowledged late are named apart. */
 function formatLost({ lostInTime, lostAfterTimeout }: CellResult): string {
   const late =
@@ -42,6 +48,8 @@ function formatLost({ lostInTime, lostAfterTimeout }: CellResult): string {
 }
 
 function describeLoss(before: CellResult | undefined, after: CellResult): string {
+  if (after.lostItems.max > 0 && before?.lostItems.max)
+    return `${formatLostItems(after)} are lost instead of ${formatRange(before.lostItems, formatCount)}`;
   if (after.lostItems.max > 0) return `${formatLostItems(after)} are lost`;
   if (before?.lostItems.max)
     return `The data survives, ${after.lostWrites.max === 0 ? "and no writes are lost" : `but ${describeLoss(undefined, after)}`}`;
@@ -108,7 +116,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
     ...effects,
     ...(dependsOnLength
       ? [
-          `These figures are for a failure of ${toSeconds(own.faultLength)} s. At the original ${toSeconds(judged.faultLength)} s, the loss is ${formatLost(atOriginal)}.`,
+          `These figures are for a failure of ${formatLength(own, failure)}. At the original ${formatLength(judged, failure)}, the loss is ${formatLost(atOriginal)}.`,
         ]
       : []),
     ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
@@ -140,7 +148,7 @@ function listHarms({ original, judged, own }: Suggestion): readonly string[] {
       .filter((aspect) => aspect !== "guarantee" || !aspects.includes("loss"))
       .map((aspect) => {
         const after = present(findResult(shown.includes(aspect) ? own : judged, id), "the suggestion's cell");
-        const length = shown.includes(aspect) ? "" : `, in a failure of ${toSeconds(judged.faultLength)} s`;
+        const length = shown.includes(aspect) ? "" : `, in a failure of ${formatLength(judged, id)}`;
         return { id, effect: describeEffect(aspect, findResult(original, id), after), length };
       });
   });

@@ -67,6 +67,8 @@ export function survivesRegionOutage(config: RunConfig, { name, replicas }: Regi
 export function describeFailoverTime({ cluster }: RunConfig): string | undefined {
   const time = findFailoverTime(cluster);
   if (time === undefined) return undefined;
+  const timeout = electionTimeoutOf(cluster);
+  if (timeout !== undefined) return `about ${formatShortDuration(timeout.min)} to ${formatShortDuration(time)}`;
   // The controller needs an election of its own only if its leading member was in that region.
   return `${cluster.controller?.members === undefined ? "about" : "up to"} ${formatShortDuration(time)}`;
 }

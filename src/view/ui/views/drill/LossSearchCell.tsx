@@ -67,7 +67,8 @@ function SearchControls({ id, column, work, isWatchable }: LossSearchCellProps):
           id={id}
           className="link-button"
           onClick={() => {
-            const result = `This run loses ${plural(trial.lostWrites, "acknowledged write")}.`;
+            const items = trial.lostItems === 0 ? "" : ` and ${plural(trial.lostItems, "initial item")}`;
+            const result = `This run loses ${plural(trial.lostWrites, "acknowledged write")}${items}.`;
             void watchTrial(services, { id, scenario: trial.scenario, result });
           }}
         >

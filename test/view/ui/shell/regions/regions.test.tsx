@@ -57,7 +57,7 @@ describe("the dialog for regions", () => {
 
   it.each([
     [{ preset: "patroni" }, /writes resume after about 3\d s recent writes may be lost$/],
-    [{ mode: "quorum" }, /writes resume after about 2.4 s$/],
+    [{ mode: "quorum" }, /writes resume after about 1.2 s to 2.4 s$/],
     [{ mode: "leaderless" }, /writes continue$/],
   ])("says what a region's failure costs with %j", (cluster, text) => {
     render(<PresetTable config={compileInputs({ cluster }).config} planned={undefined} onChoose={() => undefined} />);
