@@ -91,6 +91,12 @@ export class Machine {
     await Promise.all(exits);
   }
 
+  /** Like a reboot, this kills what the services leave behind. Patroni can start PostgreSQL while it exits. */
+  async shutDown(): Promise<void> {
+    await this.stop("SIGTERM");
+    await this.kill();
+  }
+
   wipe(): void {
     rmSync(this.#dataFolder, { recursive: true });
   }

@@ -139,7 +139,7 @@ export class RealCluster {
         await sleep(HANDOVER_GRACE_MS);
       }
       this.#downtime.noteStop(host.name);
-      await this.#machine(host.name).stop("SIGTERM");
+      await this.#machine(host.name).shutDown();
       await sleep(toMillis(downtime));
       this.#restart(host.name);
     }
