@@ -104,8 +104,9 @@ function mergeSentences(presets: readonly Preset[], select: (preset: Preset) => 
 
 function describeRestart({ measuredRestartTime: time }: Preset): readonly string[] {
   if (time === undefined) return [];
+  const minimum = toSeconds(time) < 1 ? ", but at least 1 s" : "";
   return [
-    `An almost empty real server restarts in about ${toSeconds(time)} s. The drill assumes that [restart time](../guides/failover-drill.md#restart-time), but at least 1 s.`,
+    `An almost empty real server starts in about ${toSeconds(time)} s. The drill assumes that [restart time](../guides/failover-drill.md#restart-time)${minimum}.`,
   ];
 }
 

@@ -70,6 +70,7 @@ export const MONGODB: Database = {
         "The simulation uses Raft, without member priorities or arbiters. With two data members and an arbiter, the real default is w: 1, which can lose writes.",
         "Real drivers wait up to 30 s for a primary, so fewer requests fail. To simulate that, set serverSelectionTimeoutMS to 30000.",
         "An isolated leader steps down after one to two election timeouts, whereas MongoDB’s takes about one.",
+        "A real server takes 15 s to shut down gracefully, so a rolling restart kept each one down for about 16 s. The drill’s restart time leaves out the shutdown.",
       ],
     },
   ],

@@ -46,7 +46,7 @@ export const OPENSEARCH: Database = {
     {
       ...WAITS_FOR_EVERY_COPY,
       failures: ["leader-pause"],
-      text: "Real writes that need every copy resumed up to 12 s after a frozen primary woke up.",
+      text: "In one real run on a loaded machine, writes that need every copy resumed 12 s after a frozen primary woke up.",
     },
   ],
   traps: [
@@ -86,6 +86,7 @@ export const OPENSEARCH: Database = {
         "leaderTimeout is the default of leader_check, and electionTime and promotionTime are fitted to measurements on an idle machine. Of an even number of eligible nodes, one does not vote.",
         "maxLag is fitted to one measurement, in which Linux gave up on a silent connection (tcp_retries2 = 15).",
         "refreshInterval and healAfter are the defaults of refresh_interval and node_left.delayed_timeout.",
+        "The restart time is rounded from a median start of 5.7 s, which includes one recording from a loaded machine. Without it, the median is 5.1 s.",
       ],
       differences: [
         "The pause after a crash is as short as in an idle cluster. On a busy machine, real writes stopped for up to 3 s, or 8 s if the node was the cluster manager.",

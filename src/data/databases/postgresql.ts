@@ -2,6 +2,7 @@ import { seconds } from "../../base/units.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import { type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { DEFAULT_LAG_ROWS, PATRONI_SETTINGS } from "./settings/patroni.ts";
+import type { MappedConfig } from "./settings/settingTable.ts";
 
 const PATRONI = {
   shortTitle: "Patroni",
@@ -48,6 +49,15 @@ const EXHAUSTED_CONNECTIONS = {
   source: "test/real/recordings/patroni-strict.json",
 } as const;
 
+/** Strict mode needs only one standby, whatever synchronous_node_count is, so only a lone survivor keeps waiting. */
+function canZoneLeaveOneReplica({ cluster: { replicaCount, regions }, shards }: MappedConfig): boolean {
+  if (shards === undefined) return regions.some(({ replicas }) => replicas.length === replicaCount - 1);
+  // A shard's replicas are spread evenly over the zones, as far as their machines allow.
+  const sizes = (shards.zones ?? []).map(({ machines }) => machines.length);
+  const isForced = sizes.includes(shards.machines - 1);
+  return replicaCount === 2 || (replicaCount === 3 && sizes.length === 2) || (replicaCount > 2 && isForced);
+}
+
 const CELL_WARNINGS: readonly WarningRule[] = [
   {
     // In strict mode, a successor acknowledges writes only if it has a standby of its own.
@@ -70,7 +80,12 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   {
     ...EXHAUSTED_CONNECTIONS,
     when: (settings, { cluster }) => settings.synchronous_mode_strict === true && cluster.replicaCount === 2,
-    failures: ["leader-crash", "leader-pause", "leader-isolated", "zone-outage", "disk-loss"],
+    failures: ["leader-crash", "leader-pause", "leader-isolated", "disk-loss"],
+  },
+  {
+    ...EXHAUSTED_CONNECTIONS,
+    when: (settings, config) => settings.synchronous_mode_strict === true && canZoneLeaveOneReplica(config),
+    failures: ["zone-outage"],
   },
 ];
 

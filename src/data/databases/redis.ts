@@ -2,6 +2,8 @@ import { millis } from "../../base/units.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { REDIS_SETTINGS } from "./settings/redis.ts";
 
+const REPLICATION_DOCS = "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/";
+
 export const REDIS: Database = {
   name: "Redis",
   version: "7.2 and later",
@@ -43,6 +45,13 @@ export const REDIS: Database = {
       error: "time",
       text: "With min-replicas-to-write, real writes can stop for 5 s longer, while a replica waits for a full copy (repl-diskless-sync-delay).",
       source: "test/real/recordings/redis-min-replicas.json",
+    },
+    {
+      when: (settings) => settings.appendonly === "no",
+      failures: ["leader-restart"],
+      error: "loss",
+      text: "With appendonly no and no snapshots, a real master restarts empty and erases all data on its replicas, whereas the simulated one keeps a snapshot.",
+      source: REPLICATION_DOCS,
     },
   ],
   traps: [
@@ -100,7 +109,7 @@ export const REDIS: Database = {
     WAITAOF: "https://redis.io/docs/latest/commands/waitaof/",
     WAIT: "https://redis.io/docs/latest/commands/wait/",
     Persistence: "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/",
-    Replication: "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
+    Replication: REPLICATION_DOCS,
     "ioredis, RedisOptions.ts": "https://github.com/redis/ioredis/blob/main/lib/redis/RedisOptions.ts",
     "sentinel.c": "https://github.com/redis/redis/blob/unstable/src/sentinel.c",
   }),

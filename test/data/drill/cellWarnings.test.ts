@@ -19,6 +19,10 @@ const STRICT = { synchronous_mode_strict: true };
 const ZERO_LAG: Cluster = { preset: "patroni-sync", replicas: 3, settings: { ...STRICT, maximum_lag_on_failover: 0 } };
 const plan = (cluster: Cluster) => planColumn({ name: "Ours", setup: { cluster } });
 
+function strictWithZone(...replicas: string[]): Cluster {
+  return { preset: "patroni-sync", replicas: 3, settings: STRICT, regions: [{ name: "a", replicas }] };
+}
+
 it.each<[Cluster, FailureId, readonly string[]]>([
   [ZERO_LAG, "leader-crash", ["recovery"]],
   [ZERO_LAG, "controller-down", []],
@@ -30,9 +34,22 @@ it.each<[Cluster, FailureId, readonly string[]]>([
   [{ preset: "patroni-sync", settings: STRICT }, "leader-pause", ["searches"]],
   [{ preset: "redis-sentinel" }, "leader-restart", []],
   [{ preset: "redis-sentinel", settings: { "min-replicas-to-write": 1 } }, "leader-restart", ["time"]],
+  [{ preset: "redis-sentinel", settings: { appendonly: false } }, "leader-restart", ["loss"]],
+  [strictWithZone("r1", "r2"), "zone-outage", ["searches"]],
+  [strictWithZone("r1", "r2"), "leader-crash", []],
+  [strictWithZone("r1"), "zone-outage", []],
   [{ mode: "async" }, "leader-pause", []],
 ])("warns %j in %s of %j", (cluster, failure, errors) => {
   expect(listCellWarnings(plan(cluster), failure).map(({ error }) => error)).toEqual(errors);
+});
+
+it.each([
+  [2, 1],
+  [3, 0],
+])("gives strict shards with three replicas in %i zones %i warnings of a zone outage", (zones, count) => {
+  const cluster: Cluster = { preset: "patroni-sync", replicas: 3, settings: STRICT };
+  const column = planColumn({ name: "Ours", setup: { cluster, shards: { count: 2, machines: 6, zones } } });
+  expect(listCellWarnings(column, "zone-outage")).toHaveLength(count);
 });
 
 it("has a source for each warning", () => {

@@ -56,7 +56,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   },
   {
     title: "Elections vary more than a few runs show",
-    explanation: "These runs were just below the 1 s that counts as a pause.",
+    explanation: "These runs were below the 1 s that counts as a pause.",
     cells: ["etcd-defaults: leader-restart", "etcd-restarts: leader-restart"],
   },
   {
