@@ -1,6 +1,7 @@
 // Tests that a required property is met only if the run has checked it.
 import { describe, expect, it } from "vitest";
 import { runSeeds, type SeedResults } from "../../src/cli/runSeeds.ts";
+import { summarizeChecks } from "../../src/cli/summary/checks.ts";
 import { CHECKED_GUARANTEES, REGIONAL_GUARANTEES, type VerdictName } from "../../src/model/protocol/verdict.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
@@ -160,6 +161,29 @@ it("Convergence fails, but is not a violated guarantee, if a replica serves a co
 it.each(["verdicts.FreshReads.count", "shards.B.verdicts.FreshReads.count"])("a limit on %s needs a check", (path) =>
   expectUnmet({ shards: {}, require: [{ [path]: { max: 0 } }] }, "could not be checked"),
 );
+
+describe("Liveness in a write outage", () => {
+  const crash = (replica: string): object => ({ at: "1s", do: "crash", replica });
+  const actions = ["r2", "r3"].map(crash);
+
+  it.each([
+    { cluster: { preset: "redis-sentinel", settings: { "min-replicas-to-write": 1 } }, actions, until: "30s" },
+    { cluster: { mode: "sync", leader: "r1" }, actions },
+  ])("is undecided with $cluster", (parts) =>
+    expectUnmet({ ...parts, require: ["Liveness"] }, "no leader could commit"),
+  );
+
+  it("is not summarized as held because another seed decided it", async () => {
+    const runs = [await simulate({}), await simulate({ seed: 2, actions })];
+    const scenario = compileTestScenario({ format: "replicascope-scenario", version: 1, until: "6s" });
+    expect(
+      summarizeChecks(
+        runs.flatMap(({ reports }) => reports),
+        scenario,
+      ).flat(2),
+    ).toContain("Untested (in seed 2, the run ended while no leader could commit): Liveness");
+  });
+});
 
 it("a puzzle's goal needs a check", () =>
   expectUnmet({ goal: ["FreshReads"], moves: 1 }, "not reached.* could not be checked"));

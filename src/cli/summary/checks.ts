@@ -3,6 +3,7 @@ import { groupBy } from "../../base/groupBy.ts";
 import type { Scenario } from "../../data/scenarios/scenario.ts";
 import type { Report, VerdictReport } from "../../model/protocol/report.ts";
 import type { Requirement } from "../../model/protocol/requirement.ts";
+import { mergeUntested } from "../../model/report/untestedProperties.ts";
 import { describeLimits, describeUnmetRequirement, explainMissingViolation } from "../evaluateReport.ts";
 import type { LabelledText } from "../textLayout.ts";
 import { describeSeeds } from "./manySeeds.ts";
@@ -56,9 +57,14 @@ function describeAnomalies(anomalies: readonly Failure[], runs: number): readonl
 function describeIntact(reports: readonly Report[]): readonly string[] {
   const always = (name: string, test: VerdictTest): boolean => runsWhere(reports, name, test).length === reports.length;
   const intact = Object.keys(reports[0]?.verdicts ?? {}).filter((name) => always(name, ({ holds }) => holds));
-  const tested = intact.filter((name) => !always(name, ({ untested }) => untested !== undefined));
+  const gapOf = (name: string): string | undefined =>
+    mergeUntested(
+      reports.flatMap(({ verdicts }) => verdicts[name] ?? []),
+      (run) => (reports.length === 1 ? undefined : `seed ${reports[run]?.seed}`),
+    )?.reason;
+  const tested = intact.filter((name) => gapOf(name) === undefined);
   const guaranteed = tested.filter((name) => always(name, ({ promised }) => promised));
-  const labelUntested = (name: string): string => `Untested (${reports[0]?.verdicts[name]?.untested?.reason})`;
+  const labelUntested = (name: string): string => `Untested (${gapOf(name)})`;
   const untested = groupBy(
     intact.filter((name) => !tested.includes(name)),
     labelUntested,

@@ -47,11 +47,11 @@ const GUARANTEES_CHECKED_BY_READS: ReadonlySet<VerdictName> = new Set([
   "Linearizability",
 ]);
 
-function verdictReport(state: ClusterState, verdict: Verdict, reads: number): VerdictReport {
+function verdictReport(state: ClusterState, verdict: Verdict, reads: number, canServe: boolean): VerdictReport {
   const { promised, withdrawnBy, brokenPromise, count, at, message } = verdict;
   const firstAt = at === undefined ? null : toSeconds(at);
   const told = { promised, holds: count === 0, brokenPromise, count, at: firstAt, message, withdrawnBy };
-  const untested = told.holds ? explainUntested(state, verdict.name) : undefined;
+  const untested = told.holds ? explainUntested(state, verdict.name, canServe) : undefined;
   return { ...told, ...(GUARANTEES_CHECKED_BY_READS.has(verdict.name) && { reads }), ...(untested && { untested }) };
 }
 
@@ -150,7 +150,10 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     verdicts: Object.fromEntries(
       monitor
         .judged(state, losses)
-        .map((verdict) => [verdict.name, verdictReport(state, verdict, latencyMs.client.read.count)]),
+        .map((verdict) => [
+          verdict.name,
+          verdictReport(state, verdict, latencyMs.client.read.count, measured.availability.canServe()),
+        ]),
     ),
     replicas: Object.fromEntries(
       members.map((member) => [nameOf(member.id), replicaReport(state, leader, member, measured.ownWrites)]),

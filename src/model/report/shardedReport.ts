@@ -10,7 +10,7 @@ import { buildClientsReport } from "../observers/requestFigures.ts";
 import { bytesOfDisk } from "../protocol/byteSizes.ts";
 import type { RebuildEvent } from "../protocol/healing.ts";
 import { machinesOfShard } from "../protocol/placement.ts";
-import type { Recall, Report, Untested, VerdictReport } from "../protocol/report.ts";
+import type { Recall, Report } from "../protocol/report.ts";
 import { type MergedAnswer, type MoveEvent, machineName, shardName, shareOfItemsSearched } from "../protocol/shards.ts";
 import { worstVerdict } from "../shards/combinedVerdicts.ts";
 import { loadTotalsAt, summarizeLoad } from "../shards/machineLoad.ts";
@@ -18,6 +18,7 @@ import type { ShardedCluster } from "../shards/shardedCluster.ts";
 import { collectRequestStreams } from "../shards/shardedRequests.ts";
 import { countPartialAnswer } from "./clientMeter.ts";
 import { countStalledRebuilds, type ShardRiskRecorder, summarizeExposure } from "./shardRiskOverTime.ts";
+import { mergeUntested } from "./untestedProperties.ts";
 
 export interface MeasuredShard {
   readonly report: Report;
@@ -111,16 +112,6 @@ function sum(shards: readonly MeasuredShard[], of: (shard: MeasuredShard) => num
   return shards.reduce((total, shard) => total + of(shard), 0);
 }
 
-/** A case in any shard tests a property, but every shard has to decide the cases that it had. */
-function mergeUntested(ofShards: readonly VerdictReport[]): Untested | undefined {
-  for (const [shard, { untested }] of ofShards.entries()) {
-    if (untested?.kind === "undecided")
-      return { ...untested, reason: `in shard ${shardName(shard)}, ${untested.reason}` };
-  }
-  if (ofShards.some(({ untested }) => untested === undefined)) return undefined;
-  return (ofShards.find(({ reads = 0 }) => reads > 0) ?? ofShards[0])?.untested;
-}
-
 function verdictsOfAll(reports: readonly Report[]): Report["verdicts"] {
   const names = Object.keys(reports[0]?.verdicts ?? {});
   return Object.fromEntries(
@@ -129,7 +120,7 @@ function verdictsOfAll(reports: readonly Report[]): Report["verdicts"] {
       const worst = worstVerdict(ofShards.map(({ untested: _, ...verdict }) => verdict));
       if (worst === undefined) return [];
       const reads = ofShards.reduce((total, one) => total + (one.reads ?? 0), 0);
-      const untested = worst.holds ? mergeUntested(ofShards) : undefined;
+      const untested = worst.holds ? mergeUntested(ofShards, (shard) => `shard ${shardName(shard)}`) : undefined;
       return [[name, { ...worst, ...(worst.reads !== undefined && { reads }), ...(untested && { untested }) }]];
     }),
   );

@@ -8,11 +8,16 @@ import { createSurvivalTest } from "../observers/logSurvival.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { withoutDepartedReplicas } from "../observers/membershipTracking.ts";
 import { monitorOf } from "../observers/monitor.ts";
-import type { Untested } from "../protocol/report.ts";
+import type { Untested, VerdictReport } from "../protocol/report.ts";
 import type { VerdictName } from "../protocol/verdict.ts";
 
-/** Returns undefined if it finds no gap. */
-type GapFinder = (verdicts: Verdicts, name: VerdictName, state: ClusterState) => Untested | undefined;
+/** Returns undefined if it finds no gap. `canServe` is true if a replica could acknowledge a write now. */
+type GapFinder = (
+  verdicts: Verdicts,
+  name: VerdictName,
+  state: ClusterState,
+  canServe: boolean,
+) => Untested | undefined;
 
 function needsCase(reason: string, advice: string): GapFinder {
   return ({ coverage }, name) => (coverage.exercised.has(name) ? undefined : { kind: "noCase", reason, advice });
@@ -48,8 +53,8 @@ const findDoomedReads: GapFinder = ({ readVersions }, _name, state) =>
         advice: 'Let the replica that answered rejoin with its log, and raise "until".',
       };
 
-const findStall: GapFinder = ({ health }, _name, state) =>
-  (health.controller?.isStalled(state) ?? health.liveness.isStalled(state.now))
+const findStall: GapFinder = ({ health }, _name, state, canServe) =>
+  !canServe || (health.controller?.isStalled(state) ?? health.liveness.isStalled(state.now))
     ? { kind: "undecided", reason: "the run ended while no leader could commit", advice: RUN_ON }
     : undefined;
 
@@ -100,8 +105,22 @@ const GAP_FINDERS: Readonly<Record<VerdictName, readonly GapFinder[]>> = {
   Convergence: [findDivergence],
 };
 
+/** A case in any shard or run tests a property, but each has to decide the cases that it had. */
+export function mergeUntested(
+  parts: readonly VerdictReport[],
+  nameOfPart: (index: number) => string | undefined,
+): Untested | undefined {
+  for (const [index, { untested }] of parts.entries()) {
+    if (untested?.kind !== "undecided") continue;
+    const part = nameOfPart(index);
+    return part === undefined ? untested : { ...untested, reason: `in ${part}, ${untested.reason}` };
+  }
+  if (parts.some(({ untested }) => untested === undefined)) return undefined;
+  return (parts.find(({ reads = 0 }) => reads > 0) ?? parts[0])?.untested;
+}
+
 /** Why the run so far does not show that `name` holds, although it was not violated; undefined if the run does. */
-export function explainUntested(state: ClusterState, name: VerdictName): Untested | undefined {
+export function explainUntested(state: ClusterState, name: VerdictName, canServe: boolean): Untested | undefined {
   const verdicts = present(monitorOf(state).verdicts, "the checkers");
-  return GAP_FINDERS[name].map((find) => find(verdicts, name, state)).find((gap) => gap !== undefined);
+  return GAP_FINDERS[name].map((find) => find(verdicts, name, state, canServe)).find((gap) => gap !== undefined);
 }
