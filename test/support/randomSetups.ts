@@ -82,7 +82,7 @@ function drawSetting(rng: RngState, format: ValueFormat): string | undefined {
   return accepted.length === 0 ? undefined : pick(rng, accepted);
 }
 
-/** The options at or below `path`, including those of nested sections. */
+/** The options at or below `path`, including the options in nested sections. */
 export function listOptions(path: string): readonly (readonly [string, Schema])[] {
   const schema = path.split(".").reduce((outer, key) => present(outer.properties?.[key], path), ROOT);
   return schema.properties

@@ -64,7 +64,7 @@ it("puts a lost guarantee between no loss and a loss", async () => {
   expect((await search({ [TTL]: [5, "disk-loss"], [ASYNC]: [5], [LOOP]: [80] })).titles).toEqual([LOOP, ASYNC, TTL]);
 });
 
-it("lists a change that loses writes last among those of all failures", async () => {
+it("lists a change that loses writes last among the changes for all failures", async () => {
   const risky = await search({ [LOOP]: [5, "disk-loss"] });
   const safe = await search({ [RETRY]: [80] }, 1, "leader-pause");
   const sections = listExplanations(
