@@ -57,7 +57,7 @@ export const CASSANDRA: Database = {
         readQuorum: 1,
         leaderless: { hintedHandoff: true, antiEntropy: false, readRepair: "blocking", tombstoneGrace: "240h" },
       },
-      shards: { partialAnswers: false },
+      shards: { partialAnswers: false, routing: "random" },
       clients: { following: "Clients use the nearest node, and try another when it does not answer." },
       derivation: [
         "Writes use the level QUORUM, which is a common choice but not the default. R is 1 because vector searches run at ONE. A search fails if any shard does not answer.",

@@ -4,6 +4,8 @@ import type { Micros } from "../../base/units.ts";
 import type { ClusterConfig, ReadPolicy, Rules } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import type { LeaderlessConfig } from "../../model/protocol/leaderless.ts";
+import type { ClientLoadOptions } from "../../model/protocol/overload.ts";
+import type { Routing } from "../../model/protocol/shards.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import type { SettingTable, SettingValues } from "./settings/settingTable.ts";
 
@@ -102,7 +104,9 @@ export interface PresetEntry {
   readonly measuredRestartTime?: Micros;
   readonly cluster: PresetCluster;
   /** Applies only if the scenario has shards. */
-  readonly shards?: { readonly healAfter?: string; readonly partialAnswers?: boolean };
+  readonly shards?: { readonly healAfter?: string; readonly partialAnswers?: boolean; readonly routing?: Routing };
+  /** Applies only if the scenario has no shards. */
+  readonly workload?: Pick<ClientLoadOptions, "retries" | "loadBalancing">;
   /** The settings that tell this preset from the other presets of its database. */
   readonly selectedBy?: SettingValues;
   /** The usual client, as a sentence: for each value of `controller.client` that the database's clients can have. */

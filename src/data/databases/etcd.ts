@@ -16,12 +16,10 @@ export const ETCD: Database = {
     other: { none: "A write always waits until a majority has it on disk." },
   },
   read: {
-    any: { set: "--consistency=s", note: "For etcdctl get. The member answers from its local data." },
     session: ETCD_DEFAULT_IS_STRONGER,
     monotonic: ETCD_DEFAULT_IS_STRONGER,
     bounded: ETCD_DEFAULT_IS_STRONGER,
     leader: ETCD_DEFAULT_IS_STRONGER,
-    linearizable: { set: "--consistency=l", note: "For etcdctl get. It is the default." },
     quorum: { other: { none: "One member answers each read." } },
   },
   ownRegion: { write: { other: { none: "A write always waits until a majority of all members has it on disk." } } },

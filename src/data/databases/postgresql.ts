@@ -21,7 +21,9 @@ const PATRONI = {
       electionTime: "2s",
       promotionTime: "2s",
       inSyncChanges: "nextLoop",
+      announcesDown: true,
     },
+    readPolicy: "leader",
   },
   clients: {
     following: "Clients try every server when writes stall, like multi-host libpq.",
@@ -96,14 +98,12 @@ export const POSTGRESQL: Database = {
   settings: PATRONI_SETTINGS,
   write: { one: "synchronous_standby_names = ''", other: "synchronous_standby_names = 'ANY {others} (*)'" },
   read: {
-    any: { how: "Connect to the primary or to any standby." },
     session: {
       set: "WAIT FOR LSN '0/0306EE20';",
       note: "Run this on the standby before the search (version 19 and later). To get the position, run this on the primary after the commit: SELECT pg_current_wal_insert_lsn();",
     },
     monotonic: { how: "Keep each client on one server. Its reads can go back when it has to switch to another." },
     bounded: NO_DOCUMENTED_EQUIVALENT,
-    leader: { how: "Connect to the primary." },
     linearizable: NO_DOCUMENTED_EQUIVALENT,
     quorum: { other: { none: "One replica answers each query." } },
   },

@@ -50,6 +50,7 @@ export const QDRANT: Database = {
           minMembers: 3,
           leaderTimeout: "2s",
           electionTime: "1s",
+          announcesDown: true,
         },
       },
       clients: { following: "Clients write with wait=true, and try another node when one does not answer." },

@@ -15,15 +15,11 @@ export const REDIS: Database = {
     note: "Run this on the master and each replica, and add it to redis.conf. The files are synced once a second, so WAITAOF takes about a second. With appendfsync always, it takes one disk sync.",
   },
   read: {
-    any: { how: "Connect to the master or to any replica. Under Sentinel, replicas serve reads without any setting." },
     session: NO_DOCUMENTED_EQUIVALENT,
     monotonic: {
       how: "Keep each client on one server. Its reads can go back after a failover, or when it has to switch to another.",
     },
     bounded: NO_DOCUMENTED_EQUIVALENT,
-    leader: {
-      how: "Connect to the master. In Redis Cluster, replicas redirect clients there. Otherwise they serve reads themselves, which may be stale.",
-    },
     linearizable: NO_DOCUMENTED_EQUIVALENT,
     quorum: { other: { none: "One replica answers each command." } },
   },
@@ -82,7 +78,9 @@ export const REDIS: Database = {
           silenceFrom: "missedPing",
           handover: "forced",
           client: "sticky",
+          announcesDown: true,
         },
+        readPolicy: "leader",
       },
       clients: {
         sticky:

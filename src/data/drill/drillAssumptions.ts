@@ -11,6 +11,7 @@ import { describeControllerPlacement } from "./controllerText.ts";
 import type { DrillColumn, DrillTable } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
 import { listZoneNames } from "./faultTargets.ts";
+import { describeSearchRoute } from "./searchRouteText.ts";
 import { describeSetup, presetOfSetup } from "./setupChanges.ts";
 import { describeSetupSize, listSetupAssumptions } from "./setupText.ts";
 import { describeSlowHeartbeats } from "./slowHeartbeats.ts";
@@ -81,6 +82,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
       ...describeTargets(config, preset),
       ...describeControllerPlacement(config, preset),
       ...describeClients(config, preset),
+      ...describeSearchRoute(config),
       ...describeSlowHeartbeats(tested),
       ...listSetupAssumptions(setup),
     ],

@@ -62,15 +62,20 @@ function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
 
 /**
  * Names a first leader, because the first election would otherwise count as an outage in every row. Every shard gets
- * the same share of the writes, because the outage of a shard without writes would go unseen.
+ * the same share of the writes, because the outage of a shard without writes would go unseen. Clients learn
+ * which replicas are down, unless the setup says otherwise.
  */
 function prepareRun(setup: ClusterSetup): ClusterSetup {
   const workload = planWorkload(setup);
   const { cluster, shards } = configOfSetup({ ...setup, workload });
   const needsLeader = electsLeader(cluster) && cluster.initialLeader === undefined;
+  const needsNews = cluster.controller !== undefined && !cluster.controller.announcesDown;
   return {
     ...setup,
     workload,
+    ...(needsNews && {
+      cluster: { ...setup.cluster, controller: { announcesDown: true, ...setup.cluster?.controller } },
+    }),
     ...(needsLeader && { cluster: { ...setup.cluster, leader: "r1" } }),
     ...((shards?.count ?? 1) > 1 && { shards: { ...setup.shards, evenLoad: true } }),
   };

@@ -52,6 +52,7 @@ export const NEUTRAL_CONTROLLER_OPTIONS = {
   failsafe: false,
   minFollowers: 0,
   client: "following",
+  announcesDown: false,
 } as const;
 
 export const controller = mapCodec(
@@ -81,12 +82,13 @@ export const controller = mapCodec(
       minFollowers: z.optional(integerWithin(0, MAX_REPLICAS - 1)),
       followerTimeout: optionalField(durationCodec),
       client: z.optional(oneOf(["following", "sticky"])),
+      announcesDown: z.optional(flag),
     },
     "must be an object, such as {} for the default options",
   ),
   (options): ControllerConfig => {
     const { members: sites, oddMembers, minMembers = 1, promotionTime, failsafe, minFollowers, ...others } = options;
-    const { silenceFrom, inSyncChanges, handover, client, ...given } = others;
+    const { silenceFrom, inSyncChanges, handover, client, announcesDown, ...given } = others;
     return {
       ...DEFAULT_CONTROLLER,
       maxLag: given.failoverAfter ?? DEFAULT_CONTROLLER.failoverAfter,
@@ -101,6 +103,7 @@ export const controller = mapCodec(
       ...(failsafe === true && { failsafe }),
       ...(Boolean(minFollowers) && { minFollowers }),
       ...(client === "sticky" && { client }),
+      ...(announcesDown === true && { announcesDown }),
     };
   },
   (settings) => settings,

@@ -38,6 +38,7 @@ function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): Sh
     ...(zones && machines > shards.machines && { zones: spreadOverZones(replicaIds(machines), zones.length) }),
     ...(room && { room: Math.max(room, Math.ceil((count * replicas) / machines)) }),
     partialAnswers: preset.shards?.partialAnswers ?? DEFAULT_SHARDS.partialAnswers,
+    routing: preset.shards?.routing ?? DEFAULT_SHARDS.routing,
     ...(preset.shards?.healAfter && { healAfter: parseDuration(preset.shards.healAfter) }),
   };
 }
@@ -55,7 +56,7 @@ export function pickHardware(cluster: ClusterConfig): Partial<ClusterConfig> {
 }
 
 /**
- * The configuration for a new run with the preset's replica count and replication settings. The data, workload,
+ * The configuration for a new run with the preset's replica count, replication and clients. The data, rates,
  * hardware and network stay, except for settings that name a replica or a controller which may no longer exist.
  */
 export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
@@ -73,7 +74,14 @@ export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
   const overrides = config.network.overrides.filter(
     ({ from, to }) => keepsLinks && (hasController(cluster) || (from !== CONTROLLER && to !== CONTROLLER)),
   );
-  const applied = { ...config, cluster, network: { ...config.network, overrides }, ...(shards && { shards }) };
+  const workload = { ...withoutOverloadOptions(config).workload, ...preset.workload, askAgainAfter: ZERO };
+  const applied = {
+    ...config,
+    cluster,
+    workload,
+    network: { ...config.network, overrides },
+    ...(shards && { shards }),
+  };
   return supports("overload", applied) ? applied : withoutOverloadOptions(applied);
 }
 
@@ -101,6 +109,9 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
   return JSON.stringify(withoutOptions({ cluster: options }, ignored));
 }
 
+/** Runs of earlier releases lack these options, and are still based on their preset. */
+const NEWER_OPTIONS = ["cluster.controller.announcesDown"];
+
 /** True if the cluster differs from the preset only in its size, its failover timeout or the database's own settings. */
 function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
   const { groups } = preset.database.settings;
@@ -113,6 +124,7 @@ function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
   const ignored = [
     ...adjustable,
     "cluster.controller.failoverAfter",
+    ...NEWER_OPTIONS,
     ...(lagFollowsTimeout ? ["cluster.controller.maxLag"] : []),
   ];
   return (

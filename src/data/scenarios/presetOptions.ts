@@ -5,10 +5,11 @@
 
 import { protocolOf } from "../../model/protocol/clusterTraits.ts";
 import { type Preset, presetNamed } from "../databases/presets.ts";
+import { workloadRates } from "./defaults.ts";
 import { parseDuration } from "./duration.ts";
-import { withoutOptions } from "./optionPaths.ts";
+import { readOption, withoutOptions } from "./optionPaths.ts";
 import { formatScenarioProblem, problemAt, type ScenarioProblem, valueAt } from "./scenarioProblem.ts";
-import type { ScenarioFile } from "./schema.ts";
+import type { ScenarioFile, WorkloadFile } from "./schema.ts";
 import { shapeOfScenario } from "./unsupportedFeatures.ts";
 
 type ClusterFile = NonNullable<ScenarioFile["cluster"]>;
@@ -43,6 +44,27 @@ function mergeCluster({ cluster }: Preset, given: ClusterFile): ClusterFile {
   };
 }
 
+/** The values that mean the same as omitting an option. A scenario needs them to turn off what its preset has set. */
+export const NEUTRAL_WORKLOAD_OPTIONS = { retries: 0, loadBalancing: "nearest" } as const;
+
+/** How the database's usual clients search. None of them hedges. */
+export function listClientOptions({ workload }: Preset, { shards }: { readonly shards?: unknown }): WorkloadFile {
+  return { hedgeAfter: "0s", ...(shards === undefined && workload) };
+}
+
+/** The file's `workload`, completed by the options of the preset's clients. */
+export function mergeWorkload(preset: Preset, file: ScenarioFile): WorkloadFile {
+  const given: WorkloadFile = file.workload ?? workloadRates(file);
+  const usual = withoutOptions(
+    listClientOptions(preset, file),
+    given.askAgainAfter === undefined ? [] : ["hedgeAfter"],
+  );
+  const turnedOff = Object.entries(NEUTRAL_WORKLOAD_OPTIONS).flatMap(([name, neutral]) =>
+    name in usual && readOption(given, name) === neutral ? name : [],
+  );
+  return withoutOptions(override(usual, given), turnedOff);
+}
+
 /** The same scenario without `cluster.preset`. */
 export function expandPreset(file: ScenarioFile): ScenarioFile {
   const { preset: name, ...given } = file.cluster ?? {};
@@ -52,10 +74,11 @@ export function expandPreset(file: ScenarioFile): ScenarioFile {
     return { ...file, cluster: override<ClusterFile>({ replicas: preset.cluster.replicas }, given) };
   }
   const cluster = mergeCluster(preset, given);
-  if (file.shards === undefined) return { ...file, cluster };
+  const workload = mergeWorkload(preset, file);
+  if (file.shards === undefined) return { ...file, cluster, workload };
   // A shard that loses its only replica has nothing to rebuild it from.
   const shards = withoutOptions(preset.shards ?? {}, cluster.replicas === 1 ? ["healAfter"] : []);
-  return { ...file, cluster, shards: override<typeof file.shards>(shards, file.shards) };
+  return { ...file, cluster, workload, shards: override<typeof file.shards>(shards, file.shards) };
 }
 
 /** The preset that the scenario names, unless the scenario selects another protocol. */

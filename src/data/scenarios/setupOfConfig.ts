@@ -13,6 +13,7 @@ import type { ClusterSetup } from "../drill/drillTypes.ts";
 import { NEUTRAL_CONTROLLER_OPTIONS } from "./controllerOptions.ts";
 import { encodeRunConfig } from "./exportScenario.ts";
 import { withOption } from "./optionPaths.ts";
+import { findAppliedPreset, NEUTRAL_WORKLOAD_OPTIONS } from "./presetOptions.ts";
 import { clusterCodec } from "./schema.ts";
 
 /** Options that stay even if they have their default value, because a reader wants to see them. */
@@ -74,7 +75,8 @@ export function encodeEveryOption(config: RunConfig, preset: PresetName | undefi
 export function encodeTopology(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
   const plain = encodeEveryOption(config, undefined);
   const named = encodeEveryOption(config, preset);
-  const whole = hasSameSettings(configOfSetup(named), configOfSetup(plain)) ? named : plain;
+  const wanted = configOfSetup(plain);
+  const whole = hasSameSettings({ ...configOfSetup(named), workload: wanted.workload }, wanted) ? named : plain;
   const { network } = encodeRunConfig(config);
   return {
     ...omitRedundant(whole, [...listOptions(whole, "cluster"), ...listOptions(whole, "shards")]),
@@ -83,7 +85,9 @@ export function encodeTopology(config: RunConfig, preset: PresetName | undefined
 }
 
 export function setupOfConfig(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
-  const whole = { ...encodeTopology(config, preset), workload: copyPlain(encodeRunConfig(config).workload ?? {}) };
+  const topology = encodeTopology(config, preset);
+  const neutral = config.shards === undefined && findAppliedPreset(topology)?.workload && NEUTRAL_WORKLOAD_OPTIONS;
+  const whole = { ...topology, workload: { ...neutral, ...copyPlain(encodeRunConfig(config).workload ?? {}) } };
   return omitRedundant(whole, [...listOptions(whole, "workload"), "workload"]);
 }
 

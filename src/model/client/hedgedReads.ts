@@ -5,7 +5,14 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, between, type Micros, NEVER, ZERO } from "../../base/units.ts";
 import { anyMayAnswer } from "../protocol/effectiveConfig.ts";
-import { isAvoided, knownVoters, nextReplica, pickResponsiveReplica, recordTimeout } from "./replicaBackoff.ts";
+import {
+  isAvoided,
+  isDeclaredDown,
+  knownVoters,
+  nextReplica,
+  pickResponsiveReplica,
+  recordTimeout,
+} from "./replicaBackoff.ts";
 import { type ClientOperation, type ClientRequest, MAX_HEDGE_BURST, READS_PER_HEDGE } from "./state.ts";
 import { type ClientStepContext, sendTo } from "./stepContext.ts";
 
@@ -54,7 +61,7 @@ function findUntriedReplica(
 ): ReplicaId | undefined {
   const untried = knownVoters(state.known).filter((id) => !unansweredBy.includes(id));
   const rotation = [...untried.filter((id) => id > target), ...untried.filter((id) => id < target)];
-  return rotation.find((id) => !isAvoided(state.known, id, at)) ?? rotation[0];
+  return rotation.find((id) => !isAvoided(state.known, id, at) && !isDeclaredDown(state.known, id)) ?? rotation[0];
 }
 
 function spendBudget({ state: { inHand } }: ClientStepContext, mayOverdraw = false): boolean {

@@ -12,6 +12,8 @@ export interface ReplicaBackoff {
   silences: number;
   /** Whether the replica is a voter in the latest membership that the client knows. */
   isVoter: boolean;
+  /** Whether the latest reply has said that the controller declared the replica down. */
+  isDown: boolean;
 }
 
 /** Time for which a client avoids a replica after the first missing answer. */
@@ -23,18 +25,26 @@ const MAX_BACKOFF_DOUBLINGS = 4;
 
 /** The memory of a new client, with one element for each replica. */
 export function createBackoffTable(replicaCount: number): ReplicaBackoff[] {
-  return Array.from({ length: replicaCount }, () => ({ until: ZERO, silences: 0, isVoter: true }));
+  return Array.from({ length: replicaCount }, () => ({ until: ZERO, silences: 0, isVoter: true, isDown: false }));
 }
 
 /** Extends the table for a replica that the client hears of for the first time. */
 export function ensureKnownReplica(known: ReplicaBackoff[], id: ReplicaId): void {
-  while (known.length < id) known.push({ until: ZERO, silences: 0, isVoter: false });
+  while (known.length < id) known.push({ until: ZERO, silences: 0, isVoter: false, isDown: false });
 }
 
 /** Records the voters that an answer has named. */
 export function recordVoters(known: ReplicaBackoff[], voters: readonly ReplicaId[]): void {
   for (const id of voters) ensureKnownReplica(known, id);
   for (const [slot, replica] of known.entries()) replica.isVoter = voters.includes(replicaId(slot + 1));
+}
+
+export function recordDownReplicas(known: readonly ReplicaBackoff[], down: readonly ReplicaId[]): void {
+  for (const [slot, replica] of known.entries()) replica.isDown = down.includes(replicaId(slot + 1));
+}
+
+export function isDeclaredDown(known: readonly ReplicaBackoff[], id: ReplicaId): boolean {
+  return known[slotOf(id)]?.isDown === true;
 }
 
 /** The replicas that the client believes to be voters. */
@@ -88,13 +98,20 @@ export function isAvoided(known: readonly ReplicaBackoff[], id: ReplicaId, at: M
   return (known[slotOf(id)]?.until ?? at) > at;
 }
 
-/** The replica `first`, or the next replica that the client does not avoid; `first` if the client avoids all. */
+/**
+ * The replica `first`, or the next replica that the client does not avoid; `first` if the client avoids all. A replica
+ * that was declared down is the last resort, because only a reply can tell the client that it is back.
+ */
 export function pickResponsiveReplica(known: readonly ReplicaBackoff[], first: ReplicaId, at: Micros): ReplicaId {
   const start = known[slotOf(first)]?.isVoter === true ? first : nextReplica(known, first);
   let candidate = start;
+  let lastResort: ReplicaId | undefined;
   for (const _ of known) {
-    if (!isAvoided(known, candidate, at)) return candidate;
+    if (!isAvoided(known, candidate, at)) {
+      if (!isDeclaredDown(known, candidate)) return candidate;
+      lastResort ??= candidate;
+    }
     candidate = nextReplica(known, candidate);
   }
-  return start;
+  return lastResort ?? start;
 }

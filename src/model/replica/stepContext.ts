@@ -22,12 +22,23 @@ export interface StepContext {
 /** Adds a message from this replica to the effects of the step. */
 export function send(context: StepContext, to: Address, message: Message): void {
   const { state, effects } = context;
-  effects.push({ kind: "send", to, message: state.configurations.length === 0 ? message : naming(state, message) });
+  const named = state.configurations.length === 0 ? message : naming(state, message);
+  effects.push({ kind: "send", to, message: withDownReplicas(state, named) });
 }
 
 /** A slow or paused leader learns of a new mode late, so only the leader knows in which mode it acknowledges a write. */
 export function sendAcknowledgement({ state, effects }: StepContext, to: Address, message: Message): void {
-  effects.push({ kind: "send", to, message: naming(state, message), acknowledgedIn: state.config.mode });
+  effects.push({
+    kind: "send",
+    to,
+    message: withDownReplicas(state, naming(state, message)),
+    acknowledgedIn: state.config.mode,
+  });
+}
+
+function withDownReplicas({ controller }: ReplicaState, message: Message): Message {
+  if (!controller?.config.announcesDown || controller.down.length === 0) return message;
+  return message.kind === "clientReply" ? { ...message, down: controller.down } : message;
 }
 
 /**

@@ -48,8 +48,8 @@ export function recordWork({ told }: RoutingState, client: ClientId, machine: Ma
 }
 
 /**
- * The replicas that are neither in backoff nor overdue with a reply. A replica that has timed out gets one read at a
- * time until it replies, and only if the client can afford to hedge that read.
+ * The replicas that are not declared down, in backoff or overdue with a reply. A replica that has timed out gets one
+ * read at a time until it replies, and only if the client can afford to hedge that read.
  */
 function responsiveReplicas(
   { known, open, inHand }: ClientState,
@@ -57,8 +57,8 @@ function responsiveReplicas(
   { askAgainAfter }: WorkloadConfig,
 ): readonly ReplicaId[] {
   return replicaIds(known.length).filter((copy) => {
-    const { until, silences, isVoter } = present(known[slotOf(copy)], "a copy that the client knows");
-    if (until > now || !isVoter) return false;
+    const { until, silences, isVoter, isDown } = present(known[slotOf(copy)], "a copy that the client knows");
+    if (until > now || !isVoter || isDown) return false;
     const isDoubtful = silences > 0;
     if (isDoubtful && askAgainAfter > 0 && inHand.credit < READS_PER_HEDGE) return false;
     return !open.some(({ ask, awaiting, target, sentAt }) => {

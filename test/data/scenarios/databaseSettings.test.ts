@@ -216,7 +216,8 @@ describe.each(PRESETS)("the settings of $name", (preset) => {
         values[row.name] !== (row.format.spell?.(row.default) ?? row.default),
     );
     const expected: Record<string, string[]> = {
-      "patroni-sync": ["synchronous_mode"],
+      patroni: ["target_session_attrs"],
+      "patroni-sync": ["synchronous_mode", "target_session_attrs"],
       "redis-sentinel": ["appendonly"],
       qdrant: ["replication_factor"],
       weaviate: ["factor"],

@@ -195,7 +195,7 @@ describe("presets on the page", () => {
     for (const change of [
       { mode: "async" },
       { refreshInterval: "0s" },
-      { readPolicy: "leader" },
+      { readPolicy: "quorum" },
       { controller: { uncleanElection: true } },
     ]) {
       expect(findMatchingPreset(configOf({ preset: "opensearch", ...change }))).toBeUndefined();

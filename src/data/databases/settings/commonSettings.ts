@@ -1,13 +1,14 @@
 /** The settings that several databases have under different names. */
-import { plural } from "../../../base/formatText.ts";
+import { formatList, plural } from "../../../base/formatText.ts";
+import { groupBy } from "../../../base/groupBy.ts";
 import { MAX_REPLICAS } from "../../../base/ids.ts";
 import { hasController } from "../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../../model/protocol/config.ts";
-import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
+import type { ClusterConfig, ReadPolicy } from "../../../model/protocol/config.ts";
+import { effectiveReadPolicy, minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
 import { defaultQuorumSize } from "../../../model/protocol/quorumRules.ts";
 import { MAX_SHARDS } from "../../../model/protocol/shards.ts";
 import type { MappedConfig, Setting, SettingGroup } from "./settingTable.ts";
-import { wholeNumber } from "./settingValues.ts";
+import { oneOfWords, wholeNumber } from "./settingValues.ts";
 
 type Details = Pick<Setting<number>, "prefix" | "default" | "caveats">;
 
@@ -49,6 +50,40 @@ export function countRequiredReplicas(cluster: ClusterConfig): number | undefine
 export function checkEnoughReplicas(needed: number, { cluster }: MappedConfig): string | undefined {
   if (needed <= cluster.replicaCount) return undefined;
   return `Every write would need ${needed} replicas, but the cluster has only ${plural(cluster.replicaCount, "replica")}. Change this setting, or add replicas.`;
+}
+
+interface SearchTarget extends Pick<Setting<string>, "about" | "default" | "caveats"> {
+  /** The read policy of each value. The first value with a policy describes a cluster that has it. */
+  readonly policies: Readonly<Record<string, ReadPolicy>>;
+  /** The values that select only some of the replicas that answer in the simulation. */
+  readonly approximated?: readonly string[];
+  readonly note: string;
+  readonly print: (value: string) => string;
+}
+
+/** The client's setting that decides where searches go. */
+export function defineSearchTarget(name: string, target: SearchTarget): SettingGroup {
+  const { policies, approximated = [], note, print, ...details } = target;
+  const words = Object.keys(policies);
+  const formula = groupBy(words, (word) => `${policies[word]}`)
+    .map((same) => `${policies[same[0]]} for ${formatList(same, "or")}`)
+    .join("; ");
+  return {
+    label: "Read",
+    form: "main",
+    settings: { [name]: { ...details, format: oneOfWords(words), options: ["cluster.readPolicy"], formula } },
+    note,
+    approximate: (values) =>
+      approximated.includes(`${values[name]}`)
+        ? `With ${name}=${values[name]}, the simulation lets any replica answer, including the leader.`
+        : undefined,
+    read: ({ cluster }) => {
+      const word = words.find((one) => policies[one] === effectiveReadPolicy(cluster));
+      return word === undefined ? undefined : { values: { [name]: word } };
+    },
+    write: (values) => ({ "cluster.readPolicy": policies[`${values[name]}`] }),
+    print: (values) => print(`${values[name]}`),
+  };
 }
 
 export type Level = "ONE" | "TWO" | "THREE" | "QUORUM" | "ALL";

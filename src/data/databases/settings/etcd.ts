@@ -1,5 +1,6 @@
 import { toMillis } from "../../../base/units.ts";
 import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
+import { defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, wholeNumber } from "./settingValues.ts";
 
@@ -85,8 +86,17 @@ const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
   print: (values) => `--pre-vote=${values["pre-vote"]}`,
 };
 
+const READS = defineSearchTarget("consistency", {
+  about: "Where reads go: l (linearizable) needs the leader, and s (serializable) any member.",
+  policies: { l: "linearizable", s: "any" },
+  default: "l",
+  caveats: [],
+  note: "For etcdctl get. With s, a member answers from its local data.",
+  print: (value) => `--consistency=${value}`,
+});
+
 export const ETCD_SETTINGS: SettingTable = {
-  groups: [ELECTIONS, PRE_VOTE],
+  groups: [ELECTIONS, PRE_VOTE, READS],
   notSimulated: {
     "snapshot-count": "It would change how often a member compacts its log.",
     "quota-backend-bytes": "It would stop writes once the database has reached that size.",

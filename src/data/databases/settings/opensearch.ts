@@ -1,7 +1,13 @@
 import { toMillis } from "../../../base/units.ts";
 import { allowsUncleanElection, healingTime, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
-import { checkEnoughReplicas, countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
+import {
+  checkEnoughReplicas,
+  countRequiredReplicas,
+  defineReplicaCount,
+  defineSearchTarget,
+  defineShardCount,
+} from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { countOr, timeWithUnit, wholeNumber } from "./settingValues.ts";
 
@@ -155,11 +161,27 @@ const HEALING: SettingGroup<{ delayed_timeout: number }> = {
   write: (values, { shards }) => (shards ? { "shards.healAfter": durationOfMillis(values.delayed_timeout) } : {}),
 };
 
+const READS = defineSearchTarget("preference", {
+  about: "Where searches go: to any copy, or only to the primary.",
+  policies: { unset: "any", _primary: "leader" },
+  default: "unset",
+  caveats: [
+    {
+      text: "Only OpenSearch has preference=_primary. Elasticsearch removed it in version 7.",
+      source: "https://www.elastic.co/guide/en/elasticsearch/reference/6.x/search-request-preference.html",
+      appliesTo: (value) => value === "_primary",
+    },
+  ],
+  note: "A parameter of each search. Only OpenSearch documents the value _primary.",
+  print: (value) => `GET /_search${value === "unset" ? "" : `?preference=${value}`}`,
+});
+
 export const OPENSEARCH_SETTINGS: SettingTable = {
   groups: [
     defineReplicaCount("number_of_replicas", { prefix: "index.", default: 1, caveats: [] }, 1),
     defineShardCount("number_of_shards", { prefix: "index.", default: 1 }, { max: 1_024 }),
     WRITES,
+    READS,
     FAULT_DETECTION,
     REFRESH,
     HEALING,

@@ -2,7 +2,7 @@ import { micros, toSeconds } from "../../../base/units.ts";
 import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
-import { checkEnoughReplicas } from "./commonSettings.ts";
+import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";
 
@@ -217,9 +217,19 @@ const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
   write: (values) => ({ "cluster.controller.failsafe": values.failsafe_mode }),
 };
 
+const READS = defineSearchTarget("target_session_attrs", {
+  about: "Where searches go: to the primary, or also to standbys.",
+  policies: { primary: "leader", "read-write": "leader", any: "any", "prefer-standby": "any" },
+  approximated: ["prefer-standby"],
+  default: "any",
+  caveats: [],
+  note: "In the libpq connection string for searches, which lists every server. Writes need a connection to the primary.",
+  print: (value) => `target_session_attrs=${value}`,
+});
+
 export const PATRONI_SETTINGS: SettingTable = {
   section: "bootstrap.dcs.",
-  groups: [TIMINGS, WRITES, LAG_LIMIT, FAILSAFE],
+  groups: [TIMINGS, WRITES, READS, LAG_LIMIT, FAILSAFE],
   fixed: [{ name: "synchronous_commit", prefix: "postgresql.parameters.", value: true }],
   notSimulated: {
     synchronous_commit: "With off or local, writes would not wait for a standby even in synchronous mode.",

@@ -1,6 +1,6 @@
 import { toMillis, toSeconds } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
-import { checkEnoughReplicas } from "./commonSettings.ts";
+import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber, YES_OR_NO } from "./settingValues.ts";
 
@@ -159,8 +159,18 @@ const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
   print: ({ client }) => `{ failoverDetector: ${client === "following"} }`,
 };
 
+const READS = defineSearchTarget("role", {
+  about: "Where searches go: to the master, or to replicas.",
+  policies: { master: "leader", slave: "any" },
+  approximated: ["slave"],
+  default: "master",
+  caveats: [],
+  note: "An option of the ioredis connection for searches. Writes need a connection to the master.",
+  print: (value) => `{ role: "${value}" }`,
+});
+
 export const REDIS_SETTINGS: SettingTable = {
-  groups: [FAILOVER, ISOLATION, PERSISTENCE, CLIENT],
+  groups: [FAILOVER, ISOLATION, PERSISTENCE, CLIENT, READS],
   notSimulated: {
     quorum: "It would set how many Sentinels must agree that the master is down.",
     appendfsync: "It would set how many acknowledged writes a power failure can lose.",

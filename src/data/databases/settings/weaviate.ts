@@ -44,7 +44,7 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
   settings: {
     asyncEnabled: {
       prefix: "replicationConfig.",
-      about: "Whether replicas repair each other.",
+      about: "Whether replicas repair each other. Before version 1.38, choose false unless you have turned it on.",
       format: ON_OR_OFF,
       options: ["cluster.leaderless.antiEntropy"],
       caveats: [

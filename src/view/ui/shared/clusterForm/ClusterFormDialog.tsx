@@ -16,7 +16,13 @@ import {
   TIMING_FIELDS,
   withText,
 } from "./clusterDraft.ts";
-import { DraftFields, describeGeneralFields, describePlacementField, describeSettingFields } from "./DraftFields.tsx";
+import {
+  DraftFields,
+  describeGeneralFields,
+  describePlacementField,
+  describeSearchField,
+  describeSettingFields,
+} from "./DraftFields.tsx";
 import { resolveDraft } from "./resolveDraft.ts";
 import { SystemFields } from "./SystemFields.tsx";
 import "./clusterForm.css";
@@ -75,7 +81,11 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
             onText={onText}
           />
           <DraftFields
-            fields={[describePlacementField(preset, resolved), ...describeSettingFields("main", preset)]}
+            fields={[
+              describePlacementField(preset, resolved),
+              ...describeSettingFields("main", preset),
+              describeSearchField(resolved),
+            ]}
             resolved={resolved}
             inputMode="text"
             onText={onText}

@@ -4,26 +4,27 @@ import type { Preset } from "../../../../data/databases/presets.ts";
 import { listRows, type SettingGroup } from "../../../../data/databases/settings/settingTable.ts";
 import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import { describeControllerPlacement } from "../../../../data/drill/controllerText.ts";
+import { OPTION_LABELS } from "../../../../data/drill/optionLabels.ts";
 import { FieldError } from "../controls/Field.tsx";
 import { type DraftField, fieldOfSetting, type GeneralField, OPTION_OF_FIELD } from "./clusterDraft.ts";
 import type { Choice } from "./fieldReader.ts";
 import type { ResolvedDraft } from "./resolveDraft.ts";
 
-const FIELD_TEXT: Readonly<Record<GeneralField, readonly [label: string, hint: string]>> = {
-  shards: ["Shards", "1 means no shards."],
-  replicas: ["Replicas", "Machines with a copy, including any leader."],
-  zones: ["Zones", "1 means no zones."],
-  machines: ["Machines", "The shards share them."],
-  writeQuorum: ["Write quorum W", "Replicas that a write waits for."],
-  pingInterval: ["Ping interval", "Between a replica and the controller."],
-  failoverAfter: ["Failover timeout", "Until a silent replica counts as down."],
-  lease: ["Leader lease", "Until an isolated leader stops, or “none”."],
-  electionTimeout: ["Election timeout", "Each follower picks a time in this range."],
-  heartbeatInterval: ["Heartbeat interval", "Between the leader’s messages."],
-  clientTimeout: ["Client timeout", "Until a client gives up on a request."],
-  latency: ["Network latency", "One way: a time or a range."],
-  healAfter: ["Rebuild delay", "Until a lost replica is rebuilt, or “never”."],
-  restartTime: ["Restart time", "Until a restarted replica has loaded its index."],
+const FIELD_HINTS: Readonly<Record<GeneralField, string>> = {
+  shards: "1 means no shards.",
+  replicas: "Machines with a copy, including any leader.",
+  zones: "1 means no zones.",
+  machines: "The shards share them.",
+  writeQuorum: "Replicas that a write waits for.",
+  pingInterval: "Between a replica and the controller.",
+  failoverAfter: "Until a silent replica counts as down.",
+  lease: "Until an isolated leader stops, or “none”.",
+  electionTimeout: "Each follower picks a time in this range.",
+  heartbeatInterval: "Between the leader’s messages.",
+  clientTimeout: "Until a client gives up on a request.",
+  latency: "One way: a time or a range.",
+  healAfter: "Until a lost replica is rebuilt, or “never”.",
+  restartTime: "Until a restarted replica has loaded its index.",
 };
 
 export interface FieldDescription {
@@ -40,7 +41,7 @@ export function describeGeneralFields(
 ): readonly FieldDescription[] {
   const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === undefined));
   return fields.map((field) => {
-    const [label, hint] = FIELD_TEXT[field];
+    const [label, hint] = [OPTION_LABELS[field], FIELD_HINTS[field]];
     const row = rows.find(({ options }) => options.some((path) => path === OPTION_OF_FIELD[field]));
     return { field, label, hint: row === undefined ? hint : `${hint} This is ${row.formula ?? row.name}.` };
   });
@@ -72,6 +73,15 @@ export function describePlacementField(
     label: `Location of ${name}`,
     hint: members ?? "The controller decides on failovers.",
     choices: choices.placement,
+  };
+}
+
+export function describeSearchField({ choices }: ResolvedDraft): FieldDescription {
+  return {
+    field: "readPolicy",
+    label: OPTION_LABELS.readPolicy,
+    hint: "Followers can answer during a failover, but may be stale.",
+    choices: choices.readPolicy,
   };
 }
 

@@ -12,11 +12,16 @@ import { type ClusterDraft, isPlainMode, isSameDatabase } from "./clusterDraft.t
 
 export type SystemChoice = Pick<ClusterDraft, "system" | "failover">;
 
-/** The configuration that a sharded scenario gets if it names only the system and the replica count. */
-export function buildSystemDefaults({ system, failover }: SystemChoice, replicas?: number): RunConfig {
-  if (!isPlainMode(system)) return configOfSetup({ cluster: { preset: system, replicas }, shards: {} });
+/** The configuration that a scenario gets if it names only the system and the replica count. */
+export function buildSystemDefaults(
+  { system, failover }: SystemChoice,
+  replicas?: number,
+  isSharded = true,
+): RunConfig {
+  const shards = isSharded ? {} : undefined;
+  if (!isPlainMode(system)) return configOfSetup({ cluster: { preset: system, replicas }, shards });
   const controller = failover === "controller" && hasLeader({ mode: system }) ? {} : undefined;
-  return configOfSetup({ cluster: { mode: modeCodec.write(system), replicas, controller }, shards: {} });
+  return configOfSetup({ cluster: { mode: modeCodec.write(system), replicas, controller }, shards });
 }
 
 /** Replaces all replication settings. The hardware, the index, the regions and a chosen place of the controller stay. */

@@ -25,7 +25,7 @@ export const TIMING_FIELDS = [
 export type SizeField = (typeof SIZE_FIELDS)[number];
 export type TimingField = (typeof TIMING_FIELDS)[number];
 export type GeneralField = SizeField | TimingField;
-export type DraftField = GeneralField | "placement" | `settings.${string}`;
+export type DraftField = GeneralField | "placement" | "readPolicy" | `settings.${string}`;
 export type FieldTexts = Readonly<Partial<Record<DraftField, string>>>;
 
 /** The options of the general fields for which a database can have a setting of its own. */

@@ -1,7 +1,6 @@
 /** Names the settings that the form does not show and that a change cannot keep. */
 import { deepEqual } from "../../../../base/equality.ts";
 import type { RunConfig } from "../../../../model/protocol/config.ts";
-import { findOverloadOption } from "../../../../model/protocol/overload.ts";
 
 type HiddenSetting = readonly [name: string, read: (config: RunConfig) => unknown];
 
@@ -26,7 +25,17 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
       ],
   ],
   ["the choice of indexed replicas", ({ cluster }) => cluster.searchIndex?.replicas],
-  ["retries, load balancing and queue options", findOverloadOption],
+  [
+    "retries, load balancing and queue options",
+    ({ cluster, workload }) => [
+      workload.retries,
+      workload.retryBackoff,
+      workload.retryBudget,
+      workload.loadBalancing,
+      cluster.queueTimeout,
+      cluster.queueOrder,
+    ],
+  ],
   ["the number of shards that a search probes", ({ shards }) => shards?.nprobe],
   ["the limit of replicas per machine", ({ shards }) => shards?.room],
 ];

@@ -20,6 +20,7 @@ import { withoutOverloadOptions } from "../../../../model/protocol/overload.ts";
 import { DEFAULT_SHARDS, PAGE_HEAL_DELAY } from "../../../../model/protocol/shards.ts";
 import { checkHeartbeatInterval } from "../../../../model/protocol/timeouts.ts";
 import { readPlacement } from "./changePlacement.ts";
+import { followClients, readSearchTarget } from "./changeSearches.ts";
 import { type GroupDraft, readSettingFields, writeSettings } from "./changeSettings.ts";
 import { changeSize, type Purpose, readSize, sizeOf } from "./changeSize.ts";
 import { buildSystemDefaults, changeSystem } from "./changeSystem.ts";
@@ -85,10 +86,10 @@ function followHealDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpos
   return { ...config, shards: shards && { ...shards, healAfter } };
 }
 
-/** Whether a search may leave out a shard depends on the database. */
-function followPartialAnswers(config: RunConfig, draft: ClusterDraft): RunConfig {
-  const { partialAnswers } = buildSystemDefaults(draft).shards ?? DEFAULT_SHARDS;
-  return { ...config, shards: config.shards && { ...config.shards, partialAnswers } };
+/** The database decides which replica of a shard gets a search, and whether a search may leave out a shard. */
+function followShardSearches(config: RunConfig, draft: ClusterDraft): RunConfig {
+  const { partialAnswers, routing } = buildSystemDefaults(draft).shards ?? DEFAULT_SHARDS;
+  return { ...config, shards: config.shards && { ...config.shards, partialAnswers, routing } };
 }
 
 /** The workload stays as it was written, so that its hedge delay still follows the latency. */
@@ -108,7 +109,9 @@ function encodeWorkload(initial: ClusterSetup, before: RunConfig, config: RunCon
 
 function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, before: RunConfig, config: RunConfig): ClusterSetup {
   const workload = encodeWorkload(initial, before, config);
-  const setup = { ...encodeTopology(config, presetOfSystem(draft.system)?.name), workload };
+  const preset = presetOfSystem(draft.system);
+  const written = { ...encodeTopology(config, preset?.name), workload };
+  const setup = preset ? followClients(written, preset, initial) : written;
   // Round trips between regions are much shorter than the links that they stand for.
   const keepsNetwork = deepEqual(sizeOf(before), sizeOf(config)) && deepEqual(before.network, config.network);
   const shorter = { ...setup, network: initial.network };
@@ -168,7 +171,7 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const { file: plain, given } = expandSettings(scenarioOfSetup(initial));
   const groups = readSettingFields(reader, preset, converted, { ...(keepsSettings && given), ...preset?.selectedBy });
   const resized = readQuorums(reader, draft, converted, changeSize(converted, size));
-  const searched = keepsSettings && before.shards ? resized : followPartialAnswers(resized, draft);
+  const searched = keepsSettings && before.shards ? resized : followShardSearches(resized, draft);
   const keepsDelay = keepsSettings && supports("healing", before);
   const timed = readTimings(
     reader,
@@ -176,7 +179,8 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
     purpose === "stage" ? undefined : preset,
   );
   const { config: renamed, warning } = renameReservedZone(timed);
-  const config = readPlacement(reader, converted, renamed);
+  const placed = readPlacement(reader, converted, renamed);
+  const config = purpose === "drill" ? readSearchTarget(reader, placed, preset) : placed;
 
   const { texts, choices, problems } = reader;
   const refused = { texts, choices, problems, dropped: [], warnings: [] };
@@ -188,8 +192,9 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   if (Object.keys(problems).length > 0) return refused;
   const checked = checkSetup(setup);
   if (!checked.ok) return { ...refused, problems: { system: checked.problem } };
-  const dropped = listDroppedSettings(before, buildSystemDefaults(first, old.replicas), config);
   const result = configOfSetup(checked.value);
+  const usual = buildSystemDefaults(first, old.replicas, before.shards !== undefined);
+  const dropped = listDroppedSettings(before, usual, { ...placed, workload: result.workload });
   const warnings = [
     ...warnAboutDatabase(scenarioOfSetup(checked.value), result),
     ...warnAboutMajority(result),
