@@ -21,7 +21,7 @@ const MIN_VISIBLE_SECONDS = 0.05;
 
 /** An option that a cause blames, with the names under which the sentence mentions it. */
 export interface BlamedOption {
-  readonly of: "outage" | "loss";
+  readonly of: "outage" | "loss" | "searches";
   readonly path: OptionPath;
   /** Empty if the database has no setting for the option. */
   readonly names: readonly string[];
@@ -62,7 +62,7 @@ function findBlamed(
   return [named.find(({ names }) => names.length > 0) ?? named[0] ?? []].flat();
 }
 
-function stateReason(of: BlamedOption["of"], reason: Reason, preset: Preset | undefined): Sentence {
+export function stateReason(of: BlamedOption["of"], reason: Reason, preset: Preset | undefined): Sentence {
   const blamed = findBlamed(of, reason, preset);
   // A name such as "client" or "replicas" would only repeat a word of the clause.
   const names = formatList(

@@ -1,7 +1,10 @@
 /** Summarises the runs of one cell. */
+
 import { present } from "../../base/assert.ts";
+import { formatCount } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { CellResult, FailureTrial, Range, Recovery, TrialFigures } from "./drillTypes.ts";
+import { compareFindings, GRADES, listFindings, toRanges } from "./searches/cellSearches.ts";
 
 const WORST_RECOVERY_FIRST: readonly Recovery[] = ["never", "afterRepair"];
 
@@ -18,6 +21,34 @@ export function formatRange({ min, max }: Range, format: (value: number) => stri
   return format(min) === format(max) ? format(max) : `${format(min)}–${format(max)}`;
 }
 
+/** Such as "3–10 failed searches"; nothing if the count is always zero. */
+export function describeCount(range: Range, one: string, many: string): readonly string[] {
+  if (range.max === 0) return [];
+  return [`${formatRange(range, formatCount)} ${range.min === 1 && range.max === 1 ? one : many}`];
+}
+
+export function harmsSearches({ searches }: CellResult): boolean {
+  return listFindings(searches).length > 0;
+}
+
+/** Searches are sparse, so an outage that hits both kinds of request can look this much longer for searches. */
+const SEARCH_OUTAGE_ERROR_SECONDS = 2;
+
+/** True if the worst finding of these cells concerns searches rather than writes. */
+export function areSearchesWorse(...results: readonly CellResult[]): boolean {
+  const [worst] = results.flatMap(({ searches }) => listFindings(searches)).sort(compareFindings);
+  if (worst === undefined) return false;
+  return results.every((result) => {
+    if (hasLoss(result)) return false;
+    if (result.recovery !== "alone")
+      return worst.grade > GRADES[result.recovery === "never" ? "neverResumes" : "untilRepair"];
+    if (!result.hasOutage || worst.grade > GRADES.temporary) return true;
+    return (
+      worst.seconds > result.writeOutageSeconds.max + (worst.finding === "fails" ? SEARCH_OUTAGE_ERROR_SECONDS : 0)
+    );
+  });
+}
+
 /** The first measure counts most. */
 const SEVERITY: readonly ((trial: FailureTrial) => number)[] = [
   ({ figures, initialItems }) => figures.lostWrites + initialItems.lost,
@@ -28,6 +59,17 @@ const SEVERITY: readonly ((trial: FailureTrial) => number)[] = [
   ({ figures }) => figures.partialSearches,
   ({ figures }) => figures.writeOutageSeconds,
 ];
+
+const SEARCH_SEVERITY: typeof SEVERITY = [
+  ({ searches }) => listFindings(toRanges(searches))[0]?.grade ?? 0,
+  ({ searches }) => listFindings(toRanges(searches))[0]?.seconds ?? 0,
+  ({ searches: { worstAnswer } }) => worstAnswer.missing + worstAnswer.deleted + worstAnswer.outdated,
+  ({ searches }) => searches.outageSeconds,
+];
+
+function findWorstRecovery(runs: readonly { readonly recovery: Recovery }[]): Recovery {
+  return WORST_RECOVERY_FIRST.find((one) => runs.some(({ recovery }) => recovery === one)) ?? "alone";
+}
 
 function pickWorst(trials: readonly FailureTrial[], measures: typeof SEVERITY): FailureTrial {
   const compare = (a: FailureTrial, b: FailureTrial): number =>
@@ -45,6 +87,7 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     return { min: Math.min(...values), max: Math.max(...values) };
   };
   const rangeOf = (figure: keyof TrialFigures): Range => findRange(({ figures }) => figures[figure]);
+  const wrong = trials.filter(({ searches }) => searches.wrongSeconds !== 0);
   const warning = trials.find((trial) => trial.warning !== undefined)?.warning;
   return {
     seeds,
@@ -57,11 +100,20 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     partialSearches: rangeOf("partialSearches"),
     lostItems: findRange(({ initialItems }) => initialItems.lost),
     staleAnswers: findRange(({ baseline }) => baseline?.staleAnswers ?? 0),
+    searches: {
+      outageSeconds: findRange(({ searches }) => toRanges(searches).outageSeconds.max),
+      wrongSeconds: findRange(({ searches }) => toRanges(searches).wrongSeconds.max),
+      agreementSeconds: findRange(({ searches }) => toRanges(searches).agreementSeconds.max),
+      recovery: findWorstRecovery(trials.map(({ searches }) => searches)),
+      onlyIsolated: wrong.length > 0 && wrong.every(({ searches }) => searches.onlyIsolated),
+      missingShare: findRange(({ searches }) => toRanges(searches).missingShare).max,
+      worst: pickWorst(trials, SEARCH_SEVERITY),
+    },
     faultSeconds: findRange(({ faultLength }) => toSeconds(faultLength)),
     isFinished: trials.every(({ isFinished }) => isFinished),
     hasOutage: trials.some(({ hasOutage }) => hasOutage),
     risks: [...new Set(trials.flatMap(({ risks }) => risks))],
-    recovery: WORST_RECOVERY_FIRST.find((one) => trials.some(({ recovery }) => recovery === one)) ?? "alone",
+    recovery: findWorstRecovery(trials),
     worst: pickWorst(trials, SEVERITY),
     slowest: pickWorst(trials, SEVERITY.slice(1)),
     ...(warning !== undefined && { warning }),

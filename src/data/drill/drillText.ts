@@ -3,11 +3,12 @@
 import { formatCount, formatList, plural } from "../../base/formatText.ts";
 import { abbreviateWarning, listCellWarnings } from "../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../metricText.ts";
-import { formatRange, hasLoss, roundOutage } from "./cellResult.ts";
+import { describeCount, formatRange, harmsSearches, hasLoss, roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import type { CellResult, DrillCell, DrillColumn, FailureTrial, Range, TrialFigures } from "./drillTypes.ts";
+import type { CellResult, DrillCell, DrillColumn, FailureTrial, TrialFigures } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { FAILURES } from "./failureTable.ts";
+import { listSearchClauses } from "./searches/searchText.ts";
 
 export interface CellText {
   readonly main: string;
@@ -32,12 +33,6 @@ export const NOT_GUARANTEED = "None lost here, but not guaranteed";
 export function formatOutage(value: number): string {
   const rounded = roundOutage(value);
   return rounded < 10 ? rounded.toFixed(1) : formatCount(rounded);
-}
-
-/** Such as "3–10 failed searches"; nothing if the count is always zero. */
-function describeCount(range: Range, one: string, many: string): readonly string[] {
-  if (range.max === 0) return [];
-  return [`${formatRange(range, formatCount)} ${range.min === 1 && range.max === 1 ? one : many}`];
 }
 
 export function formatLostItems({ lostItems, worst }: CellResult): string {
@@ -85,21 +80,17 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const config = configOfSetup(column.tested);
   const [lost] = describeCount(result.lostInTime, "lost", "lost");
   const late = `${lost === undefined ? "" : "more "}acknowledged late and lost`;
-  const failedRequests = [
-    ...(result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes")),
-    ...describeCount(result.failedSearches, "failed search", "failed searches"),
-    ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),
-  ];
+  const failedWrites = result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes");
   const isUnguaranteed = !hasLoss(result) && result.risks.length > 0;
   const counts = [
     ...describeCount(result.lostAfterTimeout, late, late),
-    ...failedRequests,
+    ...failedWrites,
     ...describeCount(result.staleAnswers, "stale answer", "stale answers"),
   ];
   const notes = [
     ...describeControllerCases(id, result),
     ...counts,
-    ...FAILURES[id].describeLengths(result, config, hasLoss(result) || counts.length > 0),
+    ...FAILURES[id].describeLengths(result, config, hasLoss(result) || counts.length > 0 || harmsSearches(result)),
     ...(isUnguaranteed ? [NOT_GUARANTEED] : []),
     ...(result.warning === undefined ? [] : [result.warning]),
   ];
@@ -108,7 +99,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const brief = {
     lost: formatRange(result.lostInTime, formatCount),
     caveat: isUnguaranteed ? "not guaranteed" : lateOnes && `plus ${lateOnes}`,
-    notes: [...failedRequests, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
+    notes: [...failedWrites, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
     warnings: [...new Set(warnings.map(abbreviateWarning))],
   };
   return {
@@ -137,19 +128,18 @@ function describeLosses({ lostInTime, lostAfterTimeout }: TrialFigures): string 
 /** The figures of a single run. */
 export function describeTrial(trial: FailureTrial): string {
   const { figures, hasOutage, recovery, isolatedClients, baseline, initialItems } = trial;
-  const { writeOutageSeconds, failedSearches, partialSearches } = figures;
+  const { writeOutageSeconds } = figures;
   const ending = { alone: "", afterRepair: " (until the repair)", never: " (and do not resume)" }[recovery];
   const latency = baseline === undefined ? "continue" : `take ${formatLatencyMs(baseline.writeLatencyMs)}`;
   const parts = [
     hasOutage ? `writes stop for up to ${formatOutage(writeOutageSeconds)} s${ending}` : `writes ${latency}`,
     describeLosses(figures),
     ...(initialItems.lost === 0 ? [] : [`${plural(initialItems.lost, "initial item is", "initial items are")} gone`]),
-    failedSearches === 0 ? "no search fails" : plural(failedSearches, "search fails", "searches fail"),
-    ...(partialSearches === 0 ? [] : [plural(partialSearches, "is incomplete", "are incomplete")]),
+    ...listSearchClauses(trial.searches),
   ];
   const without =
     isolatedClients.length === 0
       ? ""
-      : ` The outage and the searches leave out the ${trial.zone === undefined ? "isolated" : "failed zone’s"} ${formatList(isolatedClients)}.`;
+      : ` The outages leave out the ${trial.zone === undefined ? "isolated" : "failed zone’s"} ${formatList(isolatedClients)}.`;
   return `In this run, ${formatList(parts)}.${without}${trial.isFinished ? "" : ` ${trial.warning}`}`;
 }

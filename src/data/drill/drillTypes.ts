@@ -8,6 +8,7 @@ import type { CellWarning } from "../databases/cellWarnings.ts";
 import type { Hazard } from "../dataLossRisk.ts";
 import type { ScenarioFile } from "../scenarios/schema.ts";
 import type { FailureId } from "./failures.ts";
+import type { Recovery, SearchCauses, SearchVerdict } from "./searches/searchTypes.ts";
 
 /** The sections of a scenario file that describe a cluster. `cluster.preset` stays unexpanded. */
 export type ClusterSetup = Pick<ScenarioFile, "cluster" | "shards" | "network" | "workload">;
@@ -34,6 +35,10 @@ export interface FailureTask {
   readonly downtime?: Micros;
   /** Whether the machine that fails also leads the controller. Absent if the controller is on no data machine. */
   readonly leadsController?: boolean;
+  /** Replaces the setup's own grace, so that a change of the refresh interval is judged like the original. */
+  readonly grace?: Micros;
+  /** Records every item in every probe, and always waits the full time. Tests check the shortcuts against this. */
+  readonly isThorough?: boolean;
   readonly seed: number;
   readonly faultLength: Micros;
 }
@@ -53,8 +58,17 @@ export interface TrialFigures {
   readonly partialSearches: number;
 }
 
-/** When writes resumed: during the fault, only after its repair, or not before the run ended. */
-export type Recovery = "alone" | "afterRepair" | "never";
+export type { Recovery };
+
+export interface TrialSearches extends SearchVerdict {
+  readonly causes: SearchCauses;
+  readonly faultAt: Micros;
+  /** The repair, or the last restart. The time to agreement counts from here. */
+  readonly repairAt: Micros;
+  readonly endsAt: Micros;
+  /** The trial's scenario with any further wait, which starts with a `setRates` action that stops the writes. */
+  readonly scenario: ScenarioFile;
+}
 
 export interface FailureTrial {
   readonly kind: "failure";
@@ -71,6 +85,7 @@ export interface FailureTrial {
   /** False if the failure could not be played to its end, so that the figures may be too low. `warning` says why. */
   readonly isFinished: boolean;
   readonly figures: TrialFigures;
+  readonly searches: TrialSearches;
   readonly initialItems: InitialItems;
   /** False if every wait was ordinary latency, so that the timeline shows no outage either. */
   readonly hasOutage: boolean;
@@ -160,6 +175,21 @@ export interface Range {
   readonly max: number;
 }
 
+/** An endless time is infinite. */
+export interface CellSearches {
+  readonly outageSeconds: Range;
+  readonly wrongSeconds: Range;
+  readonly agreementSeconds: Range;
+  /** The worst recovery of any run. */
+  readonly recovery: Recovery;
+  /** True if answers were wrong, but in every run only for isolated clients. */
+  readonly onlyIsolated: boolean;
+  /** The largest share of the items that the worst answer of a run lacked. */
+  readonly missingShare: number;
+  /** The run with the worst finding on searches. */
+  readonly worst: FailureTrial;
+}
+
 /** The runs of one cell so far, summarised. */
 export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> {
   /** The number of seeds that the ranges cover. */
@@ -168,6 +198,7 @@ export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> 
   readonly lostItems: Range;
   /** Measured only for the failure `none`, and otherwise 0. */
   readonly staleAnswers: Range;
+  readonly searches: CellSearches;
   readonly faultSeconds: Range;
   readonly isFinished: boolean;
   readonly hasOutage: boolean;

@@ -4,10 +4,12 @@ import { formatList } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import type { Caveat } from "../databases/settings/settingTable.ts";
 import { describeCause, explainTrial, formatPhase, listVisiblePhases } from "./causeText.ts";
-import type { DrillColumn } from "./drillTypes.ts";
+import type { CellResult, DrillColumn } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { nameFailure } from "./failureTable.ts";
 import { describeRecordedRuns } from "./recordedRuns.ts";
+import { explainSearches } from "./searches/searchCauseText.ts";
+import { describeFlaws } from "./searches/searchText.ts";
 import { gradeAddedLoss } from "./suggestions/rankSuggestions.ts";
 import {
   describeGain,
@@ -36,17 +38,31 @@ export interface TextSection {
   readonly note?: string;
 }
 
+function explainWrites(result: CellResult, column: DrillColumn): readonly string[] {
+  const cause = describeCause(result, column);
+  if (cause === undefined) return [];
+  const phases = listVisiblePhases(explainTrial(result.worst, column)).map(formatPhase);
+  return [
+    cause,
+    ...(phases.length === 0 ? [] : [`Worst run: ${phases.join(", ")}.`]),
+    ...describeRecordedRuns(column.setup, result),
+  ];
+}
+
+function listSearchLines({ searches: { worst } }: CellResult, column: DrillColumn): readonly string[] {
+  const cause = explainSearches(worst, column);
+  const { wrongSeconds, worstAnswer } = worst.searches;
+  return [
+    ...(cause === undefined ? [] : [`Searches: ${cause}`]),
+    ...(wrongSeconds === 0 ? [] : [`Worst answer: ${describeFlaws(worstAnswer)}.`]),
+  ];
+}
+
 function listCauses(column: DrillColumn): readonly TextItem[] {
   return column.cells.flatMap((cell) => {
-    const cause = "result" in cell ? describeCause(cell.result, column) : undefined;
-    if (!("result" in cell) || cause === undefined) return [];
-    const phases = listVisiblePhases(explainTrial(cell.result.worst, column)).map(formatPhase);
-    const lines = [
-      cause,
-      ...(phases.length === 0 ? [] : [`Worst run: ${phases.join(", ")}.`]),
-      ...describeRecordedRuns(column.setup, cell.result),
-    ];
-    return [{ title: nameFailure(cell.id, column).title, lines }];
+    const lines =
+      "result" in cell ? [...explainWrites(cell.result, column), ...listSearchLines(cell.result, column)] : [];
+    return lines.length === 0 ? [] : [{ title: nameFailure(cell.id, column).title, lines }];
   });
 }
 

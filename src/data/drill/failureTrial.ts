@@ -16,12 +16,13 @@ import { measureInitialItems } from "../../model/report/initialItemMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
 import { type Hazard, mayLoseWrites } from "../dataLossRisk.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import { chooseExtendedLength, chooseFaultTime, chooseView, MAX_AWAITED_RECOVERY } from "./drillTiming.ts";
-import type { ClusterSetup, FailureTask, FailureTrial } from "./drillTypes.ts";
+import { chooseExtendedLength, chooseFaultTime, chooseGrace, chooseView, MAX_AWAITED_RECOVERY } from "./drillTiming.ts";
+import type { ClusterSetup, FailureTask, FailureTrial, TrialSearches } from "./drillTypes.ts";
 import type { PlayedFailure } from "./failureScripts.ts";
 import { FAILURES, nameFailure } from "./failureTable.ts";
 import { haveWritesStopped, judgeRequests } from "./judgeRequests.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
+import { SearchTrial } from "./searches/searchTrial.ts";
 import { presetOfSetup } from "./setupChanges.ts";
 
 function readBaseline({ latencyMs, reads }: Report): NonNullable<FailureTrial["baseline"]> {
@@ -55,7 +56,9 @@ function listRisks(setup: ClusterSetup, { cluster }: RunConfig, { hazards, repai
 }
 
 interface FailureRun {
-  readonly trial: FailureTrial;
+  readonly trial: Omit<FailureTrial, "searches">;
+  /** Continues the run for as long as its searches need. */
+  readonly judgeSearches: () => TrialSearches;
   /** True if some shard could not get a leader before the repair. Even a rebuild needs one, so waiting cannot help. */
   readonly wasStuck: boolean;
 }
@@ -69,9 +72,11 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const finish = measure(run, isBaseline);
   const explain = measureCauses(run);
   const countItems = measureInitialItems(run);
+  const searches = new SearchTrial(script, task.isThorough);
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
+  searches.startProbing();
   const played = play(script, { ...task, faultLength });
   const { about, repair, isolatedClients = [], warning } = played;
   const fault = { faultLength, isolatedClients };
@@ -89,14 +94,15 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
     ? ` The ${victim === "both" ? "leader’s" : "same"} machine also leads the controller.`
     : "";
   const { title } = nameFailure(failure, { hasLeader: hasLeader(config.cluster) });
-  const conclude = (): FailureTrial => {
+  const presentation = { title, about: `${capitalize(about)}${note}`, view };
+  const conclude = (): FailureRun["trial"] => {
     const { report, baseline } = finish();
     const verdict = judgeRequests(readRequests(run), report, fault, needsRepair);
     const { outage, losses } = explain((client) => !isolatedClients.includes(nameOf(client)));
     return {
       kind: "failure",
       failure,
-      scenario: script.toScenario({ title, about: `${capitalize(about)}${note}`, view }),
+      scenario: script.toScenario(presentation),
       ...(zone !== undefined && { zone }),
       ...(absence !== undefined && { absence }),
       ...(leadsController !== undefined && { leadsController }),
@@ -114,20 +120,25 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
     };
   };
   const trial = conclude();
-  if (trial.recovery !== "never" || isBaseline || !wasHealthy) return { trial, wasStuck };
+  const judgeSearches = (): TrialSearches => {
+    const verdict = searches.conclude(trial, task.grace ?? chooseGrace(config));
+    return { ...verdict, scenario: script.toScenario(presentation) };
+  };
+  if (trial.recovery !== "never" || isBaseline || !wasHealthy) return { trial, wasStuck, judgeSearches };
   // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
   script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
-  return { trial: isStopped() ? trial : conclude(), wasStuck };
+  return { trial: isStopped() ? trial : conclude(), wasStuck, judgeSearches };
 }
 
 /** If writes resume only with the repair, a second run checks whether they would have resumed by themselves later. */
 export function runFailureTrial(task: FailureTask): FailureTrial {
   const config = configOfSetup(task.setup);
   const restart = FAILURES[task.failure].ending === "restart" ? restartTimeOf(config.cluster) : ZERO;
-  const { trial, wasStuck } = runFailure(task, later(task.faultLength, restart));
+  const first = runFailure(task, later(task.faultLength, restart));
+  const trial = { ...first.trial, searches: first.judgeSearches() };
   const extended = chooseExtendedLength(config, task.faultLength);
-  if (trial.recovery !== "afterRepair" || wasStuck || extended <= trial.faultLength) return trial;
-  const longer = runFailure(task, extended).trial;
+  if (trial.recovery !== "afterRepair" || first.wasStuck || extended <= trial.faultLength) return trial;
+  const longer = runFailure(task, extended);
   const warning = `Recovery was slow, so the fault was extended to ${toSeconds(extended)} s`;
-  return longer.recovery === "alone" ? { ...longer, warning } : trial;
+  return longer.trial.recovery === "alone" ? { ...longer.trial, searches: longer.judgeSearches(), warning } : trial;
 }

@@ -35,6 +35,7 @@ export class ScriptedRun {
   readonly #file: ScenarioFile;
   readonly #actions: ActionFile[] = [];
   #now = ZERO;
+  #routine: { at: Micros; readonly interval: Micros; readonly work: () => void } | undefined;
 
   constructor(setup: ClusterSetup, seed: number) {
     this.config = configOfSetup(setup, seed);
@@ -46,8 +47,23 @@ export class ScriptedRun {
     return this.#now;
   }
 
+  /** Makes every later wait call `work` at the time `at`, and then after each `interval`. */
+  repeat(at: Micros, interval: Micros, work: () => void): void {
+    this.#routine = { at, interval, work };
+  }
+
   wait(duration: Micros): void {
-    this.#now = after(this.#now, duration);
+    const [end, routine] = [after(this.#now, duration), this.#routine];
+    while (routine !== undefined && routine.at <= end) {
+      this.#advanceTo(routine.at);
+      routine.work();
+      routine.at = after(routine.at, routine.interval);
+    }
+    this.#advanceTo(end);
+  }
+
+  #advanceTo(time: Micros): void {
+    this.#now = time;
     if (this.run instanceof ShardedRun) runInBatches(this.run, this.#now);
     else this.run.runUntil(this.#now);
   }

@@ -182,7 +182,7 @@ function rescoreWithNewerVersions(
 }
 
 /** For each item, the versions that a replica would have after receiving all of `versions`. */
-function mergeVersionsByItem(
+export function mergeVersionsByItem(
   versions: readonly StoredVersion[],
   rule: ConflictRule,
 ): ReadonlyMap<string, readonly StoredVersion[]> {

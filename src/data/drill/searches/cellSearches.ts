@@ -1,0 +1,93 @@
+/** Ranks what happened to the searches of a run or of a cell. */
+import type { CellSearches } from "../drillTypes.ts";
+import type { SearchVerdict } from "./searchTypes.ts";
+
+export type SearchFinding =
+  | "staysWrong"
+  | "neverResumes"
+  | "neverAgrees"
+  | "failsUntilRepair"
+  | "wrong"
+  | "fails"
+  | "differs";
+
+export interface RankedFinding {
+  readonly finding: SearchFinding;
+  /** A higher grade is worse. Within a grade, the longer time is worse. */
+  readonly grade: number;
+  readonly seconds: number;
+}
+
+/** One scale for the findings on writes and on searches. Only a lost write is worse than all of these. */
+export const GRADES = {
+  difference: 1,
+  temporary: 2,
+  mostMissing: 3,
+  untilRepair: 4,
+  neverAgrees: 5,
+  neverResumes: 6,
+  staysWrong: 7,
+} as const;
+
+export const MOST_MISSING_SHARE = 0.5;
+
+/** Sorts the worst first. */
+export function compareFindings(a: RankedFinding, b: RankedFinding): number {
+  return b.grade - a.grade || b.seconds - a.seconds;
+}
+
+type Figures = Omit<CellSearches, "worst">;
+
+/** The figures of one run in the form of a cell's figures. */
+export function toRanges({
+  outageSeconds,
+  wrongSeconds,
+  agreementSeconds,
+  recovery,
+  onlyIsolated,
+  worstAnswer: { missing, expected },
+}: SearchVerdict): Figures {
+  const toRange = (value: number | null): Figures["wrongSeconds"] => {
+    const max = value ?? Number.POSITIVE_INFINITY;
+    return { min: max, max };
+  };
+  return {
+    outageSeconds: toRange(recovery === "never" ? null : outageSeconds),
+    wrongSeconds: toRange(wrongSeconds),
+    agreementSeconds: toRange(agreementSeconds),
+    recovery,
+    onlyIsolated,
+    missingShare: missing / Math.max(1, expected),
+  };
+}
+
+/** At most one finding for each figure, the worst first. */
+export function listFindings({
+  outageSeconds,
+  wrongSeconds,
+  agreementSeconds,
+  recovery,
+  missingShare,
+}: Figures): readonly RankedFinding[] {
+  const rank = (
+    seconds: number,
+    endless: "staysWrong" | "neverResumes" | "neverAgrees",
+    finding: SearchFinding,
+    grade: number,
+  ): readonly RankedFinding[] => {
+    if (!Number.isFinite(seconds)) return [{ finding: endless, grade: GRADES[endless], seconds: 0 }];
+    return seconds === 0 ? [] : [{ finding, grade, seconds }];
+  };
+  return [
+    ...rank(
+      wrongSeconds.max,
+      "staysWrong",
+      "wrong",
+      missingShare > MOST_MISSING_SHARE ? GRADES.mostMissing : GRADES.temporary,
+    ),
+    ...(recovery === "afterRepair"
+      ? rank(outageSeconds.max, "neverResumes", "failsUntilRepair", GRADES.untilRepair)
+      : rank(outageSeconds.max, "neverResumes", "fails", GRADES.temporary)),
+    ...rank(agreementSeconds.max, "neverAgrees", "differs", GRADES.difference),
+  ].sort(compareFindings);
+}

@@ -1,0 +1,74 @@
+/** Turns the records of a run into the drill's verdict on searches. It does not matter whether they are simulated or real. */
+import { groupBy } from "../../../base/groupBy.ts";
+import { type Micros, micros, seconds, toSeconds } from "../../../base/units.ts";
+import type { ReplicaProbe, SearchRecords } from "../../../model/protocol/searchRecords.ts";
+import { listMemberSpans } from "./memberSpans.ts";
+import { judgeSearchOutage } from "./searchOutage.ts";
+import type { SearchConditions, SearchVerdict } from "./searchTypes.ts";
+import {
+  countWrongItems,
+  doReplicasDiffer,
+  listWrongAnswers,
+  pickExample,
+  pickLargest,
+  sumFlaws,
+  type WrongAnswer,
+} from "./wrongAnswers.ts";
+
+/** 1 s plus the refresh interval, because a replica that has caught up still waits for its next refresh. */
+export function findShortestStretch(grace: Micros): Micros {
+  return micros(Math.max(0, grace - seconds(1)));
+}
+
+/** Clears the stretches of fewer than `length` flags. */
+function dropBriefStretches(flags: readonly boolean[], length: number): readonly boolean[] {
+  const kept = [...flags];
+  let start = 0;
+  for (let end = 0; end <= flags.length; end += 1) {
+    if (flags[end]) continue;
+    if (end - start < length) kept.fill(false, start, end);
+    start = end + 1;
+  }
+  return kept;
+}
+
+/** True if some client that the fault has not isolated can reach the replica. */
+export function servesOthers({ cutOffFrom }: ReplicaProbe, { clients, isolatedClients }: SearchConditions): boolean {
+  return clients.some((client) => !isolatedClients.includes(client) && !cutOffFrom.includes(client));
+}
+
+/** The worst answer that a search can get combines the worst replica of each shard. */
+function combineWorstReplicas(answers: readonly WrongAnswer[]): readonly WrongAnswer[] {
+  return groupBy(answers, ({ shard }) => String(shard)).flatMap((copies) => pickWorst(copies) ?? []);
+}
+
+function pickWorst(answers: readonly WrongAnswer[]): WrongAnswer | undefined {
+  return pickLargest(answers, (answer) => countWrongItems([answer]));
+}
+
+/** Whatever is still wrong in the last probe counts as endless, so the probes must go on for as long as it can change. */
+export function judgeSearches(records: SearchRecords, conditions: SearchConditions): SearchVerdict {
+  const { probes, probeInterval, items, searches } = records;
+  const { grace, repairAt } = conditions;
+  const keepLasting = (flags: readonly boolean[]): readonly boolean[] =>
+    dropBriefStretches(flags, findShortestStretch(grace) / probeInterval);
+  const found = probes.map((probe) => listWrongAnswers(records, probe, grace));
+  const isWrong = keepLasting(found.map(({ length }) => length > 0));
+  const wrong = found.map((answers, index) => (isWrong[index] ? answers : []));
+  const reachesOthers = keepLasting(wrong.map((answers) => answers.some(({ from }) => servesOthers(from, conditions))));
+  const worst = pickLargest(wrong.map(combineWorstReplicas), countWrongItems) ?? [];
+  const worstPart = pickWorst(worst);
+  const differs = keepLasting(probes.map((probe) => probe.at > repairAt && doReplicasDiffer(records, probe, grace)));
+  const lastDiffering = probes[differs.lastIndexOf(true)];
+  const agreedAt = lastDiffering === undefined ? repairAt : lastDiffering.at + probeInterval / 2;
+  return {
+    ...judgeSearchOutage(searches, conditions),
+    wrongSeconds: isWrong.at(-1) ? null : toSeconds(micros(isWrong.filter(Boolean).length * probeInterval)),
+    agreementSeconds: differs.at(-1) ? null : toSeconds(micros(agreedAt - repairAt)),
+    worstAnswer: sumFlaws(worst, items.flat(), grace),
+    onlyIsolated: worstPart !== undefined && !reachesOthers.includes(true),
+    graceSeconds: toSeconds(grace),
+    spans: listMemberSpans(records, wrong, grace),
+    ...(worstPart && { example: pickExample(worstPart, grace) }),
+  };
+}

@@ -1,0 +1,107 @@
+/** Finds out why the searches of a simulated run failed or were wrong, and what ended that. */
+import { groupBy } from "../../../base/groupBy.ts";
+import { seconds } from "../../../base/units.ts";
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config.ts";
+import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
+import type { SearchRecord } from "../../../model/protocol/searchRecords.ts";
+import type { SimulatedRecords } from "../../../model/report/searchMeter.ts";
+import type { SimulatedProbe } from "../../../model/report/shardProber.ts";
+import { servesOthers } from "./judgeSearches.ts";
+import { listWorstFailures } from "./searchOutage.ts";
+import type {
+  SearchCauses,
+  SearchConditions,
+  SearchEnding,
+  SearchOutageCause,
+  SearchVerdict,
+  WrongAnswerCause,
+  WrongAnswerExample,
+} from "./searchTypes.ts";
+import { pickLargest } from "./wrongAnswers.ts";
+
+interface JudgedRun {
+  readonly cluster: ClusterConfig;
+  readonly records: SimulatedRecords;
+  readonly conditions: SearchConditions;
+  readonly verdict: SearchVerdict;
+}
+
+/** Why none of the replicas that a client reaches would answer. */
+function explainGap(cluster: ClusterConfig, reached: readonly SimulatedProbe[]): SearchOutageCause {
+  const running = reached.filter(({ state }) => state === "notAnswering");
+  const { readPolicy, readQuorum } = cluster;
+  if (!hasLeader(cluster) || running.length < (readPolicy === "quorum" ? readQuorum : 1)) return "tooFewReplicas";
+  const needsLeader = onlyLeaderAnswers(readPolicy) || readPolicy === "quorum" || readPolicy === "bounded";
+  return needsLeader ? "noLeader" : "noneInSync";
+}
+
+function explainFailure({ cluster, records }: JudgedRun, { client, startedAt }: SearchRecord): SearchOutageCause {
+  const shards = records.probes.find(({ at }) => at >= startedAt - records.probeInterval / 2)?.shards ?? [];
+  const isReached = ({ cutOffFrom, state }: SimulatedProbe): boolean =>
+    !cutOffFrom.includes(client) && state !== "down" && state !== "frozen";
+  const gap = shards.find(({ replicas }) => !replicas.some((one) => isReached(one) && one.state === "answered"));
+  if (gap !== undefined) return explainGap(cluster, gap.replicas.filter(isReached));
+  if (shards.every(({ replicas }) => replicas.every(isReached))) return "slowAnswers";
+  const isSticky = cluster.controller?.client === "sticky" && onlyLeaderAnswers(cluster.readPolicy);
+  return isSticky ? "stuckConnection" : "silentReplica";
+}
+
+/** The commonest cause, unless searches did not resume: then what matters is the cause that remained. */
+function explainOutage(run: JudgedRun): SearchOutageCause | undefined {
+  const { records, conditions, verdict } = run;
+  const failures = listWorstFailures(records.searches, conditions);
+  const end = verdict.recovery === "never" ? Number.POSITIVE_INFINITY : conditions.repairAt - records.probeInterval;
+  const last = verdict.recovery === "alone" ? undefined : failures.findLast(({ startedAt }) => startedAt < end);
+  const causes = (last ? [last] : failures).map((search) => explainFailure(run, search));
+  return pickLargest(groupBy(causes, String), ({ length }) => length)?.[0];
+}
+
+function explainWrongAnswer(
+  { records, conditions, verdict }: JudgedRun,
+  example: WrongAnswerExample,
+): WrongAnswerCause {
+  const { at, shard, replica, member } = example;
+  const own = records.events.filter((event) => event.shard === shard && event.replica === replica && event.at <= at);
+  if (own.some(({ kind }) => kind === "emptyDisk")) return "emptyDisk";
+  // The worst answer often comes just after the repair, when the cause has gone.
+  const since = verdict.spans.findLast((span) => span.member === member && span.from <= at)?.from ?? at;
+  const first = records.probes
+    .find((probe) => probe.at >= since)
+    ?.shards[shard]?.replicas.find((one) => one.replica === replica);
+  if (first !== undefined && !servesOthers(first, conditions)) return "cutOff";
+  return first?.leadership ?? "missedWrites";
+}
+
+function explainLastingDamage({ cluster, verdict }: JudgedRun, wrong: WrongAnswerCause | undefined): SearchEnding {
+  if (verdict.agreementSeconds !== null) return "allCopiesGone";
+  const { antiEntropy, hintedHandoff } = leaderlessConfigOf(cluster);
+  if (hasLeader(cluster) || antiEntropy) return "repairTooSlow";
+  return hintedHandoff && wrong !== "emptyDisk" ? "hintsLost" : "repairOff";
+}
+
+function explainEnding(run: JudgedRun, wrong: WrongAnswerCause | undefined): SearchEnding | undefined {
+  const { cluster, records, conditions, verdict } = run;
+  const { wrongSeconds, agreementSeconds, spans } = verdict;
+  if (wrongSeconds === null || agreementSeconds === null) return explainLastingDamage(run, wrong);
+  if (wrongSeconds + agreementSeconds === 0) return undefined;
+  const end = Math.max(
+    agreementSeconds > 0 ? conditions.repairAt + seconds(agreementSeconds) : 0,
+    ...spans.map(({ state, to }) => (state === "wrong" ? (to ?? 0) : 0)),
+  );
+  if (hasLeader(cluster)) {
+    const before = records.probes.findLast(({ at }) => at < end)?.shards.flatMap(({ replicas }) => replicas) ?? [];
+    return before.some((one) => one.leadership === "formerLeader" && one.state === "answered") ? "demotion" : "log";
+  }
+  // A new write to the last differing item can hide the difference for as long as the grace.
+  const isNear = (at: number): boolean => at >= end - records.probeInterval && at <= end + conditions.grace;
+  const [repair] = records.events.flatMap(({ kind, at }) => (kind !== "emptyDisk" && isNear(at) ? [kind] : []));
+  return repair ?? "overwritten";
+}
+
+export function findSearchCauses(run: JudgedRun): SearchCauses {
+  const { example } = run.verdict;
+  const [outage, wrong] = [explainOutage(run), example && explainWrongAnswer(run, example)];
+  const ending = explainEnding(run, wrong);
+  return { ...(outage && { outage }), ...(wrong && { wrong }), ...(ending && { ending }) };
+}

@@ -1,0 +1,59 @@
+/** Judges the clients' own searches: for how long they failed, and whether they resumed. */
+import { groupBy } from "../../../base/groupBy.ts";
+import { toSeconds } from "../../../base/units.ts";
+import type { SearchRecord } from "../../../model/protocol/searchRecords.ts";
+import type { SearchConditions, SearchVerdict } from "./searchTypes.ts";
+import { pickLargest } from "./wrongAnswers.ts";
+
+/** A client that gets no answer in this last share of the fault cannot search until the repair. */
+const STOPPED_SHARE = 0.4;
+/** Fewer failures in a row also happen when a client merely tries a silent replica again. */
+const MIN_STOPPED_SEARCHES = 3;
+
+type Searches = readonly SearchRecord[];
+
+function hasFailed({ isComplete, startedAt, endedAt }: SearchRecord, { clientTimeout }: SearchConditions): boolean {
+  return !isComplete || endedAt - startedAt > clientTimeout;
+}
+
+/** The searches of each client that counts, in the order of sending. */
+function groupByClient(searches: Searches, { isolatedClients }: SearchConditions): readonly Searches[] {
+  const counted = searches.filter(({ client }) => !isolatedClients.includes(client));
+  return groupBy(
+    counted.sort((a, b) => a.startedAt - b.startedAt),
+    ({ client }) => client,
+  );
+}
+
+/** The failed searches of the client that has the most. */
+export function listWorstFailures(searches: Searches, conditions: SearchConditions): Searches {
+  const failures = groupByClient(searches, conditions).map((own) => own.filter((one) => hasFailed(one, conditions)));
+  return pickLargest(failures, ({ length }) => length) ?? [];
+}
+
+/** True if the newest search of some client has failed. */
+export function areSearchesFailing(searches: Searches, conditions: SearchConditions): boolean {
+  return groupByClient(searches, conditions).some((own) => own.slice(-1).some((one) => hasFailed(one, conditions)));
+}
+
+function wasStoppedUntilRepair(own: Searches, conditions: SearchConditions): boolean {
+  const { repairAt, faultLength, searchInterval } = conditions;
+  if (faultLength === undefined) return false;
+  const length = Math.min(faultLength, Math.max(STOPPED_SHARE * faultLength, MIN_STOPPED_SEARCHES * searchInterval));
+  const last = own.filter(({ startedAt, endedAt }) => startedAt < repairAt && endedAt >= repairAt - length);
+  // A search that only the repair rescued shows nothing either way.
+  const telling = last.filter((one) => one.endedAt <= repairAt || hasFailed(one, conditions));
+  return telling.length > 0 && telling.every((one) => hasFailed(one, conditions));
+}
+
+export function judgeSearchOutage(
+  searches: Searches,
+  conditions: SearchConditions,
+): Pick<SearchVerdict, "outageSeconds" | "recovery"> {
+  const outageSeconds = Number(
+    (listWorstFailures(searches, conditions).length * toSeconds(conditions.searchInterval)).toFixed(3),
+  );
+  if (areSearchesFailing(searches, conditions)) return { outageSeconds, recovery: "never" };
+  const neededRepair = groupByClient(searches, conditions).some((own) => wasStoppedUntilRepair(own, conditions));
+  return { outageSeconds, recovery: neededRepair ? "afterRepair" : "alone" };
+}

@@ -1,0 +1,95 @@
+/** Records the writes to each item of one shard, as its clients know them. */
+import { present } from "../../base/assert.ts";
+import type { Micros } from "../../base/units.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import { addObserver } from "../observers/combineObservers.ts";
+import { createSurvivalTest } from "../observers/logSurvival.ts";
+import { monitorOf } from "../observers/monitor.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
+import { isInitialVersion, type Version, type WriteOperation } from "../protocol/item.ts";
+import type { RequestId } from "../protocol/log.ts";
+import { INITIAL_VERSION, type ItemRecord, type WriteRecord } from "../protocol/searchRecords.ts";
+
+export interface LedgerItem extends ItemRecord {
+  readonly position: number;
+  readonly writes: WriteRecord[];
+  /** What the last sent of the acknowledged writes has left, which is always a right answer. */
+  newest: Version | undefined;
+}
+
+interface Request {
+  readonly item: LedgerItem;
+  readonly write: { -readonly [Key in keyof WriteRecord]: WriteRecord[Key] };
+  version?: Version;
+  isGone?: boolean;
+}
+
+export function nameVersion(version: Version): string {
+  if (isInitialVersion(version)) return INITIAL_VERSION;
+  const { term, logIndex, stamp } = version;
+  return stamp === undefined ? `${term}.${logIndex}` : `${stamp.coordinator}.${stamp.life}.${stamp.count}`;
+}
+
+export class ItemLedger {
+  readonly items: LedgerItem[] = [];
+  /** The items that some client has tried to write. */
+  readonly written: LedgerItem[] = [];
+  readonly #byId = new Map<string, LedgerItem>();
+  readonly #requests = new Map<RequestId, Request>();
+  readonly #state: ClusterState;
+
+  /** The shard must have had no event yet. */
+  constructor(state: ClusterState) {
+    this.#state = state;
+    for (const { id, version } of present(state.members[0], "a replica").disk.snapshot.items)
+      this.#addItem(id, version);
+    addObserver(state, {
+      client: (_, { at, effects }) => {
+        for (const effect of effects)
+          if (effect.kind === "send" && effect.message.kind === "writeRequest")
+            this.#addWrite(effect.message.requestId, effect.message.operation, at);
+      },
+      fact: ({ at, fact }) => {
+        if (fact.kind === "writeAcknowledged") this.#acknowledge(fact.requestId, fact.version, at);
+        if (fact.kind === "writeLost") this.#getRequest(fact.requestId).isGone = true;
+      },
+    });
+  }
+
+  /** Brings `isLost` up to date. As in the count of lost writes, it includes the writes that will be rolled back. */
+  markLostWrites(): void {
+    const state = this.#state;
+    const survives = hasLeader(state.config.cluster) ? createSurvivalTest(state, monitorOf(state).truth) : () => true;
+    for (const { write, version, isGone = false } of this.#requests.values())
+      write.isLost = isGone || (version !== undefined && !survives(version));
+  }
+
+  #getRequest(requestId: RequestId): Request {
+    return present(this.#requests.get(requestId), "a write that was sent");
+  }
+
+  #addItem(id: string, initial?: Version): LedgerItem {
+    const item = { id, isInitial: initial !== undefined, writes: [], position: this.items.length, newest: initial };
+    this.items.push(item);
+    this.#byId.set(id, item);
+    return item;
+  }
+
+  #addWrite(requestId: RequestId, { id, kind }: WriteOperation, sentAt: Micros): void {
+    if (this.#requests.has(requestId)) return;
+    const item = this.#byId.get(id) ?? this.#addItem(id);
+    const write = { deletes: kind === "delete", sentAt, acknowledgedAt: null, isLost: false };
+    if (item.writes.push(write) === 1) this.written.push(item);
+    this.#requests.set(requestId, { item, write });
+  }
+
+  #acknowledge(requestId: RequestId, version: Version, at: Micros): void {
+    const request = this.#getRequest(requestId);
+    const { item, write } = request;
+    request.version = version;
+    write.acknowledgedAt = at;
+    write.version = nameVersion(version);
+    if (item.writes.findLast(({ acknowledgedAt }) => acknowledgedAt !== null) === write)
+      item.newest = write.deletes ? undefined : version;
+  }
+}

@@ -1,0 +1,66 @@
+/** What a search for everything would return if it reached a replica now. No message is sent, and no state changes. */
+import type { ReplicaId } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
+import type { AnyReplica } from "../cluster/replicaRuntime.ts";
+import { countedAmong, hasReadQuorum, readReplicas } from "../leaderless/quorums.ts";
+import { mergeVersionsByItem } from "../leaderless/searches.ts";
+import type { LeaderlessState } from "../leaderless/state.ts";
+import { getVersions, visibleItems } from "../leaderless/versionStore.ts";
+import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import type { Version } from "../protocol/item.ts";
+import type { ItemStore } from "../replica/itemStore.ts";
+import { findAnsweringReplica } from "../replica/reads.ts";
+import { searchedStoreOf } from "../replica/searchIndex.ts";
+
+export interface ProbeAnswer {
+  /** The stores that the answer comes from. A restart or a snapshot replaces a store. */
+  readonly stores: readonly ItemStore[];
+  /** Undefined if the answer lacks the item. */
+  findVersion(id: string): Version | undefined;
+}
+
+function answerFrom(replica: AnyReplica): ProbeAnswer {
+  const store = searchedStoreOf(replica);
+  return { stores: [store], findVersion: (id) => store.items.get(id)?.version };
+}
+
+function mergeAnswers(coordinator: LeaderlessState, peers: readonly LeaderlessState[]): ProbeAnswer | undefined {
+  const asked = readReplicas(coordinator.config);
+  const ids: readonly ReplicaId[] = countedAmong(
+    coordinator,
+    asked,
+    peers.map(({ id }) => id),
+  );
+  const size = 1 + ids.findIndex((_, last) => hasReadQuorum(coordinator, asked, ids.slice(0, last + 1)));
+  const quorum = peers.filter(({ id }) => ids.includes(id)).slice(0, size);
+  if (size <= 1) return quorum[0] && answerFrom(quorum[0]);
+  const { confirmNeighbours, conflictRule } = leaderlessConfigOf(coordinator.config);
+  return {
+    stores: quorum.map(searchedStoreOf),
+    findVersion: (id) => {
+      // Tombstones reach the coordinator only if it confirms the items that were found.
+      const known = quorum.flatMap((peer) => getVersions(peer, id)).filter(({ item }) => item || confirmNeighbours);
+      return visibleItems(mergeVersionsByItem(known, conflictRule).get(id) ?? [], conflictRule)[0]?.version;
+    },
+  };
+}
+
+/**
+ * `reached` are the running replicas that `replica` can reach, including itself. A quorum consists of the replica and
+ * its successors, so that the probes of all replicas together ask each one.
+ */
+export function probeAnswer(replica: AnyReplica, reached: readonly AnyReplica[], at: Micros): ProbeAnswer | undefined {
+  const start = reached.indexOf(replica);
+  const inTurn = [...reached.slice(start), ...reached.slice(0, start)];
+  if (replica.role === "peer")
+    return mergeAnswers(
+      replica,
+      inTurn.filter((other) => other.role === "peer"),
+    );
+  const source = findAnsweringReplica(
+    replica,
+    inTurn.filter((other) => other.role !== "peer"),
+    at,
+  );
+  return source && answerFrom(source);
+}

@@ -1,0 +1,116 @@
+/** Records a run's searches, and probes its replicas. It only reads, so the run's history stays the same. */
+import { present } from "../../base/assert.ts";
+import { nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
+import type { Run } from "../cluster/run.ts";
+import { addObserver } from "../observers/combineObservers.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
+import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { machinesOfShard } from "../protocol/placement.ts";
+import type { Probe, SearchRecord, SearchRecords } from "../protocol/searchRecords.ts";
+import { machineName } from "../protocol/shards.ts";
+import { ShardedRun } from "../shards/shardedRun.ts";
+import { ShardProber, type SimulatedProbe } from "./shardProber.ts";
+
+/** An event that explains why a replica's answers became wrong, or right again. */
+export interface DataEvent {
+  readonly kind: "emptyDisk" | "hints" | "antiEntropy";
+  readonly at: Micros;
+  readonly shard: number;
+  readonly replica: string;
+}
+
+export interface SimulatedRecords extends SearchRecords<SimulatedProbe> {
+  readonly events: readonly DataEvent[];
+}
+
+function recordSearches(run: Run): readonly SearchRecord[] {
+  const searches: SearchRecord[] = [];
+  if (run instanceof ShardedRun) {
+    const { onAnswer } = run.sharded;
+    run.sharded.onAnswer = (answer) => {
+      onAnswer?.(answer);
+      const { client, askedAt: startedAt, endedAt, outcome } = answer;
+      searches.push({ client: nameOf(client), startedAt, endedAt, isComplete: outcome === "whole" });
+    };
+  } else
+    addObserver(run.state, {
+      request: ({ kind, step, client, startedAt, at: endedAt }) => {
+        if (kind === "searches" && step !== "started" && step !== "attempted")
+          searches.push({ client: nameOf(client), startedAt, endedAt, isComplete: step === "succeeded" });
+      },
+    });
+  return searches;
+}
+
+function recordDataEvents({ clusters }: Run): readonly DataEvent[] {
+  const events: DataEvent[] = [];
+  for (const [shard, { state }] of clusters.entries()) {
+    addObserver(state, {
+      fact: ({ at, fact }) => {
+        if (fact.kind === "commandDone" && fact.command.kind === "wipe")
+          events.push({ kind: "emptyDisk", at, shard, replica: nameOf(fact.command.replicaId) });
+      },
+    });
+    if (hasLeader(state.config.cluster)) continue;
+    addObserver(state, {
+      replica: (id, { at }, flight) => {
+        const reason = flight?.message.kind === "store" ? flight.message.reason : undefined;
+        if (reason === "letter" || reason === "antiEntropy")
+          events.push({ kind: reason === "letter" ? "hints" : reason, at, shard, replica: nameOf(id) });
+      },
+    });
+  }
+  return events;
+}
+
+export class SearchMeter {
+  readonly #run: Run;
+  readonly #probers: readonly ShardProber[];
+  readonly #probes: Probe<SimulatedProbe>[] = [];
+  readonly #records: SimulatedRecords;
+
+  /** The run must have had no event yet. Create this after any other meter, which would replace its `onAnswer`. */
+  constructor(run: Run, probeInterval: Micros, keepsAllItems = false) {
+    this.#run = run;
+    this.#probers = run.clusters.map((cluster) => new ShardProber(cluster, keepsAllItems));
+    this.#records = {
+      items: this.#probers.map(({ ledger }) => ledger.items),
+      probes: this.#probes,
+      probeInterval,
+      searches: recordSearches(run),
+      events: recordDataEvents(run),
+    };
+  }
+
+  /** What the replicas would answer now. The result is not recorded. */
+  peek(): Probe<SimulatedProbe> {
+    const run = this.#run;
+    const nameMember = (shard: number, id: ReplicaId): string =>
+      run instanceof ShardedRun
+        ? machineName(present(machinesOfShard(run.sharded.state.table, shard)[slotOf(id)], "a replica's machine"))
+        : nameOf(id);
+    return { at: run.at, shards: this.#probers.map((one, shard) => one.probe(run.at, (id) => nameMember(shard, id))) };
+  }
+
+  probe(): void {
+    this.#probes.push(this.peek());
+  }
+
+  /** The records so far, by reference. */
+  read(): SimulatedRecords {
+    if (this.#run instanceof ShardedRun) this.#run.sharded.settle();
+    for (const { ledger } of this.#probers) ledger.markLostWrites();
+    return this.#records;
+  }
+
+  /** False if only a client's request can still change some replica's data. */
+  mayRepairItself(): boolean {
+    return this.#run.clusters.some(({ state, replicas }) => {
+      const { antiEntropy, hintedHandoff } = leaderlessConfigOf(state.config.cluster);
+      return [...replicas.values()].some(
+        (one) => one.role !== "peer" || antiEntropy || (hintedHandoff && one.hints.length + one.unconfirmed.size > 0),
+      );
+    });
+  }
+}

@@ -1,0 +1,100 @@
+/** Probes the replicas of one shard, and keeps only the items whose answers could be wrong or could differ. */
+import { present } from "../../base/assert.ts";
+import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
+import { remainingReplicas } from "../cluster/membership.ts";
+import { filterReachable, listRunningReplicas } from "../cluster/quorumHealth.ts";
+import type { AnyReplica } from "../cluster/replicaRuntime.ts";
+import type { LocalCluster } from "../cluster/run.ts";
+import { isDisconnected } from "../network/network.ts";
+import { compareVersions, type Version } from "../protocol/item.ts";
+import type { ReplicaProbe, ShardProbe } from "../protocol/searchRecords.ts";
+import type { ItemStore } from "../replica/itemStore.ts";
+import { ItemLedger, type LedgerItem, nameVersion } from "./itemLedger.ts";
+import { type ProbeAnswer, probeAnswer } from "./probeAnswer.ts";
+
+/** Unlike a real server, a simulated replica reveals why it may be behind. */
+export interface SimulatedProbe extends ReplicaProbe {
+  readonly leadership: "awaitsLeader" | "formerLeader" | undefined;
+}
+
+const NONE: readonly never[] = [];
+
+function isSameVersion(a: Version | undefined, b: Version | undefined): boolean {
+  return a === b || (a !== undefined && b !== undefined && compareVersions(a, b) === 0);
+}
+
+function listVersions(answer: ProbeAnswer, items: readonly LedgerItem[]): ReplicaProbe["versions"] {
+  return items.map(({ id }) => {
+    const version = answer.findVersion(id);
+    return version === undefined ? null : nameVersion(version);
+  });
+}
+
+export class ShardProber {
+  readonly ledger: ItemLedger;
+  readonly #cluster: LocalCluster;
+  readonly #keepsAllItems: boolean;
+  /** The stores that have every item that nobody wrote. Such an item cannot change for as long as its store lasts. */
+  readonly #completeStores = new WeakSet<ItemStore>();
+
+  constructor(cluster: LocalCluster, keepsAllItems: boolean) {
+    this.ledger = new ItemLedger(cluster.state);
+    this.#cluster = cluster;
+    this.#keepsAllItems = keepsAllItems;
+  }
+
+  probe(at: Micros, nameMember: (id: ReplicaId) => string): ShardProbe<SimulatedProbe> {
+    const { state, replicas } = this.#cluster;
+    const running = listRunningReplicas(state);
+    const getReplica = (id: ReplicaId): AnyReplica => present(replicas.get(id), "a running replica");
+    const asked = remainingReplicas(state).map(({ id, alive }) => {
+      const reached = running.includes(id) ? filterReachable(state, id, running).map(getReplica) : undefined;
+      return { id, alive, reached, answer: reached && probeAnswer(getReplica(id), reached, at) };
+    });
+    const items = this.#listSuspects(asked.map(({ answer }) => answer).filter((answer) => answer !== undefined));
+    return {
+      items: items.length === 0 ? NONE : items.map(({ position }) => position),
+      replicas: asked.map(({ id, alive, reached, answer }) => ({
+        replica: nameOf(id),
+        member: nameMember(id),
+        state: answer ? "answered" : reached ? "notAnswering" : alive ? "frozen" : "down",
+        cutOffFrom: this.#listCutOffClients(id),
+        versions: answer && items.length > 0 ? listVersions(answer, items) : NONE,
+        leadership: reached && this.#findLeadership(getReplica(id), reached),
+      })),
+    };
+  }
+
+  #listCutOffClients(replica: ReplicaId): readonly string[] {
+    const { clients, network } = this.#cluster.state;
+    const cutOff = clients.filter(({ id }) => isDisconnected(network, id, replica));
+    return cutOff.length === 0 ? NONE : cutOff.map(({ id }) => nameOf(id));
+  }
+
+  #findLeadership(replica: AnyReplica, reached: readonly AnyReplica[]): SimulatedProbe["leadership"] {
+    if (replica.role === "peer") return undefined;
+    if (replica.role !== "leader") return reached.some(({ role }) => role === "leader") ? undefined : "awaitsLeader";
+    const { members } = this.#cluster.state;
+    const isReplaced = members.some(
+      ({ status }) => status.role === "leader" && status.currentTerm > replica.currentTerm,
+    );
+    return isReplaced ? "formerLeader" : undefined;
+  }
+
+  #isComplete(store: ItemStore): boolean {
+    if (this.#completeStores.has(store)) return true;
+    const isComplete = this.ledger.items.every(({ id, writes }) => writes.length > 0 || store.items.has(id));
+    if (isComplete) this.#completeStores.add(store);
+    return isComplete;
+  }
+
+  #listSuspects(answers: readonly ProbeAnswer[]): readonly LedgerItem[] {
+    const { items, written } = this.ledger;
+    if (this.#keepsAllItems) return items;
+    const areComplete = answers.every(({ stores }) => stores.every((store) => this.#isComplete(store)));
+    return (areComplete ? written : items)
+      .filter(({ id, newest }) => answers.some((answer) => !isSameVersion(answer.findVersion(id), newest)))
+      .sort((a, b) => a.position - b.position);
+  }
+}
