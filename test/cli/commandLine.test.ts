@@ -151,6 +151,7 @@ describe("--help", () => {
   it.each([
     ["sim", ["--seed N", "--until", "--host", "--trace", "--history", "--report", "two-am"]],
     ["drill", ["--preset A,B", "--set", "--find-loss", "--max-lost N", "--max-outage TIME", "opensearch"]],
+    ["drill", ["--max-search-outage TIME", "--max-wrong-answers TIME", "--max-disagreement TIME"]],
     ["check", ["--initial", "--seconds N", "(default: 60)"]],
     ["search", ["--file", "--query-file", "--k N", "--json", "--id-column", "--vector-columns"]],
     ["experiment", ["--trials", "--seed N", "--json", "election-downtime", "--markdown"]],

@@ -114,7 +114,7 @@ it("reports a search that found nothing as null", () => {
 
 describe("the limits of a drill", () => {
   const zero = { min: 0, max: 0 };
-  const crash: DrillFailure = {
+  const crash: Omit<DrillFailure, "searches"> = {
     lostItems: { min: 0, max: 0 },
     id: "leader-crash",
     lostWrites: { min: 0, max: 2 },

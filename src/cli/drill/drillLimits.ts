@@ -1,13 +1,13 @@
-/** Checks a drill's results against `--max-lost` and `--max-outage`. */
+/** Checks a drill's results against its limits, such as `--max-lost`. */
 
 import { plural } from "../../base/formatText.ts";
-import { toSeconds } from "../../base/units.ts";
+import { type Micros, toSeconds } from "../../base/units.ts";
 import { FAILURES } from "../../data/drill/failureTable.ts";
 import type { DrillLimits } from "./drillOptions.ts";
-import type { DrillFailure, DrillReport } from "./reportTypes.ts";
+import type { DrillFailure, DrillOpenRange, DrillReport } from "./reportTypes.ts";
 
 type CheckedFailure = Pick<DrillFailure, "id" | "recovery" | "hasOutage" | "finished" | "warning"> &
-  Partial<Pick<DrillFailure, "lostItems">> &
+  Partial<Pick<DrillFailure, "lostItems" | "searches">> &
   Readonly<Record<"lostWrites" | "writeOutageSeconds", { readonly max: number }>>;
 
 /** The parts of a report that the limits apply to. */
@@ -22,15 +22,49 @@ function describeExcessLoss(writes: number, items: number, { maxLost }: DrillLim
   return [`lost ${plural(writes, "acknowledged write")}${gone}, but --max-lost is ${maxLost}`];
 }
 
-function describeExcessOutage(failure: CheckedFailure, { maxOutage }: DrillLimits): readonly string[] {
-  if (maxOutage === undefined) return [];
-  const { recovery, hasOutage, writeOutageSeconds } = failure;
-  const limit = `but --max-outage is ${toSeconds(maxOutage)} s`;
-  // Such an outage lasts as long as the fault, so its measured length says nothing about the cluster.
-  if (recovery === "afterRepair") return [`writes stopped until the fault was repaired, ${limit}`];
-  if (recovery === "never") return [`writes did not resume, ${limit}`];
-  const isTooLong = hasOutage && writeOutageSeconds.max > toSeconds(maxOutage);
-  return isTooLong ? [`writes stopped for ${writeOutageSeconds.max} s, ${limit}`] : [];
+/** `endless` describes a figure without an end, and `lasted` precedes a number of seconds. */
+function describeExcessTime(
+  seconds: DrillOpenRange["max"],
+  limit: Micros | undefined,
+  { flag, endless, lasted }: Readonly<Record<"flag" | "endless" | "lasted", string>>,
+): readonly string[] {
+  if (limit === undefined || (seconds !== null && seconds <= toSeconds(limit))) return [];
+  return [`${seconds === null ? endless : `${lasted} ${seconds} s`}, but --${flag} is ${toSeconds(limit)} s`];
+}
+
+function describeExcessOutage(
+  { recovery, hasOutage, writeOutageSeconds }: CheckedFailure,
+  { maxOutage }: DrillLimits,
+): readonly string[] {
+  if (recovery === "alone" && !hasOutage) return [];
+  // An outage until the repair lasts as long as the fault, so its measured length says nothing about the cluster.
+  return describeExcessTime(recovery === "alone" ? writeOutageSeconds.max : null, maxOutage, {
+    flag: "max-outage",
+    endless: recovery === "never" ? "writes did not resume" : "writes stopped until the fault was repaired",
+    lasted: "writes stopped for",
+  });
+}
+
+function describeHarmToSearches({ searches }: CheckedFailure, limits: DrillLimits): readonly string[] {
+  if (searches === undefined) return [];
+  const { recovery, outageSeconds, wrongSeconds, agreementSeconds, onlyIsolated } = searches;
+  return [
+    ...describeExcessTime(recovery === "alone" ? outageSeconds.max : null, limits.maxSearchOutage, {
+      flag: "max-search-outage",
+      endless: recovery === "never" ? "searches did not resume" : "searches failed until the fault was repaired",
+      lasted: "searches failed for",
+    }),
+    ...describeExcessTime(wrongSeconds.max, limits.maxWrongAnswers, {
+      flag: "max-wrong-answers",
+      endless: "answers stayed wrong",
+      lasted: `answers${onlyIsolated ? " to isolated clients" : ""} were wrong for`,
+    }),
+    ...describeExcessTime(agreementSeconds.max, limits.maxDisagreement, {
+      flag: "max-disagreement",
+      endless: "the replicas never agreed again",
+      lasted: "the replicas agreed again after",
+    }),
+  ];
 }
 
 /** Losing nothing means nothing in a cluster that acknowledges no writes. */
@@ -41,9 +75,10 @@ function describeIdleCluster({ id, recovery }: CheckedFailure, { maxLost }: Dril
 
 function describeUnfinished(
   { finished, warning }: CheckedFailure,
-  { maxLost, maxOutage }: DrillLimits,
+  { maxLost, maxOutage, maxSearchOutage, maxWrongAnswers, maxDisagreement }: DrillLimits,
 ): readonly string[] {
-  if (finished || (maxLost === undefined && maxOutage === undefined)) return [];
+  const limits = [maxLost, maxOutage, maxSearchOutage, maxWrongAnswers, maxDisagreement];
+  if (finished || limits.every((limit) => limit === undefined)) return [];
   return [`did not finish, so it cannot pass a limit. ${warning}`];
 }
 
@@ -63,6 +98,7 @@ export function listExceededLimits(
         [
           ...describeExcessLoss(failure.lostWrites.max, failure.lostItems?.max ?? 0, limits),
           ...describeExcessOutage(failure, limits),
+          ...describeHarmToSearches(failure, limits),
           ...describeIdleCluster(failure, limits),
           ...describeUnfinished(failure, limits),
         ].map((problem) => `${name}: ${failure.id}: ${problem}`),

@@ -20,6 +20,9 @@ import { MAX_CLUSTERS } from "./scenarioClusters.ts";
 export interface DrillLimits {
   readonly maxLost: number | undefined;
   readonly maxOutage: Micros | undefined;
+  readonly maxSearchOutage?: Micros | undefined;
+  readonly maxWrongAnswers?: Micros | undefined;
+  readonly maxDisagreement?: Micros | undefined;
   /** The failures that the limits do not apply to. */
   readonly exempt: readonly FailureId[];
 }
@@ -48,7 +51,9 @@ export const DRILL_OPTIONS = {
     about: `number of runs of each failure, from 1 to ${MAX_DRILL_SEEDS}`,
     default: `${DEFAULT_DRILL_SEEDS}, or 1 above ${MAX_SHARDS_FOR_DEFAULT_SEEDS} shards`,
   },
-  suggest: { about: "also try single changes for each outage and loss, and list those that help, with their price" },
+  suggest: {
+    about: "also try single changes for each failure that does harm, and list those that help, with their price",
+  },
   "find-loss": { about: "also search for the shortest sequence of faults that loses an acknowledged write" },
   "disk-loss": { about: "let that search wipe disks; implies --find-loss" },
   json: { about: "print one JSON object, with a scenario for every result" },
@@ -57,6 +62,15 @@ export const DRILL_OPTIONS = {
   "max-outage": {
     value: "TIME",
     about: "exit with code 3 if a write outage is longer than TIME, such as 30s, or lasts until the repair",
+  },
+  "max-search-outage": {
+    value: "TIME",
+    about: "exit with code 3 if searches fail for longer than TIME, or until the repair",
+  },
+  "max-wrong-answers": { value: "TIME", about: "exit with code 3 if searches give wrong answers for longer than TIME" },
+  "max-disagreement": {
+    value: "TIME",
+    about: "exit with code 3 if the replicas' answers differ for longer than TIME after the repair",
   },
   exempt: {
     value: "A,B",
@@ -71,7 +85,7 @@ const CALL = formatInvocation("drill");
 export const DRILL_HELP = formatHelpPage({
   usage: `${CALL} [SCENARIO] [options]`,
   about: [
-    "Run standard failures against a cluster, on all cores, and report the write outage, lost writes and failed searches that clients see, with their causes.",
+    "Run standard failures against a cluster, on all cores, and report the write outage, lost writes, failed searches and wrong answers that clients see, with their causes.",
     `SCENARIO is a scenario file or a built-in name. It supplies the cluster, shards, network and workload, and its actions are ignored. Without it, the drill starts from the default cluster. Every combination of the --preset and --set values is one column, up to ${MAX_CLUSTERS}.`,
   ].join("\n\n"),
   groups: [{ heading: "Options", options: DRILL_OPTIONS }],
@@ -82,6 +96,7 @@ export const DRILL_HELP = formatHelpPage({
     `${CALL} --preset qdrant --set write_consistency_factor=1,2 --set cluster.restartTime=2min`,
     `${CALL} --set shards.count=3 --set shards.machines=4 --set shards.zones=2`,
     `${CALL} cluster.json --max-lost 0 --max-outage 5s`,
+    `${CALL} --preset weaviate --max-wrong-answers 1min --max-disagreement 1min`,
   ].join("\n"),
   more: [
     ...layOutLabelled([
@@ -100,7 +115,7 @@ export const DRILL_HELP = formatHelpPage({
     "Exit codes",
     "  0  no limit was exceeded",
     "  2  invalid input",
-    "  3  --max-lost or --max-outage was exceeded",
+    "  3  a limit, such as --max-lost, was exceeded",
     "",
     "See docs/reference/cli.md, docs/databases/README.md and docs/reference/report.md.",
   ].join("\n"),
@@ -178,6 +193,9 @@ export function toDrillRequest(
     format: values.json ? "json" : values.markdown ? "markdown" : "text",
     maxLost: parseDigitsFlag(values, "max-lost", 0, Number.MAX_SAFE_INTEGER),
     maxOutage: parseDurationFlag(values, "max-outage"),
+    maxSearchOutage: parseDurationFlag(values, "max-search-outage"),
+    maxWrongAnswers: parseDurationFlag(values, "max-wrong-answers"),
+    maxDisagreement: parseDurationFlag(values, "max-disagreement"),
     exempt: parseFailures("exempt", values.exempt),
   };
 }

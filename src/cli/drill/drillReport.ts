@@ -10,6 +10,7 @@ import type { CellResult, DrillCell, DrillColumn, LossSearch } from "../../data/
 import type { ColumnSuggestions } from "../../data/drill/explanationText.ts";
 import type { FailureId } from "../../data/drill/failures.ts";
 import { describeRecordedRuns } from "../../data/drill/recordedRuns.ts";
+import { listSearchCounts } from "../../data/drill/searches/searchText.ts";
 import { findResult } from "../../data/drill/suggestions/compareCells.ts";
 import {
   describeGain,
@@ -27,6 +28,7 @@ import type {
   DrillReport,
   DrillSuggestion,
 } from "./reportTypes.ts";
+import { reportSearches } from "./searchReport.ts";
 
 function pickFigures<Value>(figures: DrillFigures<Value>): DrillFigures<Value> {
   const {
@@ -60,6 +62,7 @@ function reportCase(result: CellResult): DrillCase {
 
 function reportSuggestion(suggestion: Suggestion, failure: FailureId): DrillSuggestion {
   const { change, own } = suggestion;
+  const result = present(findResult(own, failure), "the suggestion's cell");
   return {
     title: formatChange(change),
     set: listSetArguments(change),
@@ -67,7 +70,8 @@ function reportSuggestion(suggestion: Suggestion, failure: FailureId): DrillSugg
     gain: describeGain(suggestion, failure),
     price: present(describePrice(suggestion), "the price of a finished suggestion"),
     caveats: change.caveats,
-    ...reportCase(present(findResult(own, failure), "the suggestion's cell")),
+    ...reportCase(result),
+    searches: reportSearches(result),
   };
 }
 
@@ -87,7 +91,7 @@ function reportFailure(
     recovery,
     recoversAlone: recovery === "alone",
     finished: result.isFinished,
-    notes: describeCell(cell, column).notes,
+    notes: [...describeCell(cell, column).notes, ...listSearchCounts(result)],
     databaseWarnings: listCellWarnings(column, id).map(({ error, text, source }) => ({ error, text, source })),
     isolatedClients,
     ...(zone !== undefined && { zone }),
@@ -100,6 +104,7 @@ function reportFailure(
     cause: describeCause(result, column) ?? null,
     phases: explainTrial(result.worst, column).phases.map(({ kind, seconds }) => ({ kind, seconds })),
     recorded: describeRecordedRuns(column.setup, result),
+    searches: reportSearches(result),
     ...(suggestions && {
       suggestions: (suggestions.get(id)?.suggestions ?? []).map((one) => reportSuggestion(one, id)),
     }),
@@ -107,7 +112,7 @@ function reportFailure(
   };
 }
 
-function reportSearch(search: LossSearch | undefined): Pick<DrillClusterReport, "shortestLoss" | "lossSearch"> {
+function reportLossSearch(search: LossSearch | undefined): Pick<DrillClusterReport, "shortestLoss" | "lossSearch"> {
   if (search === undefined) return {};
   const { status, sequences, includesDiskLoss } = search;
   assert(status !== "searching", "the search has ended");
@@ -130,7 +135,7 @@ export function buildDrillReport({ table, searches, suggestions }: DrillOutcome)
         "result" in cell ? [reportFailure(cell, column, suggestions[at])] : [],
       ),
       notApplicable: column.cells.flatMap((cell) => ("reason" in cell ? [{ id: cell.id, reason: cell.reason }] : [])),
-      ...reportSearch(searches[at]),
+      ...reportLossSearch(searches[at]),
     })),
   };
 }

@@ -1,6 +1,5 @@
 /** Lays out a finished drill for a terminal. */
 
-import { present } from "../../base/assert.ts";
 import { removeControlCharacters } from "../../data/controlCharacters.ts";
 import {
   DIFFERENCES_TITLE,
@@ -9,32 +8,32 @@ import {
   listColumnSentences,
 } from "../../data/drill/drillAssumptions.ts";
 import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
-import { describeCell, formatCell } from "../../data/drill/drillText.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { listExplanations, type TextSection } from "../../data/drill/explanationText.ts";
-import { FAILURE_IDS } from "../../data/drill/failures.ts";
-import { nameFailure } from "../../data/drill/failureTable.ts";
 import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
+import { type FailureRows, listFailureRows } from "../../data/drill/textTable.ts";
 import { TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 
 /** More clusters are printed in several tables. */
 const MAX_CLUSTERS_PER_TABLE = 3;
 const GAP = "  ";
-/** The width of the failures' titles when the cells have to be wrapped. */
-const NARROW_TITLE_WIDTH = 23;
+/** The width of the failures' titles beside several clusters. */
+const NARROW_TITLE_WIDTH = 16;
+const LABEL_WIDTH = "Searches".length;
 
 /** Each cell is a list of paragraphs. */
 type Row = readonly (readonly string[])[];
 
-/** Also breaks long words, because a name need not have spaces. */
+/** Keeps a number with its unit. Breaks long words, because a name need not have spaces. */
 function wrap(text: string, width: number): readonly string[] {
   const pieces = new RegExp(`.{1,${width}}`, "gu");
-  return wrapAtSpaces(removeControlCharacters(text), width).flatMap((line) => line.match(pieces) ?? []);
+  const joined = removeControlCharacters(text).replace(/(?<=\d) (?=m?s\b)/g, "\0");
+  return wrapAtSpaces(joined, width).flatMap((line) => line.replaceAll("\0", " ").match(pieces) ?? []);
 }
 
-function layOutRow(row: Row, widths: readonly number[]): readonly string[] {
-  const cells = widths.map((width, at) => (row[at] ?? []).flatMap((paragraph) => wrap(paragraph, width)));
+/** Each cell is a list of lines that fit its width. */
+function joinCells(cells: Row, widths: readonly number[]): readonly string[] {
   return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
     widths
       .map((width, at) => (cells[at]?.[line] ?? "").padEnd(width))
@@ -43,36 +42,44 @@ function layOutRow(row: Row, widths: readonly number[]): readonly string[] {
   );
 }
 
+function layOutRow(row: Row, widths: readonly number[]): readonly string[] {
+  return joinCells(
+    widths.map((width, at) => (row[at] ?? []).flatMap((paragraph) => wrap(paragraph, width))),
+    widths,
+  );
+}
+
 function drawRule(widths: readonly number[]): string {
   return widths.map((width) => "-".repeat(width)).join(GAP);
 }
 
-function listRows(columns: readonly DrillColumn[], isStacked: boolean): readonly Row[] {
-  return FAILURE_IDS.map((id, at) => [
-    [nameFailure(id, ...columns).title],
-    ...columns.map((column) => {
-      const cell = present(column.cells[at], "a cell");
-      if (!isStacked) return [formatCell(cell, column)];
-      const { main, lost, gone, notes, warnings = [] } = describeCell(cell, column);
-      return [main, lost ?? [], gone ?? [], notes, warnings].flat();
-    }),
-  ]);
+/** The title runs beside both rows. A stacked cell starts a line for each phrase. */
+function layOutFailure(
+  { title, rows }: FailureRows,
+  [titleWidth = 0, ...widths]: readonly number[],
+  isStacked: boolean,
+): readonly string[] {
+  const lines = rows.flatMap(({ label, cells }) => {
+    const texts = cells.map((phrases) => phrases.map(({ text }) => text));
+    return layOutRow([[label], ...texts.map((parts) => (isStacked ? parts : [parts.join("; ")]))], widths);
+  });
+  return joinCells([wrap(title, titleWidth), lines], [titleWidth, 0]);
 }
 
-/** Gives each failure one line if that fits. If several clusters have to be wrapped, rules separate the rows. */
+/** Several clusters have narrow cells, so rules separate the failures. */
 function layOutColumns(columns: readonly DrillColumn[]): readonly string[] {
-  const head: Row = [["Failure"], ...columns.map(({ name }) => [name])];
-  const lines = listRows(columns, false);
-  const natural = head.map((_, at) => Math.max(...[head, ...lines].map((row) => row[at]?.[0]?.length ?? 0)));
-  const [titleWidth = 0] = natural;
-  const compact =
-    columns.length > 1 ? natural : natural.map((width) => Math.min(width, TEXT_COLUMNS - titleWidth - GAP.length));
-  if (drawRule(compact).length <= TEXT_COLUMNS)
-    return [...layOutRow(head, compact), drawRule(compact), ...lines.flatMap((row) => layOutRow(row, compact))];
-  const width = Math.floor((TEXT_COLUMNS - NARROW_TITLE_WIDTH) / columns.length) - GAP.length;
-  const widths = [NARROW_TITLE_WIDTH, ...columns.map(() => width)];
-  const rows = listRows(columns, true).flatMap((row) => [drawRule(widths), ...layOutRow(row, widths)]);
-  return [...layOutRow(head, widths), ...rows];
+  const failures = listFailureRows(columns);
+  const isStacked = columns.length > 1;
+  const titleWidth = isStacked ? NARROW_TITLE_WIDTH : Math.max(...failures.map(({ title }) => title.length));
+  const width = Math.floor((TEXT_COLUMNS - titleWidth - GAP.length - LABEL_WIDTH) / columns.length) - GAP.length;
+  const widths = [titleWidth, LABEL_WIDTH, ...columns.map(() => width)];
+  return [
+    ...layOutRow([["Failure"], [], ...columns.map(({ name }) => [name])], widths),
+    ...failures.flatMap((failure, at) => [
+      ...(isStacked || at === 0 ? [drawRule(widths)] : []),
+      ...layOutFailure(failure, widths, isStacked),
+    ]),
+  ];
 }
 
 function layOutNotes({ table, searches }: DrillOutcome, column: DrillColumn): readonly string[] {

@@ -1,5 +1,6 @@
 /** The public result of a drill, as `drill --json` prints it and the library returns it. */
 import type { FailureId } from "../../data/drill/failures.ts";
+import type { AnswerFlaws, MemberSpan, SearchCauses } from "../../data/drill/searches/searchTypes.ts";
 import type { PhaseKind } from "../../model/protocol/causes.ts";
 import type { Scenario } from "../scenarioFile.ts";
 
@@ -41,6 +42,47 @@ export interface DrillPhase {
   readonly seconds: number;
 }
 
+/** Like a `DrillRange`, but null means endless. Test for null first, because `null <= 5` is true in JavaScript. */
+export interface DrillOpenRange {
+  readonly min: number | null;
+  readonly max: number | null;
+}
+
+export type DrillAnswerFlaws = AnswerFlaws;
+
+/** Later versions may add values. */
+export type DrillSearchCauses = SearchCauses;
+
+/** A stretch in which a replica, or a machine of a sharded cluster, was in one state. Times count from the fault. */
+export interface DrillSpan extends Pick<MemberSpan, "member" | "state" | "worstAnswer"> {
+  readonly fromSeconds: number;
+  /** Null if the state lasted until the run ended. */
+  readonly toSeconds: number | null;
+}
+
+/** What a failure did to searches. The worst run for searches need not be the worst run for writes. */
+export interface DrillSearches {
+  /** The worst client's failed, late and partial searches, multiplied by its interval between searches. */
+  readonly outageSeconds: DrillOpenRange;
+  /** The total time in which some replica would have given a wrong answer without any error. */
+  readonly wrongSeconds: DrillOpenRange;
+  /** The time from the repair, or the last restart, until the replicas' answers stopped differing. */
+  readonly agreementSeconds: DrillOpenRange;
+  /** When searches resumed with the worst seed. */
+  readonly recovery: "alone" | "afterRepair" | "never";
+  /** The worst moment of the worst run. */
+  readonly worstAnswer: DrillAnswerFlaws;
+  /** True if answers were wrong, but in every run only isolated clients could get them. */
+  readonly onlyIsolated: boolean;
+  /** How long after its acknowledgement a write must show in every answer. */
+  readonly graceSeconds: number;
+  readonly causes: DrillSearchCauses;
+  /** The worst run, sorted by member and then by time. */
+  readonly spans: readonly DrillSpan[];
+  /** Repeats the worst run, including the wait for the replicas to agree. */
+  readonly scenario: Scenario;
+}
+
 /** A change that helps in one failure. The figures are that failure's in the drill of the changed cluster. */
 export interface DrillSuggestion extends DrillCase {
   readonly title: string;
@@ -54,6 +96,7 @@ export interface DrillSuggestion extends DrillCase {
   readonly price: readonly string[];
   /** The vendor's warnings, and the steps that the change needs on real servers. Each `source` is a URL. */
   readonly caveats: readonly { readonly text: string; readonly source: string }[];
+  readonly searches: DrillSearches;
 }
 
 /** A way in which the real database can do worse than the simulation. It changes no figure. */
@@ -101,6 +144,7 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly phases: readonly DrillPhase[];
   /** Sentences on the recordings of real servers with the same setup. Usually empty. */
   readonly recorded: readonly string[];
+  readonly searches: DrillSearches;
   /** Only if requested: at most three, the best first. Empty if nothing helps, or if there is nothing to improve. */
   readonly suggestions?: readonly DrillSuggestion[];
   /** Repeats the worst run. */

@@ -5,13 +5,11 @@ import { escapeMarkdown, formatMarkdownCode, formatMarkdownTable } from "../mark
 import { configOfSetup } from "./clusterSetup.ts";
 import { DIFFERENCES_TITLE, describeColumn, describeMethod, listColumnSentences } from "./drillAssumptions.ts";
 import { summarizeDrill } from "./drillHeadline.ts";
-import { describeCell } from "./drillText.ts";
-import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
+import type { DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { type ColumnSuggestions, listExplanations, type TextItem } from "./explanationText.ts";
-import { FAILURE_IDS } from "./failures.ts";
-import { nameFailure } from "./failureTable.ts";
 import { describeLossSearch } from "./lossSearchText.ts";
 import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
+import { listFailureRows, type Phrase } from "./textTable.ts";
 
 interface MarkdownOptions {
   /** For each column, its search for a lost write, if there was one. */
@@ -22,16 +20,8 @@ interface MarkdownOptions {
   readonly link?: string | undefined;
 }
 
-function formatCell(cell: DrillCell, column: DrillColumn): string {
-  const { main, lost, gone, notes, warnings } = describeCell(cell, column);
-  const provisional = cell.status === "partial" ? ["provisional"] : [];
-  return [
-    main,
-    ...[lost ?? [], gone ?? []].flat().map((loss) => `**${loss}**`),
-    ...notes.map(escapeMarkdown),
-    ...provisional,
-    ...(warnings === undefined ? [] : [escapeMarkdown(warnings.join(" "))]),
-  ].join("; ");
+function formatCell(phrases: readonly Phrase[]): string {
+  return phrases.map(({ text, isLoss }) => (isLoss ? `**${escapeMarkdown(text)}**` : escapeMarkdown(text))).join("; ");
 }
 
 function formatSearch(search: LossSearch | undefined): string {
@@ -40,15 +30,12 @@ function formatSearch(search: LossSearch | undefined): string {
 }
 
 function formatTable({ columns }: DrillTable, searches: NonNullable<MarkdownOptions["searches"]>): string {
-  const rows = FAILURE_IDS.map((id) => [
-    nameFailure(id, ...columns).title,
-    ...columns.flatMap((column) =>
-      column.cells.filter((cell) => cell.id === id).map((cell) => formatCell(cell, column)),
-    ),
-  ]);
+  const rows = listFailureRows(columns).flatMap((failure) =>
+    failure.rows.map(({ label, cells }, at) => [at === 0 ? failure.title : "", label, ...cells.map(formatCell)]),
+  );
   if (searches.some((search) => search !== undefined))
-    rows.push(["Shortest way to lose a write", ...columns.map((_, at) => formatSearch(searches[at]))]);
-  const header = ["Failure", ...columns.map(({ name }) => escapeMarkdown(name))];
+    rows.push(["Shortest way to lose a write", "", ...columns.map((_, at) => formatSearch(searches[at]))]);
+  const header = ["Failure", "Requests", ...columns.map(({ name }) => escapeMarkdown(name))];
   return formatMarkdownTable(header, rows);
 }
 

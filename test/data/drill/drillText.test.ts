@@ -67,7 +67,7 @@ describe("the drill's Markdown", () => {
     expect(text).toContain(
       "The controller (cluster manager) is assumed to run on separate machines, and to survive a zone outage, which takes a third location.",
     );
-    expect(text).toContain("| Shortest way to lose a write | Nothing found in 99 sequences");
+    expect(text).toContain("| Shortest way to lose a write |  | Nothing found in 99 sequences");
     expect(text).toContain("The table is incomplete: 0 of 12 runs have finished.");
     expect(text).toContain("(<http://localhost/#drill=1.abc>)");
     expect(text).not.toMatch(/\bsafe\b/i);
@@ -81,7 +81,7 @@ describe("the drill's Markdown", () => {
       inlineRunner,
     );
     const text = formatDrillMarkdown(table);
-    expect(text).toContain(String.raw`| Failure | a \| b # \<img src=x\> \[c\](d) |`);
+    expect(text).toContain(String.raw`| Failure | Requests | a \| b # \<img src=x\> \[c\](d) |`);
     expect(text.replace(/``` .*? ```/g, "")).not.toMatch(/(?<!\\)</);
     expect(formatMarkdownCode("a`b\nc")).toBe("`` a`b c ``");
   });

@@ -7,8 +7,7 @@ import { applySweptSettings, expandCombinations } from "../../../src/cli/experim
 import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { configOfSetup, scenarioOfSetup, setupOfScenario } from "../../../src/data/drill/clusterSetup.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
-import type { ClusterSetup, TrialResult, TrialRunner } from "../../../src/data/drill/drillTypes.ts";
-import type { FailureId } from "../../../src/data/drill/failures.ts";
+import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import { runColumn } from "../../../src/data/drill/runDrill.ts";
 import { runStallTrial } from "../../../src/data/drill/stallTrial.ts";
 import { findResult, isBadCell } from "../../../src/data/drill/suggestions/compareCells.ts";
@@ -23,30 +22,12 @@ import {
 import type { SuggestionSearch } from "../../../src/data/drill/suggestions/suggestionTypes.ts";
 import { withWorkloadSection } from "../../../src/data/scenarios/defaults.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
-import { createReversingRunner, drillSetup, inlineRunner } from "../../support/drills.ts";
+import { createReversingRunner, drillSetup } from "../../support/drills.ts";
 import { createRandomSetup } from "../../support/randomClusters.ts";
 import { createPicker } from "../../support/seededPicker.ts";
-
-const results = new Map<string, Promise<TrialResult>>();
-const runner: TrialRunner = {
-  run: (task) => {
-    const key = JSON.stringify(task);
-    if (!results.has(key)) results.set(key, inlineRunner.run(task));
-    return present(results.get(key), "a result");
-  },
-};
+import { rememberingRunner as runner, suggest } from "../../support/suggestions.ts";
 
 const plan = (setup: ClusterSetup) => planColumn({ name: "Ours", setup });
-
-async function suggest(setup: ClusterSetup, failure: FailureId) {
-  const search = await findSuggestions(plan(setup), failure, 1, runner);
-  const texts = search.suggestions.map((one) => ({
-    set: listSetArguments(one.change).join(" "),
-    gain: describeGain(one, failure).join(" "),
-    price: describePrice(one)?.join(" "),
-  }));
-  return { search, texts };
-}
 
 describe("a suggestion for a random cluster", () => {
   it.each(Array.from({ length: caseCount(60, 2) }, (_, at) => at + 1))(

@@ -108,6 +108,7 @@ describe("the real runs of a drill", () => {
     ["--preset patroni --set ttl=450 --failure leader-crash", "limit is 300 s"],
     ["--preset etcd --failure controller-down", "does not apply to etcd (no controller)"],
     ["--preset etcd --failure crash", "--failure: unknown failure"],
+    ["--preset etcd --max-wrong-answers 1s", "searches on real servers are not judged"],
     ["--preset etcd --find-loss", "Use it with npm run drill"],
     ["--preset etcd --record ../x", "is not a name"],
     ["--preset etcd --record a --predict a", "cannot be combined"],

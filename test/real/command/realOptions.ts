@@ -97,6 +97,9 @@ export function readRealOptions(args: readonly string[]): RealRequest {
     throw new InputError(
       `--${request.findLoss ? "find-loss" : "disk-loss"}: the search would take days on real servers. Use it with npm run drill.`,
     );
+  for (const flag of ["max-search-outage", "max-wrong-answers", "max-disagreement"] as const)
+    if (values[flag] !== undefined)
+      throw new InputError(`--${flag}: searches on real servers are not judged. Use it with npm run drill.`);
   if (values.predict !== undefined && values.record !== undefined)
     throw new InputError("--record: cannot be combined with --predict. Commit the prediction first, and then record.");
   return {

@@ -4,13 +4,17 @@
  */
 import { assert } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
+import type { Micros } from "../../../base/units.ts";
 import { electionTimeoutOf } from "../../../model/protocol/effectiveConfig.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import { planColumn } from "../drillPlan.ts";
+import { chooseGrace } from "../drillTiming.ts";
 import type { DrillColumn, FaultTimes, StallTask, TrialRunner } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { runColumn } from "../runDrill.ts";
-import { compareCells, findResult, isGain } from "./compareCells.ts";
+import { compareCells, findResult } from "./compareCells.ts";
+import { gradeDamage } from "./compareSearches.ts";
+import { isGain } from "./differences.ts";
 import { listChanges } from "./listChanges.ts";
 import { listGains, rankSuggestions } from "./rankSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
@@ -27,11 +31,18 @@ function runCells(
 
 function listProblems(column: DrillColumn | undefined, failure: FailureId): readonly unknown[] {
   const result = column && findResult(column, failure);
-  return [result?.hasOutage, result?.recovery, result?.lostWrites.max === 0];
+  if (result === undefined) return [];
+  const { recovery, outageSeconds, wrongSeconds, agreementSeconds } = result.searches;
+  const figures = [result.lostWrites, outageSeconds, wrongSeconds, agreementSeconds];
+  return [result.hasOutage, result.recovery, recovery, gradeDamage(result), ...figures.map(({ max }) => max === 0)];
 }
 
 function pickFaultTimes({ faultLength, quickRestartTime }: FaultTimes): FaultTimes {
   return { faultLength, quickRestartTime };
+}
+
+function withGrace(runner: TrialRunner, grace: Micros): TrialRunner {
+  return { run: (task, signal) => runner.run(task.kind === "failure" ? { ...task, grace } : task, signal) };
 }
 
 async function tryChange(
@@ -42,10 +53,21 @@ async function tryChange(
   runner: TrialRunner,
 ): Promise<Suggestion> {
   const run = (column: DrillColumn): Promise<DrillColumn> => runCells(column, failure, seeds, runner);
-  const [original, judged] = await Promise.all([run(plan), run({ ...change.plan, ...pickFaultTimes(plan) })]);
+  // A longer refresh interval must not excuse the stale answers that it causes.
+  const grace = chooseGrace(configOfSetup(plan.tested));
+  const hasSameGrace = grace === chooseGrace(configOfSetup(change.plan.tested));
+  const [original, judged] = await Promise.all([
+    run(plan),
+    runCells(
+      { ...change.plan, ...pickFaultTimes(plan) },
+      failure,
+      seeds,
+      hasSameGrace ? runner : withGrace(runner, grace),
+    ),
+  ]);
   // The second run is not worth its time for a change that does not help.
   const isNeeded =
-    !deepEqual(pickFaultTimes(change.plan), pickFaultTimes(plan)) &&
+    !(hasSameGrace && deepEqual(pickFaultTimes(change.plan), pickFaultTimes(plan))) &&
     (failure === undefined || compareCells(original, judged, failure).some(isGain));
   return { change, original, judged, own: isNeeded ? await run(change.plan) : judged };
 }

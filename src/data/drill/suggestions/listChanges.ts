@@ -11,6 +11,7 @@ import { configWithoutVectors, presetOfSetup, readEnteredSettings } from "../set
 import { nameSetup } from "../setupText.ts";
 import { listCaveats } from "./changeCaveats.ts";
 import { listLayoutChanges } from "./layoutChanges.ts";
+import { describeRoutingCost, listSearchChanges } from "./searchChanges.ts";
 import { listClientChanges, listDatabaseChanges, listOptionChanges } from "./settingChanges.ts";
 import type { Change, ProposedChange } from "./suggestionTypes.ts";
 
@@ -56,17 +57,21 @@ export function listChanges(column: DrillColumn): readonly Change[] {
       : listOptionChanges(config);
   const seen: RunConfig[] = [config];
   const warnings = countWarnings(column);
-  return [...listClientChanges(config), ...settings, ...listLayoutChanges(setup, config, preset)].flatMap(
-    (proposed) => {
-      const changed = applyChange(setup, proposed);
-      if (changed === undefined) return [];
-      const result = configWithoutVectors(changed);
-      if (seen.some((other) => deepEqual(other, result))) return [];
-      seen.push(result);
-      const plan = planColumn({ name: nameSetup(changed), setup: changed });
-      if (countWarnings(plan) > warnings) return [];
-      const replaces = listRemovedKeys(setup, changed, proposed);
-      return [{ ...proposed, plan, replaces, caveats: listCaveats(setup, changed, proposed) }];
-    },
-  );
+  return [
+    ...listClientChanges(config),
+    ...settings,
+    ...listSearchChanges(config, preset),
+    ...listLayoutChanges(setup, config, preset),
+  ].flatMap((proposed) => {
+    const changed = applyChange(setup, proposed);
+    if (changed === undefined) return [];
+    const result = configWithoutVectors(changed);
+    if (seen.some((other) => deepEqual(other, result))) return [];
+    const plan = planColumn({ name: nameSetup(changed), setup: changed });
+    if (countWarnings(plan) > warnings) return [];
+    seen.push(result);
+    const cost = proposed.cost ?? describeRoutingCost(config, result);
+    const replaces = listRemovedKeys(setup, changed, proposed);
+    return [{ ...proposed, cost, plan, replaces, caveats: listCaveats(setup, changed, proposed) }];
+  });
 }

@@ -1,7 +1,8 @@
-/** Chooses the best of the changes that help: first by the losses that they add, and then by their gains. */
+/** Chooses the best of the changes that help: first by the losses and permanent damage that they add, and then by their gains. */
 import { groupBy } from "../../../base/groupBy.ts";
 import type { FailureId } from "../failures.ts";
-import { compareCells, type Difference, isGain, scoreDifferences } from "./compareCells.ts";
+import { compareCells } from "./compareCells.ts";
+import { type Difference, isGain, scoreDifferences } from "./differences.ts";
 import type { Suggestion } from "./suggestionTypes.ts";
 
 const MAX_SUGGESTIONS = 3;
@@ -25,7 +26,8 @@ export function gradeAddedLoss({ original, judged, own }: Suggestion, failure: F
       .flatMap((changed) => compareCells(original, changed, id))
       .filter(({ gain }) => gain < 0)
       .map(({ aspect }) => {
-        if (aspect === "loss") return id === failure ? LOSS_GRADES.lossHere : LOSS_GRADES.lossElsewhere;
+        if (aspect === "loss" || aspect === "damage")
+          return id === failure ? LOSS_GRADES.lossHere : LOSS_GRADES.lossElsewhere;
         return aspect === "guarantee" ? LOSS_GRADES.noGuarantee : LOSS_GRADES.none;
       }),
   );

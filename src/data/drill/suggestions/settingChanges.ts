@@ -108,6 +108,9 @@ export function listOptionChanges(config: RunConfig): readonly ProposedChange[] 
     return [
       ...[majority, writeQuorum - 1].flatMap((size) => set("cluster.writeQuorum", size, size - writeQuorum)),
       ...set("cluster.readQuorum", cluster.readQuorum - 1, -1),
+      ...set("cluster.readQuorum", cluster.readQuorum + 1, 1),
+      ...set("cluster.leaderless.antiEntropy", true),
+      ...set("cluster.leaderless.hintedHandoff", true),
     ];
   const quorum = [
     { key: "cluster.mode", value: "quorum" },

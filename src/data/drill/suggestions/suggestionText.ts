@@ -7,14 +7,16 @@ import { toSeconds } from "../../../base/units.ts";
 import { listCellWarnings } from "../../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../../metricText.ts";
 import { formatSweptValue } from "../../scenarios/applySettings.ts";
-import { formatRange } from "../cellResult.ts";
+import { areSearchesWorse, formatRange } from "../cellResult.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import { formatLostItems, formatOutage } from "../drillText.ts";
 import type { CellResult, DrillColumn } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { FAILURES, nameFailure } from "../failureTable.ts";
-import { type Aspect, compareCells, findResult } from "./compareCells.ts";
+import { compareCells, findResult } from "./compareCells.ts";
+import { type Aspect, isSearchAspect, SEARCH_ASPECTS } from "./differences.ts";
 import { listGains } from "./rankSuggestions.ts";
+import { describeRemainingHarm, describeSearchEffect, measureSearchHarm } from "./searchEffectText.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
 
 export const PRICE_CAVEAT =
@@ -62,6 +64,7 @@ function describeLoss(before: CellResult | undefined, after: CellResult): string
 
 /** What happens after the change, as a clause. `before` is undefined if the failure did not apply. */
 function describeEffect(aspect: Aspect, before: CellResult | undefined, after: CellResult): string {
+  if (isSearchAspect(aspect)) return describeSearchEffect(aspect, before, after);
   const instead = (format: (result: CellResult) => string, applies = true): string =>
     before && applies ? ` instead of ${format(before)}` : "";
   switch (aspect) {
@@ -78,10 +81,6 @@ function describeEffect(aspect: Aspect, before: CellResult | undefined, after: C
       return aspect === "recovery"
         ? `Writes resume by themselves after ${formatSeconds(after)}`
         : `Writes stop for ${formatSeconds(after)}${instead(formatSeconds, before?.hasOutage)}`;
-    case "searches":
-      return "More searches fail or are incomplete";
-    case "staleness":
-      return "More answers are stale";
     case "latency": {
       const format = ({ worst }: CellResult): string => formatLatencyMs(worst.baseline?.writeLatencyMs ?? null);
       return `Writes take ${format(after)}${instead(format)}`;
@@ -91,11 +90,27 @@ function describeEffect(aspect: Aspect, before: CellResult | undefined, after: C
   }
 }
 
+function listWorseAspects(original: DrillColumn, changed: DrillColumn, failure: FailureId): readonly Aspect[] {
+  return compareCells(original, changed, failure).flatMap(({ aspect, gain }) => (gain < 0 ? [aspect] : []));
+}
+
+/** What gets worse in the suggestion's own drill. A longer fault or a shorter grace alone makes answers wrong for longer. */
+function listShownHarms({ original, judged, own }: Suggestion, failure: FailureId): readonly Aspect[] {
+  const confirmed = listWorseAspects(original, judged, failure);
+  return listWorseAspects(original, own, failure).filter(
+    (aspect) => (aspect !== "wrongAnswers" && aspect !== "agreement") || confirmed.includes(aspect),
+  );
+}
+
 /** The first sentence is the main gain. */
 export function describeGain(suggestion: Suggestion, failure: FailureId): readonly string[] {
   const { original, judged, own } = suggestion;
   const [before, after] = [findResult(original, failure), present(findResult(own, failure), "the suggestion's cell")];
-  const gains = listGains(suggestion, failure).map(({ aspect }) => aspect);
+  const leads = (aspect: Aspect): number =>
+    Number(isSearchAspect(aspect) && before !== undefined && areSearchesWorse(before));
+  const gains = listGains(suggestion, failure)
+    .map(({ aspect }) => aspect)
+    .sort((a, b) => leads(b) - leads(a));
   const changed = compareCells(original, judged, failure).map(({ aspect }) => aspect);
   const effects = gains.flatMap((aspect) => {
     if (aspect === "guarantee")
@@ -103,9 +118,10 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
     const isLucky = aspect === "loss" && after.lostWrites.max === 0 && after.risks.length > 0;
     return `${describeEffect(aspect, before, after)}${isLucky ? " in these runs, but that is not guaranteed" : ""}.`;
   });
-  const harms = compareCells(original, own, failure)
-    .filter(({ aspect, gain }) => gain < 0 && (aspect === "loss" || aspect === "recovery" || aspect === "outage"))
-    .map(({ aspect }) => describeEffect(aspect, before, after).replace(/^./, (first) => first.toLowerCase()));
+  const worse = listShownHarms(suggestion, failure);
+  const harms = worse
+    .filter((aspect) => aspect === "loss" || aspect === "recovery" || aspect === "outage" || isSearchAspect(aspect))
+    .map((aspect) => describeEffect(aspect, before, after).replace(/^./, (first) => first.toLowerCase()));
   const isDoubtful =
     gains.includes("guarantee") && listCellWarnings(own, failure).some(({ error }) => error === "loss");
   const atOriginal = findResult(judged, failure);
@@ -122,9 +138,14 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
     ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
     ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
     ...(isSameOutage
-      ? [after.recovery === "alone" ? `Writes still stop for ${formatSeconds(after)}.` : "The outage is unchanged."]
+      ? [
+          after.recovery === "alone"
+            ? `Writes still stop for ${formatSeconds(after)}.`
+            : "The write outage is unchanged.",
+        ]
       : []),
     ...(after.lostWrites.max > 0 && !changed.includes("loss") ? ["Writes are still lost."] : []),
+    ...describeRemainingHarm(before, after, [...gains, ...worse]),
   ];
 }
 
@@ -135,28 +156,54 @@ function describeStall({ target, before, after }: StallPrice): readonly string[]
   return [`${effect} after ${after} s${before === null ? "" : ` instead of ${before} s`}.`];
 }
 
+interface Harm {
+  readonly id: FailureId;
+  readonly aspect: Aspect;
+  readonly after: CellResult;
+  readonly effect: string;
+  /** Names the fault's length if the suggestion's own drill does not show the harm. */
+  readonly length: string;
+}
+
 /** Everything that gets worse in any failure, at either fault length. */
-function listHarms({ original, judged, own }: Suggestion): readonly string[] {
-  const harms = original.cells.flatMap(({ id }) => {
-    const [shown = [], hidden = []] = [own, judged].map((column) =>
-      compareCells(original, column, id)
-        .filter(({ gain }) => gain < 0)
-        .map(({ aspect }) => aspect),
-    );
-    const aspects = [...new Set([...shown, ...hidden])];
+function listHarms(suggestion: Suggestion): readonly Harm[] {
+  const { original, judged, own } = suggestion;
+  return original.cells.flatMap(({ id }) => {
+    const shown = listShownHarms(suggestion, id);
+    const aspects = [...new Set([...shown, ...listWorseAspects(original, judged, id)])];
     return aspects
       .filter((aspect) => aspect !== "guarantee" || !aspects.includes("loss"))
       .map((aspect) => {
         const after = present(findResult(shown.includes(aspect) ? own : judged, id), "the suggestion's cell");
         const length = shown.includes(aspect) ? "" : `, in a failure of ${formatLength(judged, id)}`;
-        return { id, effect: describeEffect(aspect, findResult(original, id), after), length };
+        return { id, aspect, after, effect: describeEffect(aspect, findResult(original, id), after), length };
       });
   });
-  return groupBy(harms, ({ effect, length }) => effect + length).map((same) => {
-    const conditions = same.flatMap(({ id }) => (id === "none" ? [] : `if ${nameFailure(id, own).condition}`));
-    const [{ effect, length }] = same;
-    return conditions.length === 0 ? `${effect}.` : `${effect} ${formatList(conditions, "or")}${length}.`;
+}
+
+/** `same` are harms with the same wording. */
+function formatHarm(same: readonly [Harm, ...Harm[]], column: DrillColumn): string {
+  const conditions = same.flatMap(({ id }) => (id === "none" ? [] : `if ${nameFailure(id, column).condition}`));
+  const [{ effect, length }] = same;
+  return conditions.length === 0 ? effect : `${effect} ${formatList(conditions, "or")}${length}`;
+}
+
+/** A harm to searches tends to recur in most failures, so only its worst case is spelled out. */
+function describeHarms(suggestion: Suggestion): readonly string[] {
+  const harms = listHarms(suggestion);
+  const toWrites = groupBy(
+    harms.filter(({ aspect }) => !isSearchAspect(aspect)),
+    ({ effect, length }) => effect + length,
+  );
+  const toSearches = SEARCH_ASPECTS.flatMap((aspect) => {
+    const [worst, ...others] = harms
+      .filter((harm) => harm.aspect === aspect)
+      .sort((a, b) => measureSearchHarm(aspect, b.after) - measureSearchHarm(aspect, a.after));
+    const more =
+      others.length === 0 ? "" : ` (${plural(others.length, "other failure gets", "other failures get")} worse too)`;
+    return worst === undefined ? [] : `${formatHarm([worst], suggestion.own)}${more}.`;
   });
+  return [...toWrites.map((same) => `${formatHarm(same, suggestion.own)}.`), ...toSearches];
 }
 
 /** The warnings that the change adds to any cell. */
@@ -176,7 +223,7 @@ export function describePrice(suggestion: Suggestion): readonly string[] | undef
   if (stalls === undefined) return undefined;
   const prices = [
     ...(change.cost ? [change.cost] : []),
-    ...listHarms(suggestion),
+    ...describeHarms(suggestion),
     ...stalls.flatMap(describeStall),
     ...listNewWarnings(suggestion),
   ];

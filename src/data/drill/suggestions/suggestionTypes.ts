@@ -35,7 +35,7 @@ export interface StallPrice {
 export interface Suggestion {
   readonly change: Change;
   readonly original: DrillColumn;
-  /** The changed cluster with the original's fault length. Gains and prices are judged here. */
+  /** The changed cluster with the original's fault length and grace. Gains and prices are judged here. */
   readonly judged: DrillColumn;
   /** The changed cluster's own drill, whose figures are shown. */
   readonly own: DrillColumn;

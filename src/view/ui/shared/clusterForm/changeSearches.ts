@@ -1,14 +1,13 @@
 /** Where the clients of the form's cluster send their searches, and whether they repeat them. */
 import { capitalize } from "../../../../base/formatText.ts";
 import type { Preset } from "../../../../data/databases/presets.ts";
-import { listMappedOptions } from "../../../../data/databases/settings/settingTable.ts";
 import { scenarioOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
 import { SEARCH_TARGETS } from "../../../../data/drill/optionLabels.ts";
+import { listSearchTargets } from "../../../../data/drill/searchTargets.ts";
 import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
 import { withoutOptions } from "../../../../data/scenarios/optionPaths.ts";
 import { mergeWorkload } from "../../../../data/scenarios/presetOptions.ts";
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
 import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config.ts";
 import type { FieldReader } from "./fieldReader.ts";
 
@@ -25,11 +24,10 @@ export function followClients(setup: ClusterSetup, preset: Preset, initial: Clus
 /** There is no field if the database has no leader to choose, or if its own setting is shown. */
 export function readSearchTarget(reader: FieldReader, config: RunConfig, preset: Preset | undefined): RunConfig {
   const { cluster } = config;
-  const { whoWrites = "leader", settings } = preset?.database ?? {};
-  const hasSetting = settings?.groups.some((group) => listMappedOptions(group, config).includes("cluster.readPolicy"));
-  if (!hasLeader(cluster) || whoWrites !== "leader" || hasSetting) return config;
+  const targets = listSearchTargets(config, preset);
+  if (targets.length === 0) return config;
   const toChoice = (value: ReadPolicy) => ({ value, label: capitalize(SEARCH_TARGETS[value]) });
-  const policies = new Set<ReadPolicy>(["any", "leader", cluster.readPolicy]);
+  const policies = new Set<ReadPolicy>([...targets, cluster.readPolicy]);
   const { value } = reader.choose("readPolicy", toChoice(cluster.readPolicy), [...policies].map(toChoice));
   return { ...config, cluster: { ...cluster, readPolicy: value } };
 }

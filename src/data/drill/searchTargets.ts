@@ -1,0 +1,12 @@
+/** Decides where an application can send its searches, for the form and the suggestions alike. */
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { ReadPolicy, RunConfig } from "../../model/protocol/config.ts";
+import type { Preset } from "../databases/presets.ts";
+import { listMappedOptions } from "../databases/settings/settingTable.ts";
+
+/** Empty if the database has no leader to choose, or has a setting of its own for the choice. */
+export function listSearchTargets(config: RunConfig, preset: Preset | undefined): readonly ReadPolicy[] {
+  const { whoWrites = "leader", settings } = preset?.database ?? {};
+  const hasSetting = settings?.groups.some((group) => listMappedOptions(group, config).includes("cluster.readPolicy"));
+  return hasLeader(config.cluster) && whoWrites === "leader" && !hasSetting ? ["any", "leader"] : [];
+}

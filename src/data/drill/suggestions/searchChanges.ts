@@ -1,0 +1,37 @@
+/** Proposes other ways for the application to send its searches. */
+import { ZERO } from "../../../base/units.ts";
+import type { RunConfig } from "../../../model/protocol/config.ts";
+import { anyMayAnswer, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
+import type { Preset } from "../../databases/presets.ts";
+import { SEARCH_TARGETS } from "../optionLabels.ts";
+import { listSearchTargets } from "../searchTargets.ts";
+import type { ProposedChange } from "./suggestionTypes.ts";
+
+const HEDGE_AFTER_MS = 100;
+
+const HEDGING: ProposedChange = {
+  title: "Hedge searches in your application",
+  detail: `by asking a second replica after ${HEDGE_AFTER_MS} ms`,
+  settings: [{ key: "workload.hedgeAfter", value: `${HEDGE_AFTER_MS}ms` }],
+  cost: "Your application has to repeat slow searches itself, which adds load.",
+};
+
+export function listSearchChanges(config: RunConfig, preset: Preset | undefined): readonly ProposedChange[] {
+  const { cluster, workload } = config;
+  return [
+    ...(anyMayAnswer(cluster) && workload.askAgainAfter === ZERO ? [HEDGING] : []),
+    ...listSearchTargets(config, preset).map((value) => ({
+      title: `Send searches to ${SEARCH_TARGETS[value]}`,
+      settings: [{ key: "cluster.readPolicy", value }],
+    })),
+  ];
+}
+
+/** What no figure shows if a change, under any name, sends searches elsewhere: load, and staleness within the grace. */
+export function describeRoutingCost(original: RunConfig, changed: RunConfig): string | undefined {
+  const [before, after] = [original, changed].map(({ cluster }) => onlyLeaderAnswers(cluster.readPolicy));
+  if (before === after) return undefined;
+  return after
+    ? "The leader carries the load of all searches."
+    : "Followers can give stale answers even when nothing fails.";
+}

@@ -1,0 +1,80 @@
+/** What a change does to searches in one failure, in words. */
+import type { CellResult, Range } from "../drillTypes.ts";
+import { formatSearchSeconds } from "../searches/searchText.ts";
+import { gradeDamage } from "./compareSearches.ts";
+import type { Aspect, SearchAspect } from "./differences.ts";
+
+function formatInstead(after: Range, before?: Range): string {
+  return `${formatSearchSeconds(after)}${before?.max ? ` instead of ${formatSearchSeconds(before)}` : ""}`;
+}
+
+function nameAnswers({ searches }: CellResult): string {
+  return searches.onlyIsolated ? "Isolated clients’ answers" : "Answers";
+}
+
+function describeDamage(before: CellResult | undefined, after: CellResult): string {
+  const { wrongSeconds, agreementSeconds, worst } = after.searches;
+  if (!Number.isFinite(wrongSeconds.max)) return "Answers stay wrong";
+  if (Number.isFinite(before?.searches.wrongSeconds.max ?? 0))
+    return Number.isFinite(agreementSeconds.max) ? "The replicas agree again" : "The replicas never agree again";
+  const luck = worst.searches.causes.ending === "antiEntropy" ? ", depending on the repair timer" : "";
+  return wrongSeconds.max === 0
+    ? "Answers stay correct"
+    : `Wrong answers end after ${formatSearchSeconds(wrongSeconds)}${luck}`;
+}
+
+/** A clause. `before` is undefined if the failure did not apply. */
+export function describeSearchEffect(aspect: SearchAspect, before: CellResult | undefined, after: CellResult): string {
+  const { recovery, outageSeconds, wrongSeconds, agreementSeconds } = after.searches;
+  switch (aspect) {
+    case "damage":
+      return describeDamage(before, after);
+    case "searchRecovery":
+    case "searchOutage":
+      if (recovery === "never") return "Searches do not resume";
+      if (recovery === "afterRepair")
+        return before?.searches.recovery === "never"
+          ? "Searches resume after the repair"
+          : "Searches fail until the repair";
+      if (outageSeconds.max === 0) return "No search fails";
+      return aspect === "searchRecovery"
+        ? `Searches resume by themselves after ${formatSearchSeconds(outageSeconds)}`
+        : `Searches fail for ${formatInstead(outageSeconds, before?.searches.outageSeconds)}`;
+    case "wrongAnswers":
+      if (wrongSeconds.max === 0) return "Answers stay correct";
+      return `${nameAnswers(after)} are wrong for ${formatInstead(wrongSeconds, before?.searches.wrongSeconds)}`;
+    case "agreement":
+      if (agreementSeconds.max === 0) return "The replicas agree at once after the repair";
+      return `The replicas disagree for ${formatInstead(agreementSeconds, before?.searches.agreementSeconds)} after the repair`;
+  }
+}
+
+/** The worst harm to searches that was there before, and that none of the `mentioned` aspects covers. */
+export function describeRemainingHarm(
+  before: CellResult | undefined,
+  after: CellResult,
+  mentioned: readonly Aspect[],
+): readonly string[] {
+  const { recovery, outageSeconds, wrongSeconds } = after.searches;
+  const isOpen = (...aspects: readonly Aspect[]): boolean => !aspects.some((aspect) => mentioned.includes(aspect));
+  if (gradeDamage(after) > 0 && gradeDamage(before) >= gradeDamage(after))
+    return [Number.isFinite(wrongSeconds.max) ? "The replicas still never agree." : "Answers still stay wrong."];
+  if (
+    isOpen("damage", "wrongAnswers") &&
+    gradeDamage(after) === 0 &&
+    wrongSeconds.max > 0 &&
+    before?.searches.wrongSeconds.max
+  )
+    return [`${nameAnswers(after)} are still wrong for ${formatSearchSeconds(wrongSeconds)}.`];
+  if (isOpen("searchRecovery", "searchOutage") && outageSeconds.max > 0 && before?.searches.outageSeconds.max)
+    return [`Searches still fail${recovery === "alone" ? ` for ${formatSearchSeconds(outageSeconds)}` : ""}.`];
+  return [];
+}
+
+/** The figure by which the failures with the same harm are ordered. */
+export function measureSearchHarm(aspect: SearchAspect, result: CellResult): number {
+  const { outageSeconds, wrongSeconds, agreementSeconds } = result.searches;
+  if (aspect === "damage") return gradeDamage(result);
+  if (aspect === "wrongAnswers") return wrongSeconds.max;
+  return aspect === "agreement" ? agreementSeconds.max : outageSeconds.max;
+}

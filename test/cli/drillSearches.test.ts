@@ -1,0 +1,119 @@
+// What the drill's outputs say about searches, and the limits on them.
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/assert.ts";
+import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
+import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
+import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
+import { formatDrillSummary } from "../../src/cli/drill/drillSummary.ts";
+import { InputError } from "../../src/cli/exit.ts";
+import { type DrillFailure, type DrillSearches, run } from "../../src/cli/library.ts";
+import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
+import { runCommand } from "../support/commandLine.ts";
+import { drillSetup } from "../support/drills.ts";
+
+const table = await drillSetup({ cluster: { preset: "weaviate", settings: { asyncEnabled: false } } });
+const outcome = { table, searches: [], suggestions: [] };
+const { failures } = present(buildDrillReport(outcome).clusters[0], "a cluster");
+const findFailure = (id: DrillFailure["id"]): DrillFailure =>
+  present(
+    failures.find((one) => one.id === id),
+    id,
+  );
+
+describe("a replica that returns empty and is never refilled", () => {
+  const { searches, scenario } = findFailure("disk-loss");
+
+  it("is reported with endless figures, its cause and its missing items", () => {
+    const endless = { min: null, max: null };
+    expect(searches).toStrictEqual({
+      outageSeconds: { min: expect.any(Number), max: expect.any(Number) },
+      wrongSeconds: endless,
+      agreementSeconds: endless,
+      recovery: "alone",
+      worstAnswer: { missing: expect.any(Number), deleted: 0, outdated: 0, expected: expect.any(Number) },
+      onlyIsolated: false,
+      graceSeconds: 2,
+      causes: expect.objectContaining({ wrong: "emptyDisk", ending: "repairOff" }),
+      spans: expect.any(Array),
+      scenario: expect.any(Object),
+    });
+    expect(searches.worstAnswer.missing).toBeGreaterThan(0.9 * searches.worstAnswer.expected);
+  });
+
+  it("has spans that count from the fault", () => {
+    const spans = searches.spans.filter(({ member }) => member === "r1");
+    expect(spans[0]).toMatchObject({ state: "down", fromSeconds: 0 });
+    expect(spans.at(-1)).toMatchObject({ state: "wrong", toSeconds: null, worstAnswer: searches.worstAnswer });
+    expect(Math.abs((spans.at(-1)?.fromSeconds ?? 0) - 10)).toBeLessThan(2);
+  });
+
+  it("has a scenario that includes the wait", () => {
+    expect(run(searches.scenario).report.virtualSeconds).toBeGreaterThan(run(scenario).report.virtualSeconds);
+  });
+
+  it("shows in the terminal, and in bold in Markdown", () => {
+    expect(formatDrillSummary(outcome)).toMatch(
+      /^A machine and its disk die +Writes .*\n(?: {40}.*\n)* +Searches .*stay wrong/im,
+    );
+    expect(formatDrillMarkdown(table)).toMatch(/disk die \| Writes \|.*\n\| +\| Searches \| \*\*.*stay wrong/i);
+  });
+
+  it("makes the command exit with 3, after printing what the library returns", async () => {
+    const args = "--preset weaviate --set asyncEnabled=false --seeds 1 --json";
+    const limits = "--max-search-outage 0s --max-wrong-answers 10min --max-disagreement 10min --exempt leader-crash";
+    const { code, out, err } = await runCommand("drill", `${args} ${limits}`.split(" "));
+    expect(code).toBe(3);
+    expect(failures).toStrictEqual(JSON.parse(out).clusters[0].failures);
+    expect(err).toMatch(/disk-loss: searches failed for [\d.]+ s, but --max-search-outage is 0 s/);
+    expect(err).toContain("disk-loss: answers stayed wrong, but --max-wrong-answers is 600 s");
+    expect(err).toContain("disk-loss: the replicas never agreed again, but --max-disagreement is 600 s");
+    expect(err).not.toMatch(/: (none|leader-crash|leader-restart): /);
+  });
+});
+
+function check(line: string, searches: Partial<DrillSearches>, finished = true): readonly string[] {
+  const clean = findFailure("none");
+  const failure = { ...clean, finished, searches: { ...clean.searches, ...searches } };
+  return listExceededLimits({ clusters: [{ name: "A", failures: [failure] }] }, readDrillOptions(line.split(" ")));
+}
+
+describe.each([
+  ["--max-search-outage", "outageSeconds", "searches failed for"],
+  ["--max-wrong-answers", "wrongSeconds", "answers were wrong for"],
+  ["--max-disagreement", "agreementSeconds", "the replicas agreed again after"],
+])("%s", (flag, figure, problem) => {
+  it("fires only above its limit, for the worst seed", () => {
+    const searches = { [figure]: { min: 0, max: 4.5 } };
+    expect(check(`${flag} 4s`, searches)).toEqual([`A: none: ${problem} 4.5 s, but ${flag} is 4 s`]);
+    expect(check(`${flag} 4500ms`, searches)).toEqual([]);
+    expect(check(`${flag} 0s`, {})).toEqual([]);
+  });
+
+  it("fires for an endless figure, unless the failure is exempt or only writes have limits", () => {
+    const searches = { [figure]: { min: 1, max: null } };
+    expect(check(`${flag} 10min`, searches)).toHaveLength(1);
+    expect(check(`${flag} 10min --exempt none`, searches)).toEqual([]);
+    expect(check("--max-lost 0 --max-outage 0s", searches)).toEqual([]);
+  });
+
+  it("fires for an unfinished run", () => {
+    expect(check(`${flag} 10min`, {}, false)).toEqual([expect.stringContaining("did not finish")]);
+  });
+
+  it.each(["5", "-1s", "never"])("refuses %j", (value) => {
+    expect(() => check(`${flag}=${value}`, {})).toThrow(InputError);
+    expect(() => check(`${flag}=${value}`, {})).toThrow(flag);
+  });
+});
+
+it("lets no search outage pass that lasts until the repair", () => {
+  expect(check("--max-search-outage 10min", { recovery: "afterRepair" })).toEqual([
+    "A: none: searches failed until the fault was repaired, but --max-search-outage is 600 s",
+  ]);
+});
+
+it("counts wrong answers that only isolated clients get, and says so", () => {
+  expect(check("--max-wrong-answers 1s", { wrongSeconds: { min: 9, max: 9 }, onlyIsolated: true }).join()).toContain(
+    "answers to isolated clients were wrong for 9 s",
+  );
+});

@@ -1,0 +1,99 @@
+// Suggestions for searches: the remedies, their prices, and what counts as neither.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import type { CellSearches, ClusterSetup, DrillColumn, Range } from "../../../src/data/drill/drillTypes.ts";
+import type { FailureId } from "../../../src/data/drill/failures.ts";
+import { runColumn } from "../../../src/data/drill/runDrill.ts";
+import { compareCells, findResult, isBadCell } from "../../../src/data/drill/suggestions/compareCells.ts";
+import { listChanges } from "../../../src/data/drill/suggestions/listChanges.ts";
+import { describePrice } from "../../../src/data/drill/suggestions/suggestionText.ts";
+import { rememberingRunner, suggest } from "../../support/suggestions.ts";
+
+const NO_REPAIR: ClusterSetup = { cluster: { preset: "weaviate", settings: { asyncEnabled: false } } };
+
+function runCell(setup: ClusterSetup, failure: FailureId): Promise<DrillColumn> {
+  const plan = planColumn({ name: "Ours", setup });
+  return runColumn({ ...plan, cells: plan.cells.filter(({ id }) => id === failure) }, 1, rememberingRunner);
+}
+
+describe("Weaviate without repair", () => {
+  it.each(["leader-crash", "leader-isolated", "disk-loss", "leader-restart"] as const)(
+    "is told to turn it on, and not to refuse writes, for %s",
+    async (failure) => {
+      const { search, texts } = await suggest(NO_REPAIR, failure);
+      expect(texts[0]).toMatchObject({ set: "asyncEnabled=true", gain: expect.stringMatching(/^Wrong answers end/) });
+      expect(search.tried).toContainEqual({ title: "Set consistency_level to ALL", verdict: "noGain" });
+    },
+  );
+
+  it("gets suggestions for a cell that harms only searches", async () => {
+    const column = await runCell(NO_REPAIR, "leader-isolated");
+    expect(findResult(column, "leader-isolated")).toMatchObject({ hasOutage: false, risks: [] });
+    expect(isBadCell(column, "leader-isolated")).toBe(true);
+  });
+});
+
+it("suggests another readPreference for MongoDB, with stale answers as its price", async () => {
+  const { texts } = await suggest({ cluster: { preset: "mongodb" } }, "leader-crash");
+  expect(texts).toContainEqual({
+    set: "readPreference=nearest",
+    gain: expect.stringMatching(/^No search fails\. Writes still stop/),
+    price: expect.stringMatching(/stale answers.* are wrong for [\d.]+ s if the leader is isolated/),
+  });
+});
+
+it("leaves hedging to the application", async () => {
+  const { texts } = await suggest({ cluster: { preset: "qdrant" } }, "follower-pause");
+  expect(texts).toContainEqual({
+    set: "workload.hedgeAfter=100ms",
+    gain: expect.stringMatching(/^No search fails\./),
+    price: expect.stringContaining("Your application has to"),
+  });
+});
+
+describe("with scripted figures", async () => {
+  const failure = "leader-pause";
+  const template = present(findResult(await runCell({ cluster: { preset: "weaviate" } }, failure), failure), "a cell");
+  const exactly = (seconds: number): Range => ({ min: seconds, max: seconds });
+  const script = (searches: Partial<CellSearches>, cluster: ClusterSetup["cluster"] = {}): DrillColumn => ({
+    ...planColumn({ name: "Ours", setup: { cluster: { preset: "weaviate", ...cluster } } }),
+    cells: [
+      { id: failure, status: "complete", result: { ...template, searches: { ...template.searches, ...searches } } },
+    ],
+  });
+  /** The signs of the differences, in both directions. */
+  const compare = (one: DrillColumn, other: DrillColumn): readonly number[] =>
+    [...compareCells(one, other, failure), ...compareCells(other, one, failure)].map(({ gain }) => Math.sign(gain));
+  const failFor = (seconds: number): Partial<CellSearches> => ({ outageSeconds: exactly(seconds) });
+  const errFor = (seconds: number): Partial<CellSearches> => ({
+    wrongSeconds: exactly(seconds),
+    agreementSeconds: exactly(seconds),
+  });
+
+  it("one failed search is noise, but two are not", () => {
+    expect(compare(script(failFor(1.5)), script(failFor(0)))).toEqual([]);
+    expect(compare(script(failFor(3)), script(failFor(0)))).toEqual([1, -1]);
+  });
+
+  it("a lucky repair timer is noise, but a faster one is not", () => {
+    expect(compare(script(errFor(28)), script(errFor(0)))).toEqual([]);
+    expect(compare(script(errFor(28)), script(errFor(2), { leaderless: { antiEntropyInterval: "5s" } }))).toEqual([
+      1, -1,
+    ]);
+  });
+
+  it("replicas that only move clients away from a silent one are no gain", () => {
+    expect(compare(script(failFor(9)), script(failFor(0), { replicas: 5 }))).toEqual([]);
+  });
+
+  it("a price names permanent damage, but not the wrong answers that only a longer fault adds", () => {
+    const original = script(errFor(9));
+    const change = { ...present(listChanges(original)[0], "a change"), cost: undefined };
+    const price = (judged: DrillColumn, own: DrillColumn) =>
+      describePrice({ change, original, judged, own, stalls: [] });
+    const damaged = script(errFor(Number.POSITIVE_INFINITY), NO_REPAIR.cluster);
+    expect(price(damaged, damaged)).toContain("Answers stay wrong if a replica freezes.");
+    expect(price(original, script(errFor(90)))).toEqual([expect.stringContaining("No price appeared")]);
+  });
+});

@@ -1,0 +1,27 @@
+/** Finds a drill's suggestions in the test's thread. */
+import { present } from "../../src/base/assert.ts";
+import { planColumn } from "../../src/data/drill/drillPlan.ts";
+import type { ClusterSetup, TrialResult, TrialRunner } from "../../src/data/drill/drillTypes.ts";
+import type { FailureId } from "../../src/data/drill/failures.ts";
+import { findSuggestions } from "../../src/data/drill/suggestions/findSuggestions.ts";
+import { describeGain, describePrice, listSetArguments } from "../../src/data/drill/suggestions/suggestionText.ts";
+import { inlineRunner } from "./drills.ts";
+
+const results = new Map<string, Promise<TrialResult>>();
+export const rememberingRunner: TrialRunner = {
+  run: (task) => {
+    const key = JSON.stringify(task);
+    if (!results.has(key)) results.set(key, inlineRunner.run(task));
+    return present(results.get(key), "a result");
+  },
+};
+
+export async function suggest(setup: ClusterSetup, failure: FailureId) {
+  const search = await findSuggestions(planColumn({ name: "Ours", setup }), failure, 1, rememberingRunner);
+  const texts = search.suggestions.map((one) => ({
+    set: listSetArguments(one.change).join(" "),
+    gain: describeGain(one, failure).join(" "),
+    price: describePrice(one)?.join(" "),
+  }));
+  return { search, texts };
+}
