@@ -1,9 +1,11 @@
 /** The sentences above the drill's table. They are true at every stage of the drill. */
 
-import { formatList, plural } from "../../base/formatText.ts";
-import { hasLoss } from "./cellResult.ts";
+import { capitalize, formatList, plural } from "../../base/formatText.ts";
+import { areSearchesWorse, hasLoss } from "./cellResult.ts";
 import { formatOutage } from "./drillText.ts";
 import type { CellResult, DrillColumn, DrillTable, Recovery } from "./drillTypes.ts";
+import { compareFindings, listFindings, type SearchFinding } from "./searches/cellSearches.ts";
+import { formatSearchSeconds } from "./searches/searchText.ts";
 
 export interface DrillSummary {
   readonly headline: string;
@@ -12,31 +14,79 @@ export interface DrillSummary {
 
 const BEFORE_RESULTS: DrillSummary = {
   headline: "What happens when something fails?",
-  detail: "Each cell shows the write outage, lost writes and failed searches.",
+  detail: "Each cell shows what a failure does to writes and to searches.",
 };
 
 function listResults({ cells }: DrillColumn, isBaseline = false): readonly CellResult[] {
   return cells.flatMap((cell) => ((cell.id === "none") === isBaseline && "result" in cell ? [cell.result] : []));
 }
 
+function countFailures(column: DrillColumn, isComplete: boolean): string {
+  return `${plural(listResults(column).length, "failure")}${isComplete ? "" : " so far"}`;
+}
+
+function failsWithoutFault(column: DrillColumn): boolean {
+  return listResults(column, true).some(({ recovery }) => recovery !== "alone");
+}
+
 /** Losing nothing means nothing in a cluster that does not accept writes. */
-function summarizeLosses(column: DrillColumn, isComplete: boolean): string {
-  if (listResults(column, true).some(({ recovery }) => recovery !== "alone"))
-    return `${column.name}: writes fail even when nothing is broken.`;
+function summarizeWrites(column: DrillColumn, isComplete: boolean): string {
+  if (failsWithoutFault(column)) return "writes fail even when nothing is broken.";
   const results = listResults(column);
   const losing = results.filter(({ lostInTime }) => lostInTime.max > 0).length;
   const late = results.filter(({ lostWrites }) => lostWrites.max > 0).length - losing;
-  const failures = `${plural(results.length, "failure")}${isComplete ? "" : " so far"}`;
+  const failures = countFailures(column, isComplete);
   const gone = results.filter(({ lostItems }) => lostItems.max > 0).length;
   if (gone > 0) {
     const more = results.filter(hasLoss).length - gone;
-    return `${column.name}: stored data is gone in ${gone} of ${failures}${more === 0 ? "" : `, and writes are lost in ${more} more`}.`;
+    return `stored data is gone in ${gone} of ${failures}${more === 0 ? "" : `, and writes are lost in ${more} more`}.`;
   }
   if (losing > 0)
-    return `${column.name}: writes lost in ${losing} of ${failures}${late === 0 ? "" : `, and late writes in ${late} more`}.`;
-  if (late > 0) return `${column.name}: only late writes lost, in ${late} of ${failures}.`;
+    return `writes lost in ${losing} of ${failures}${late === 0 ? "" : `, and late writes in ${late} more`}.`;
+  if (late > 0) return `only late writes lost, in ${late} of ${failures}.`;
   const stopped = results.filter(({ recovery }) => recovery !== "alone").length;
-  return `${column.name}: no writes lost in ${failures}${stopped === 0 ? "" : `, but ${plural(stopped, "needs", "need")} a repair`}.`;
+  if (stopped > 0) return `no writes lost in ${failures}, but ${plural(stopped, "needs", "need")} a repair.`;
+  const longest = Math.max(
+    ...results.map(({ hasOutage, writeOutageSeconds }) => (hasOutage ? writeOutageSeconds.max : 0)),
+  );
+  return `no writes lost in ${failures}${longest === 0 ? "" : `, but outages reach ${formatOutage(longest)} s`}.`;
+}
+
+const SEARCH_CLAUSES: Readonly<Record<SearchFinding, (time: string) => string>> = {
+  staysWrong: () => "searches stay wrong",
+  neverResumes: () => "searches do not resume",
+  neverAgrees: () => "replicas never agree again",
+  failsUntilRepair: () => "searches fail until the repair",
+  wrong: (time) => `searches are wrong for up to ${time}`,
+  fails: (time) => `searches fail for up to ${time}`,
+  differs: (time) => `replicas differ for up to ${time}`,
+};
+
+/** The worst kind of finding, and the failures that have it. */
+function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
+  const list = (isBaseline: boolean) =>
+    listResults(column, isBaseline)
+      .flatMap(({ searches }) => listFindings(searches).map((one) => ({ ...one, onlyIsolated: searches.onlyIsolated })))
+      .sort(compareFindings);
+  const [[usual], all] = [list(true), list(false)];
+  const finding = (all[0] ?? usual)?.finding;
+  if (finding === undefined) return `no search failed or was wrong${isComplete ? "" : " so far"}.`;
+  const same = usual?.finding === finding ? [usual] : all.filter((one) => one.finding === finding);
+  const max = Math.max(...same.map(({ seconds }) => seconds));
+  const whose = finding === "wrong" && same.every(({ onlyIsolated }) => onlyIsolated) ? "isolated clients’ " : "";
+  const when =
+    usual?.finding === finding
+      ? "even when nothing is broken"
+      : `in ${same.length} of ${countFailures(column, isComplete)}`;
+  return `${whose}${SEARCH_CLAUSES[finding](formatSearchSeconds({ min: max, max }))} ${when}.`;
+}
+
+function leadsWithSearches(column: DrillColumn): boolean {
+  return !failsWithoutFault(column) && areSearchesWorse(...listResults(column, true), ...listResults(column));
+}
+
+function summarizeColumn(column: DrillColumn, isComplete: boolean): string {
+  return `${column.name}: ${(leadsWithSearches(column) ? summarizeSearches : summarizeWrites)(column, isComplete)}`;
 }
 
 function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
@@ -58,18 +108,21 @@ function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
   return `${isComplete ? "Its" : "So far, its"} writes stopped ${formatList(parts)}.`;
 }
 
-/** The headline is about the first cluster. */
+/** The headline names the worst finding for the first cluster. */
 export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable): DrillSummary {
   const [first, ...others] = columns;
   if (first === undefined || listResults(first).length === 0) return BEFORE_RESULTS;
   const isComplete = finishedRuns === totalRuns;
   const comparisons = others
     .filter((column) => listResults(column).length > 0)
-    .map((column) => summarizeLosses(column, isComplete));
+    .map((column) => summarizeColumn(column, isComplete));
   const unfinished = listResults(first).filter(({ isFinished }) => !isFinished).length;
   const caveat = unfinished === 0 ? [] : [`The drill could not finish ${plural(unfinished, "failure")}.`];
+  const otherSide = leadsWithSearches(first)
+    ? `No write ${isComplete ? "was lost" : "has been lost so far"}.`
+    : capitalize(summarizeSearches(first, isComplete));
   return {
-    headline: summarizeLosses(first, isComplete),
-    detail: [summarizeOutages(first, isComplete), ...caveat, ...comparisons].join(" "),
+    headline: summarizeColumn(first, isComplete),
+    detail: [summarizeOutages(first, isComplete), otherSide, ...caveat, ...comparisons].join(" "),
   };
 }

@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
-import { later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
+import { after, later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import { isStuckWithoutLeader } from "../../model/cluster/quorumHealth.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
@@ -22,6 +22,7 @@ import type { PlayedFailure } from "./failureScripts.ts";
 import { FAILURES, nameFailure } from "./failureTable.ts";
 import { haveWritesStopped, judgeRequests } from "./judgeRequests.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
+import { chooseRepairDelay } from "./searches/repairPhase.ts";
 import { SearchTrial } from "./searches/searchTrial.ts";
 import { presetOfSetup } from "./setupChanges.ts";
 
@@ -73,8 +74,10 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const explain = measureCauses(run);
   const countItems = measureInitialItems(run);
   const searches = new SearchTrial(script, task.isThorough);
-  const faultAt = chooseFaultTime(config);
-  script.wait(faultAt);
+  script.wait(chooseFaultTime(config));
+  const downtime = ending === "itself" ? restartTimeOf(config.cluster) : faultLength;
+  if (!isBaseline) script.wait(chooseRepairDelay(script, after(script.now, downtime)));
+  const faultAt = script.now;
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
   searches.startProbing();
   const played = play(script, { ...task, faultLength });
@@ -86,10 +89,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const wasStuck = run.clusters.some(({ state }) => isStuckWithoutLeader(state));
   script.act(...repair);
   script.settle(faultLength);
-  const view = chooseView(
-    faultAt,
-    isBaseline ? ZERO : ending === "itself" ? restartTimeOf(config.cluster) : faultLength,
-  );
+  const view = chooseView(faultAt, isBaseline ? ZERO : downtime);
   const note = leadsController
     ? ` The ${victim === "both" ? "leader’s" : "same"} machine also leads the controller.`
     : "";
