@@ -122,6 +122,16 @@ export async function benchmarkDrillAgainst(path: string): Promise<readonly Benc
   const links: typeof DrillLink = await import(pathToFileURL(resolve(path, "src/data/drill/drillLink.ts")).href);
   const compare = async (own: string, other: string): Promise<readonly BenchmarkResult[]> => {
     const results: BenchmarkResult[] = [];
+    for (const preset of ["opensearch", "patroni", "redis-sentinel", "mongodb", "weaviate"] as const) {
+      const runs: number[] = [];
+      for (let run = 0; run < 3; run += 1) {
+        const here = await measureDrill(own, { cluster: { preset } }, "complete");
+        const there = await measureDrill(other, { cluster: { preset } }, "complete", links.drillLinkFragment);
+        runs.push(here.seconds / there.seconds);
+      }
+      const what = `drill, ${preset}, complete`;
+      results.push({ what, unit: "times as long", runs, calibration: runs.map(calibrate), target: "at most 1.35" });
+    }
     for (const [count, extent] of [
       [6, "complete"],
       [50, "firstResults"],

@@ -3,6 +3,7 @@ import { present } from "../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { remainingReplicas } from "../cluster/membership.ts";
+import { type ProbeAnswer, probeAnswer } from "../cluster/probeAnswer.ts";
 import { filterReachable, listRunningReplicas } from "../cluster/quorumHealth.ts";
 import type { AnyReplica } from "../cluster/replicaRuntime.ts";
 import type { LocalCluster } from "../cluster/run.ts";
@@ -11,7 +12,6 @@ import { compareVersions, type Version } from "../protocol/item.ts";
 import type { ReplicaProbe, ShardProbe } from "../protocol/searchRecords.ts";
 import type { ItemStore } from "../replica/itemStore.ts";
 import { ItemLedger, type LedgerItem, nameVersion } from "./itemLedger.ts";
-import { type ProbeAnswer, probeAnswer } from "./probeAnswer.ts";
 
 /** Unlike a real server, a simulated replica reveals why it may be behind. */
 export interface SimulatedProbe extends ReplicaProbe {

@@ -1,7 +1,6 @@
 /** What a search for everything would return if it reached a replica now. No message is sent, and no state changes. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { AnyReplica } from "../cluster/replicaRuntime.ts";
 import { countedAmong, hasReadQuorum, readReplicas } from "../leaderless/quorums.ts";
 import { mergeVersionsByItem } from "../leaderless/searches.ts";
 import type { LeaderlessState } from "../leaderless/state.ts";
@@ -11,6 +10,7 @@ import type { Version } from "../protocol/item.ts";
 import type { ItemStore } from "../replica/itemStore.ts";
 import { findAnsweringReplica } from "../replica/reads.ts";
 import { searchedStoreOf } from "../replica/searchIndex.ts";
+import type { AnyReplica } from "./replicaRuntime.ts";
 
 export interface ProbeAnswer {
   /** The stores that the answer comes from. A restart or a snapshot replaces a store. */
