@@ -133,7 +133,7 @@ it("lists how the columns differ, and keeps their settings in a link", () => {
   expect(setups.map((setup) => describeSetup(setup, setups))).toEqual(
     [false, true].map((mode) => [
       `Differs between columns: synchronous_mode=${mode}.`,
-      "Changed from the preset: ttl=25, loop_wait=5, clientTimeout=9s.",
+      "Changed from the preset: ttl=25, loop_wait=5, client timeout 9 s.",
     ]),
   );
   expect(readDrillLink(drillLinkFragment(clusters))).toMatchObject({ value: setups.map((setup) => ({ setup })) });
@@ -185,7 +185,7 @@ it("judges a cluster that has a preset's options without its name", () => {
   const setup = { cluster: { ...cluster, controller: { ...cluster.controller, failoverAfter: "22s" } } };
   expect(planDrill([{ name: "A", setup }]).columns[0]?.warnings).toEqual([expect.stringContaining("loop_wait=2")]);
   expect(describeSetup({ cluster: presetNamed("qdrant").cluster, shards: {} }, [])).toEqual([
-    "Changed from the preset: partialAnswers=true.",
+    "Changed from the preset: partial answers on.",
   ]);
 });
 

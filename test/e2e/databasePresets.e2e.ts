@@ -19,7 +19,7 @@ test("OpenSearch fails over, and the run survives undo, a reload and a link", as
   await page.getByRole("button", { name: "Describe your cluster…" }).click();
   const form = page.getByRole("dialog", { name: "Describe your cluster" });
   await form.getByRole("combobox", { name: "Database or mode" }).selectOption("opensearch");
-  await expect(form).toContainText(/On real servers, \d of 3 predictions/);
+  await expect(form).toContainText(/Writes matched real servers.* \d of 3 new ones/);
   await expectAccessible(page, "database presets");
   await form.getByRole("button", { name: "Start", exact: true }).click();
   await expect(replicas(page)).toHaveCount(2);

@@ -4,6 +4,7 @@ import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
 import { findFixed, listRows } from "../../src/data/databases/settings/settingTable.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
+import { listClientOptions } from "../../src/data/scenarios/presetOptions.ts";
 
 /** The options as `path: value`, so that two presets can be compared. */
 function listOptions(path: string, value: unknown): readonly string[] {
@@ -79,8 +80,12 @@ export function formatPresetName({ name, alias }: Preset): string {
 
 /** The first preset is printed in full, and each further preset by the options in which it differs. */
 function renderOptions(first: Preset, others: readonly Preset[]): readonly string[] {
-  const listOptionsOf = ({ cluster, shards }: Preset) => listOptions("", { cluster, shards });
-  const json = JSON.stringify({ cluster: first.cluster, shards: first.shards }, undefined, 2);
+  const listOptionsOf = ({ cluster, shards, workload }: Preset) => listOptions("", { cluster, shards, workload });
+  const json = JSON.stringify(
+    { cluster: first.cluster, shards: first.shards, workload: listClientOptions(first, {}) },
+    undefined,
+    2,
+  );
   return [
     `\`${first.name}\` expands into these [scenario options](../reference/scenario.md#cluster):`,
     `\`\`\`jsonc\n${json.replace(/\[\s+(".*"),\s+(".*")\s+\]/g, "[$1, $2]")}\n\`\`\``,

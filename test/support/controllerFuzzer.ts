@@ -124,6 +124,7 @@ function withMembers(seed: number) {
     handover: pick("coordinated", "forced"),
     failsafe: pick(false, true),
     client: pick("following", "following", "sticky"),
+    announcesDown: seed % 2 === 0,
   };
   const regions = zones.map(({ name, machines }) => ({ name, replicas: machines }));
   const placed = isSharded

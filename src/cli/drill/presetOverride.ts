@@ -6,7 +6,8 @@ import { findRow } from "../../data/databases/settings/settingTable.ts";
 import { configOfSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
 import { expandSettings } from "../../data/scenarios/databaseSettings.ts";
-import { findAppliedPreset } from "../../data/scenarios/presetOptions.ts";
+import { readOption, withoutOptions } from "../../data/scenarios/optionPaths.ts";
+import { CLIENT_OPTIONS, findAppliedPreset } from "../../data/scenarios/presetOptions.ts";
 
 /** The options of `cluster` that describe the deployment and its hardware rather than the database. */
 const DEPLOYMENT_OPTIONS: ReadonlySet<string> = new Set<keyof NonNullable<ClusterSetup["cluster"]>>([
@@ -46,16 +47,18 @@ export function replacePreset(
   const keepsClusterOption = (option: string): boolean => DEPLOYMENT_OPTIONS.has(option);
   const keepsShardOption = (option: string): boolean => !Object.hasOwn(preset.shards ?? {}, option);
   const { settings = {}, ...options } = setup.cluster ?? {};
+  const clientOptions = isSameDatabase ? [] : CLIENT_OPTIONS.filter((path) => readOption(setup, path) !== undefined);
   const replaced = [
     ...Object.keys(options).flatMap((option) => (keepsClusterOption(option) ? [] : `cluster.${option}`)),
     ...Object.keys(settings).flatMap((name) =>
       keepsSetting(name) || setsSize(name) ? [] : `cluster.settings.${name}`,
     ),
     ...Object.keys(shards ?? {}).flatMap((option) => (keepsShardOption(option) ? [] : `shards.${option}`)),
+    ...clientOptions,
   ];
   return {
     setup: {
-      ...setup,
+      ...withoutOptions(setup, clientOptions),
       cluster: {
         preset: preset.name,
         // Regions name the replicas, so their number must not change.

@@ -69,6 +69,8 @@ export const MONGODB: Database = {
         "The real vector index can lag without limit, and no read concern waits for it.",
         "The simulation uses Raft, without member priorities or arbiters. With two data members and an arbiter, the real default is w: 1, which can lose writes.",
         "Real drivers wait up to 30 s for a primary, so fewer requests fail. To simulate that, set serverSelectionTimeoutMS to 30000.",
+        "A real search can wait up to 40 s for a silent primary. A simulated search moves to the new leader as soon as there is one.",
+        "Real searches drop deleted documents at once, and a new member can reject searches while it builds its index. Simulated searches return a deleted item until the next refresh.",
         "An isolated leader steps down after one to two election timeouts, whereas MongoDB’s takes about one.",
         "A real server takes 15 s to shut down gracefully, so a rolling restart kept each one down for about 16 s. The drill’s restart time leaves out the shutdown.",
       ],

@@ -86,10 +86,12 @@ export const OPENSEARCH: Database = {
         "leaderTimeout is the default of leader_check, and electionTime and promotionTime are fitted to measurements on an idle machine. Of an even number of eligible nodes, one does not vote.",
         "maxLag is fitted to one measurement, in which Linux gave up on a silent connection (tcp_retries2 = 15).",
         "refreshInterval and healAfter are the defaults of refresh_interval and node_left.delayed_timeout.",
+        "The JavaScript client rotates over the nodes, and retries three times. With shards, leastBusy stands for adaptive replica selection.",
         "The restart time is rounded from a median start of 5.7 s, which includes one recording from a loaded machine. Without it, the median is 5.1 s.",
       ],
       differences: [
         "The pause after a crash is as short as in an idle cluster. On a busy machine, real writes stopped for up to 3 s, or 8 s if the node was the cluster manager.",
+        "The real client waits 30 s, and avoids a failed node for a minute, but healthy nodes still forward searches to that node until it is declared down. With shards, simulated clients avoid it after one timeout, so fewer searches fail, and none is retried.",
         "Real replicas can show writes that are not yet acknowledged, and a coordinating node retries writes after a failover.",
         "With refresh=wait_for, the write waits for the refresh. Under the session read policy, the search waits instead.",
         "A rebuild starts a minute after a machine goes silent. OpenSearch starts that minute only once it has noticed the failure.",

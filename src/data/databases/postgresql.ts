@@ -30,12 +30,14 @@ const PATRONI = {
   },
   derivation: [
     "The timings are the defaults of ttl, loop_wait and retry_timeout.",
+    "Searches use the same connection to the primary as writes, as in most applications.",
     "maxLag is the default of wal_sender_timeout. Patroni changes its synchronous standby only once in each loop.",
     "leaderTimeout is etcd’s default election timeout. electionTime and promotionTime are fitted to measurements.",
     "maxFailoverLag is an estimate of how many rows with 1,536 dimensions fit into a maximum_lag_on_failover of 1 MiB.",
   ],
   differences: [
     "In Patroni 3.0.2, which Debian 12 ships, a frozen primary can wake up, overwrite the leader key and discard its successor’s writes, even in synchronous mode. This defect is not simulated. Patroni 4.0.7 did not show it.",
+    "The pg client knows one host and has no timeout, so the simulation assumes a proxy or a list of hosts.",
     "The simulated lease always stops the old leader in time. Real Patroni needs a watchdog for that.",
     "A crash kills Patroni too. If only PostgreSQL dies, Patroni restarts it in place, without a failover.",
     "A simulated etcd member that has lost its disk rejoins as soon as the others have a majority. A real one needs an operator.",

@@ -43,8 +43,8 @@ export function selectVariant(preset: Preset, values: SettingValues): Preset {
 
 /** Says how far a preset can be trusted. */
 export function presetLabel({ realScore }: Preset): string {
-  if (realScore === undefined) return "Taken from documentation, and never run on real servers";
+  if (realScore === undefined) return "Taken from documentation, and not scored against real servers";
   const { predicted, calibrated } = realScore;
-  const predictions = predicted === undefined ? "" : `${predicted.join(" of ")} predictions and `;
-  return `On real servers, ${predictions}${calibrated.join(" of ")} calibration cases held`;
+  const predictions = predicted === undefined ? "" : `, and in ${predicted.join(" of ")} new ones`;
+  return `Writes matched real servers in ${calibrated.join(" of ")} tests used to tune the model${predictions}. Searches were not scored`;
 }

@@ -53,7 +53,10 @@ export const QDRANT: Database = {
           announcesDown: true,
         },
       },
-      clients: { following: "Clients write with wait=true, and try another node when one does not answer." },
+      clients: {
+        following:
+          "Clients write with wait=true, through a load balancer that tries another node when one does not answer.",
+      },
       shards: { partialAnswers: false },
       derivation: [
         "failoverAfter is an estimate from the source code: three attempts, each of which waits 1 s and then 2 s for a health check.",
@@ -63,6 +66,10 @@ export const QDRANT: Database = {
       differences: [
         "The default ordering, weak, has no leader, so “the leader” stands for any replica. Conflicting writes are not simulated, and neither is ordering=strong, which never fails over.",
         "An isolated node may acknowledge writes that its recovery then discards. This is inferred from the source code, and is not simulated.",
+        "A real node cannot rejoin with an empty disk. The simulation assumes that an operator replaces it at once.",
+        "A real node that returns answers from stale data until the consensus reaches it. A simulated replica that restarts redirects searches until then.",
+        "The real client knows one address, waits 300 s and does not retry. A node without an active replica asks two others at once, which is not simulated.",
+        "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",
         "With wait=false, real writes continue without consensus, because a node disables a failed peer locally. Simulated writes wait for the consensus.",
         "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",

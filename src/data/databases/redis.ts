@@ -98,6 +98,7 @@ export const REDIS: Database = {
         "One controller stands for all Sentinels, so they cannot disagree. A simulated Sentinel that has lost its disk needs a majority to rejoin, which a real one does not.",
         "After a partition or a power failure, a real client that stayed with its leader can need many more seconds, because TCP retransmits at growing intervals.",
         "A simulated leader with a new, empty disk is replaced at once. A real one that returns before a failover erases its followers, as the simulated one does with appendonly no.",
+        "With role=slave, a real replica answers even while it is empty (replica-serve-stale-data), and a client stays with one replica. A simulated empty replica redirects searches, and clients leave a silent one.",
         "With appendonly no, a simulated replica restarts from its last snapshot, as if RDB snapshots were on.",
         "Redis’s coordinated FAILOVER command is not simulated. Quorum mode is safer than WAIT.",
       ],

@@ -34,14 +34,15 @@ export const WEAVIATE: Database = {
   },
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
   traps: [
-    "The read level does not apply to the vector index: one replica picks the hits, even at ALL. The level only decides which version of each hit is fetched.",
+    "The read level does not apply to the vector index: one replica picks the hits, even at ALL. With one shard, no level checks the hits. With several, a higher level repairs stale hits, but still returns them unchanged.",
     "With the deletionStrategy NoAutomatedResolution a deleted object may come back. TimeBasedResolution keeps it deleted unless an update is newer; DeleteOnConflict always does.",
   ],
   presets: [
     {
       name: "weaviate",
       title: "Weaviate",
-      summary: "Three replicas without a leader. Writes wait for two, and anti-entropy repairs the third.",
+      summary:
+        "Three replicas without a leader. Writes wait for two, and background repair updates the third, as in version 1.38 and later. For an older version, check asyncEnabled.",
       keywords: [],
       cluster: {
         replicas: 3,
@@ -50,13 +51,20 @@ export const WEAVIATE: Database = {
         leaderless: { hintedHandoff: false, antiEntropyInterval: "30s" },
       },
       shards: { partialAnswers: false },
-      clients: { following: "Clients use the nearest node, and try another when it does not answer." },
+      clients: {
+        following:
+          "Clients reach the nodes through a load balancer, which tries another node when one does not answer.",
+      },
       derivation: [
         "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer.",
         "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38.",
       ],
       differences: [
-        "Real reads by id can use a stronger level than searches. Here, one R applies to both.",
+        "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",
+        "Real repair skips objects that are younger than 30 s, and sends at most 1,000 at a time, so wrong answers last longer.",
+        "If a shard has no live replica, real searches fail only briefly, and then silently leave that shard out.",
+        "The real client knows one address, waits 30 s, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
+        "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",
         "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",
         "Weaviate keeps its metadata in Raft, which needs a majority of its voters. That is not simulated.",
         "Before version 1.38, Weaviate also compares replicas when a node returns, so it can repair them sooner.",

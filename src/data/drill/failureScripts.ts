@@ -114,7 +114,10 @@ export const loseDisk: FailureScript = (script, { faultLength, ...options }) => 
   const aim = aimAt(config, leader.member);
   script.act({ do: "crash", ...aim, silent: true });
   script.wait(faultLength);
-  const about = `${describeTarget(config, leader)} loses power, and returns with an empty disk ${formatSeconds(faultLength)} later.`;
+  const bootstraps =
+    !hasLeader(config.cluster) && config.cluster.leaderless?.bootstrap && config.cluster.replicaCount > 1;
+  const refill = bootstraps ? " It copies the data from the others before it serves clients." : "";
+  const about = `${describeTarget(config, leader)} loses power, and returns with an empty disk ${formatSeconds(faultLength)} later.${refill}`;
   return { about, repair: [{ do: "wipe", ...aim }], hazards: ["failover", "diskLoss"] };
 };
 

@@ -30,3 +30,41 @@ export const SEARCH_TARGETS: Readonly<Record<ReadPolicy, string>> = {
   leader: "the leader",
   linearizable: "a confirmed leader",
 };
+
+/** Options without a field whose names do not explain them. */
+const ALL_LABELS: Readonly<Record<string, string>> = {
+  ...OPTION_LABELS,
+  readQuorum: "Read quorum R",
+  hedgeAfter: "Hedging after",
+  minInSync: "Minimum in-sync set",
+  maxLag: "Lag limit",
+  loss: "Message loss",
+  by: "Sharding by",
+  k: "Results per search",
+  nprobe: "Shards per search",
+  regions: "Latency between zones",
+  antiEntropy: "Anti-entropy",
+  antiEntropyInterval: "Anti-entropy interval",
+};
+
+const SWITCHES: Readonly<Record<string, string>> = { true: "on", false: "off" };
+const PLACES: Readonly<Record<string, string>> = {
+  shared: "on the data machines",
+  default: "on separate machines",
+  separate: "on separate machines",
+};
+
+function splitCamelCase(name: string): string {
+  return name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+}
+
+/** Such as "failover timeout 5 s". `name` has no sections, and an option that is not set has the value "default". */
+export function describeOption(name: string, value: string, controller = "controller"): string {
+  if (name === "controller.members") return `${controller} ${PLACES[value] ?? `on ${value.replaceAll("–", " + ")}`}`;
+  if (name === "controller.region")
+    return `${controller} ${value === "default" ? "in no single zone" : `in zone “${value}”`}`;
+  if (name === "hedgeAfter" && /^0[a-z]+$/.test(value)) return "no hedging";
+  const label = (ALL_LABELS[name] ?? splitCamelCase(name)).replace(/^./, (letter) => letter.toLowerCase());
+  const words: Readonly<Record<string, string>> = name === "readPolicy" ? SEARCH_TARGETS : SWITCHES;
+  return `${label} ${words[value] ?? splitCamelCase(value).replace(/(?<=\d)(?=(us|ms|s|min|h)\b)/g, " ")}`;
+}

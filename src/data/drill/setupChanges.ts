@@ -3,7 +3,6 @@ import type { RunConfig } from "../../model/protocol/config.ts";
 import { type Preset, selectVariant } from "../databases/presets.ts";
 import {
   describesExactly,
-  formatAssignments,
   listMappedOptions,
   listRows,
   pickChanged,
@@ -19,6 +18,7 @@ import { workloadCodec } from "../scenarios/schema.ts";
 import { encodeEveryOption, listOptions } from "../scenarios/setupOfConfig.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
+import { describeOption } from "./optionLabels.ts";
 
 const SECTIONS = ["cluster", "shards", "network", "workload"] as const;
 /** The size of a cluster is stated separately, nested options count one by one, and the drill brings its own data. */
@@ -96,13 +96,15 @@ export function shortenOptionPath(path: string): string {
   return currentSpelling(path.replace(sections, ""));
 }
 
-/** Such as "ttl=25, clientTimeout=10s". */
-export function formatChanges(values: SettingValues): string {
-  const short = Object.entries(values).map(([name, value]) => [
-    shortenOptionPath(name),
-    `${value}`.length > MAX_VALUE_LENGTH ? "custom" : value,
-  ]);
-  return formatAssignments(Object.fromEntries(short));
+/** In the form's words, such as "ttl=25, client timeout 10 s". */
+export function formatChanges(values: SettingValues, preset: Preset | undefined): string {
+  return Object.entries(values)
+    .map(([path, value]) => {
+      const name = shortenOptionPath(path);
+      const text = `${value}`.length > MAX_VALUE_LENGTH ? "custom" : `${value}`;
+      return name === path ? `${name}=${text}` : describeOption(name, text, preset?.controllerName);
+    })
+    .join(", ");
 }
 
 /** Sentences on how `setup` differs from the clusters in `all` that have its database, and from its defaults. */
@@ -112,9 +114,10 @@ export function describeSetup(setup: ClusterSetup, all: readonly ClusterSetup[])
   const [own = {}, ...others] = readComparable([setup, ...peers], preset);
   // A setting that has no effect in another cluster, such as strict mode without synchronous mode, is not compared.
   const differs = (name: string): boolean => others.some((other) => name in other && other[name] !== own[name]);
-  const distinct = formatChanges(Object.fromEntries(Object.entries(own).filter(([name]) => differs(name))));
+  const distinct = formatChanges(Object.fromEntries(Object.entries(own).filter(([name]) => differs(name))), preset);
   const changed = formatChanges(
     Object.fromEntries(Object.entries(findChanges(setup)).filter(([name]) => !differs(name))),
+    preset,
   );
   return [
     distinct === "" ? [] : `Differs between columns: ${distinct}.`,

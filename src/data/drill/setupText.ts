@@ -23,8 +23,9 @@ export function nameSystem(setup: ClusterSetup): string {
 /** Such as "PostgreSQL with Patroni, ttl=40". The network, the workload and the controller's zone are not in the name. */
 export function nameSetup(setup: ClusterSetup): string {
   const own = Object.entries(findChanges(setup)).filter(([name]) => !/^(network|workload)\.|\.region$/.test(name));
-  if (own.length === 0 || presetOfSetup(setup) === undefined) return nameSystem(setup);
-  const changes = formatChanges(Object.fromEntries(own));
+  const preset = presetOfSetup(setup);
+  if (own.length === 0 || preset === undefined) return nameSystem(setup);
+  const changes = formatChanges(Object.fromEntries(own), preset);
   return `${nameSystem(setup)}, ${changes.length > MAX_CHANGES_IN_NAME_LENGTH ? "modified" : changes}`;
 }
 

@@ -137,3 +137,12 @@ function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
 export function findMatchingPreset({ cluster }: Pick<RunConfig, "cluster">): Preset | undefined {
   return PRESETS.find((preset) => isBasedOn(preset, cluster));
 }
+
+/** Gives a run that has just gained or lost its shards the way in which its preset routes searches. */
+export function followPresetRouting(config: RunConfig): RunConfig {
+  const preset = findMatchingPreset(config);
+  if (preset === undefined) return config;
+  if (config.shards === undefined) return { ...config, workload: { ...config.workload, ...preset.workload } };
+  const { routing, partialAnswers } = { ...DEFAULT_SHARDS, ...preset.shards };
+  return { ...config, shards: { ...config.shards, routing, partialAnswers } };
+}

@@ -47,6 +47,16 @@ function mergeCluster({ cluster }: Preset, given: ClusterFile): ClusterFile {
 /** The values that mean the same as omitting an option. A scenario needs them to turn off what its preset has set. */
 export const NEUTRAL_WORKLOAD_OPTIONS = { retries: 0, loadBalancing: "nearest" } as const;
 
+/** The options that belong to a database's clients, and so do not carry over to another database. */
+export const CLIENT_OPTIONS = [
+  "hedgeAfter",
+  "askAgainAfter",
+  "retries",
+  "retryBackoff",
+  "retryBudget",
+  "loadBalancing",
+].map((name) => `workload.${name}`);
+
 /** How the database's usual clients search. None of them hedges. */
 export function listClientOptions({ workload }: Preset, { shards }: { readonly shards?: unknown }): WorkloadFile {
   return { hedgeAfter: "0s", ...(shards === undefined && workload) };

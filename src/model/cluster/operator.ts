@@ -24,6 +24,7 @@ import {
   cannotBeAppointed,
   describeAbandonedRestart,
   describeSkippedReplicas,
+  isDraining,
   mustTransferFirst,
   wouldLoseQuorum,
 } from "./rollingRestart.ts";
@@ -200,6 +201,7 @@ function restartNext(state: ClusterState, group: MembershipGroup, order: Rolling
     !leavingReplicas(group.orders).includes(last);
   const isGuarded = plan.caughtUp && state.config.cluster.rollingRestart === "safe";
   const hasTimedOut = isGuarded && between(work.waitsUntil, state.now) >= ROLLING_RESTART_TIMEOUT;
+  if (isAwaited && isDraining(state.config.cluster, between(work.waitsUntil, state.now))) return undefined;
   // A blocked restart has already seen the last replica catch up.
   if (plan.caughtUp && isAwaited && !order.isBlocked && !hasCaughtUp(state, work, last)) {
     if (hasTimedOut) abandonRestart(state, group, order, `${nameOf(last)} did not catch up`);

@@ -25,11 +25,12 @@ function answerFrom(replica: AnyReplica): ProbeAnswer {
 }
 
 function mergeAnswers(coordinator: LeaderlessState, peers: readonly LeaderlessState[]): ProbeAnswer | undefined {
+  if (coordinator.isBootstrapping) return undefined;
   const asked = readReplicas(coordinator.config);
   const ids: readonly ReplicaId[] = countedAmong(
     coordinator,
     asked,
-    peers.map(({ id }) => id),
+    peers.filter(({ isBootstrapping }) => !isBootstrapping).map(({ id }) => id),
   );
   const size = 1 + ids.findIndex((_, last) => hasReadQuorum(coordinator, asked, ids.slice(0, last + 1)));
   const quorum = peers.filter(({ id }) => ids.includes(id)).slice(0, size);

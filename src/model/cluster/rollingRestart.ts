@@ -2,10 +2,13 @@
 
 import { formatList } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import { toSeconds } from "../../base/units.ts";
+import { type Micros, toSeconds } from "../../base/units.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
 import type { CommandProblem } from "../protocol/commands.ts";
+import type { ClusterConfig } from "../protocol/config.ts";
 import { wouldLoseMajority } from "../protocol/controllerMembers.ts";
 import { minFollowersOf } from "../protocol/effectiveConfig.ts";
+import { COORDINATION_TIMEOUT } from "../protocol/leaderless.ts";
 import { countRequiredReplicas, restartRulesAmong } from "../protocol/quorumRules.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
 import { lacksController, readControllerFacts } from "./controllerFacts.ts";
@@ -47,6 +50,11 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
     );
   }
   return !remaining.some(({ id, reachable }) => reachable.length >= others || rules.canFailOver(id, reachable));
+}
+
+/** With `drain`: true while a write that a restarted replica has missed may still lack its hint. */
+export function isDraining(cluster: ClusterConfig, sinceRestart: Micros): boolean {
+  return !hasLeader(cluster) && cluster.leaderless?.drain === true && sinceRestart < COORDINATION_TIMEOUT;
 }
 
 /** True if stopping these replicas would stop the whole in-sync set, which a leadership transfer can prevent. */

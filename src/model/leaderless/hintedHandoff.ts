@@ -5,13 +5,16 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, earlier, micros } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
-import { COORDINATION_TIMEOUT, HINT_WINDOW, type Hint, type StoredVersion } from "../protocol/leaderless.ts";
+import {
+  COORDINATION_TIMEOUT,
+  DEFAULT_HINT_WINDOW,
+  DEFAULT_MAX_HINTS,
+  type Hint,
+  type StoredVersion,
+} from "../protocol/leaderless.ts";
 import { writeReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import { changeHints, report, type StepContext, send } from "./stepContext.ts";
-
-/** Maximum number of hints on one replica. The oldest hints are dropped first. */
-const MAX_HINTS = 1_000;
 
 /**
  * The next id for an operation or a hint. Ids start at the replica's start time, so that they keep increasing across
@@ -30,7 +33,8 @@ export function storeHints(context: StepContext, absent: readonly ReplicaId[], s
   for (const to of absent) {
     if (!state.hints.some((hint) => hint.to === to)) report(context, { kind: "letterKept", for: to });
   }
-  const tooMany = Math.max(0, state.hints.length + fresh.length - MAX_HINTS);
+  const { maxHints = DEFAULT_MAX_HINTS } = leaderlessConfigOf(state.config);
+  const tooMany = Math.max(0, state.hints.length + fresh.length - maxHints);
   changeHints(context, fresh, state.hints.slice(0, tooMany));
 }
 
@@ -61,8 +65,9 @@ export function handleHintsAcknowledged(context: StepContext, from: ReplicaId, o
 /** Drops expired hints. */
 export function dropOldHints(context: StepContext): void {
   const { state, at } = context;
+  const { hintWindow = DEFAULT_HINT_WINDOW, tombstoneGrace } = leaderlessConfigOf(state.config);
   // Hints must expire before tombstones do. Otherwise a hint could resurrect a deleted item.
-  const lasts = earlier(HINT_WINDOW, micros(leaderlessConfigOf(state.config).tombstoneGrace / 2));
+  const lasts = earlier(hintWindow, micros(tombstoneGrace / 2));
   // Hints for a removed replica are obsolete, because its successor has streamed the data.
   const members = writeReplicas(state.config);
   const old = state.hints.filter(({ keptAt, to }) => after(keptAt, lasts) <= at || !members.includes(to));

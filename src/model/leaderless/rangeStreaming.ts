@@ -23,8 +23,12 @@ export function planFetches(state: LeaderlessState, at: Micros): void {
   const change = peers?.fetching.includes(state.id) === true ? peers.configuration.logIndex : undefined;
   if (change === state.fetchesFor) return;
   state.fetchesFor = change;
-  const others = change === undefined ? [] : otherReplicas(state, readReplicas(state.config));
-  state.fetches = others.map((from) => ({
+  if (change !== undefined) fetchFromOthers(state, at);
+  else if (!state.isBootstrapping) state.fetches = [];
+}
+
+export function fetchFromOthers(state: LeaderlessState, at: Micros): void {
+  state.fetches = otherReplicas(state, readReplicas(state.config)).map((from) => ({
     from,
     range: 0,
     operation: nextOperationNumber(state),

@@ -94,6 +94,8 @@ export interface LeaderlessState extends MachineState, VersionStore {
   readonly life: Micros;
   /** True if the replica last started with an empty disk, and so gets its data from the other replicas item by item. */
   readonly startedEmpty: boolean;
+  /** True while an emptied replica streams its data back, and takes no part in reads. */
+  isBootstrapping: boolean;
   hints: readonly Hint[];
   /**
    * The hint delivery in flight to each replica. It covers hints up to the id `operation`, and times out at `until`.
@@ -113,7 +115,7 @@ export interface LeaderlessState extends MachineState, VersionStore {
   compareAt: Micros;
   /** The replicas that this replica will compare with in the current round, in order; if empty, a new round begins. */
   partners: readonly ReplicaId[];
-  /** The data streams for the membership change `fetchesFor`; empty if none are needed. */
+  /** The data streams for the membership change `fetchesFor`, or for a bootstrap; empty if none are needed. */
   fetches: readonly Fetch[];
   fetchesFor: LogIndex | undefined;
   /** For each sync in progress, the oldest first, the numbers of the writes that are on this disk when it ends. */
@@ -148,6 +150,7 @@ export function createLeaderlessReplica(
     lastApplied: logIndex(0),
     life: at,
     startedEmpty: snapshot.lastIncludedIndex === BLANK_SNAPSHOT_INDEX && (peerDisk?.versions.size ?? 0) === 0,
+    isBootstrapping: false,
     store: createItemStore(snapshot),
     versions: new Map(),
     leaves: buildMerkleTree(snapshot),

@@ -16,6 +16,7 @@ import { lastSyncEnd, nextSyncEnd, type ReplicaProgram, type SyncEffects } from 
 import { applyIndexSetting } from "../replica/searchIndex.ts";
 import { machineTimer, nextTimerBefore, TIMER_INPUTS } from "../replica/timerScheduling.ts";
 import { handleCompareTrees, handleSendVersions, handleTreesDiffer, startAntiEntropyRound } from "./antiEntropy.ts";
+import { finishBootstrap, startBootstrap, turnAwayRequest } from "./bootstrap.ts";
 import { handleHintsAcknowledged, replayHints } from "./hintedHandoff.ts";
 import { RANGES } from "./merkleTree.ts";
 import { writeReplicas } from "./quorums.ts";
@@ -57,10 +58,12 @@ function effectsOf(state: LeaderlessState, input: ReplicaInput, at: Micros): rea
       recordFetchStored(state, operation);
     }
   }
+  if (state.isBootstrapping) finishBootstrap(state);
   return effectBuffer.take();
 }
 
 function handleMessage(context: StepContext, from: Address, message: Message): void {
+  if (context.state.isBootstrapping && turnAwayRequest(context, from, message)) return;
   switch (message.kind) {
     case "writeRequest":
       coordinateWrite(context, from, message);
@@ -227,6 +230,7 @@ function dueAt(state: LeaderlessState): Micros {
 export const startLeaderlessReplica: typeof createLeaderlessReplica = (id, config, disk, rng, at, conditions) => {
   const state = createLeaderlessReplica(id, config, disk, rng, at, conditions);
   planFetches(state, at);
+  startBootstrap(state, at);
   return state;
 };
 

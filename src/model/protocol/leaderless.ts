@@ -29,6 +29,14 @@ export interface LeaderlessConfig {
   readonly tombstoneGrace: Micros;
   /** Which replicas count towards W and R: all of them, or only the replicas in the coordinator's region. */
   readonly quorumOf: "all" | "region";
+  /** True: a replica that restarts with an empty disk streams the others' data before it serves clients. */
+  readonly bootstrap?: boolean;
+  /** True: a rolling restart lets each coordinator store its pending hints before it stops. */
+  readonly drain?: boolean;
+  /** The lifetime of a hint. Defaults to {@link DEFAULT_HINT_WINDOW}. */
+  readonly hintWindow?: Micros;
+  /** The most hints on one replica, which drops the oldest first. Defaults to {@link DEFAULT_MAX_HINTS}. */
+  readonly maxHints?: number;
 }
 
 export const DEFAULT_LEADERLESS: LeaderlessConfig = {
@@ -47,8 +55,8 @@ export const DEFAULT_LEADERLESS: LeaderlessConfig = {
 export const COORDINATION_TIMEOUT = millis(1_500);
 /** How long a coordinator waits for a replica's confirmation before it stores a hint. */
 export const HINT_AFTER = millis(500);
-/** The maximum lifetime of a hint. */
-export const HINT_WINDOW = seconds(300);
+export const DEFAULT_HINT_WINDOW = seconds(300);
+export const DEFAULT_MAX_HINTS = 1_000;
 
 /** One entry of a causal context: the first `count` writes that a coordinator accepted after starting at `life`. */
 export interface SeenWrites {

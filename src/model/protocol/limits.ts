@@ -56,6 +56,7 @@ export const LIMITS = {
   delay: { min: ZERO, max: seconds(3_600) },
   maxFailoverLag: { min: 0, max: 1_000_000 },
   antiEntropyInterval: { min: millis(10), max: YEAR },
+  maxHints: { min: 1, max: 100_000 },
   tombstoneGrace: { min: millis(100), max: YEAR },
   gameDayEvery: { min: millis(100), max: YEAR },
   gameDayLasts: { min: millis(1), max: YEAR },

@@ -12,6 +12,7 @@ import {
   cannotBeAppointed,
   describeAbandonedRestart,
   describeCrashDuringRestart,
+  isDraining,
   mustTransferFirst,
   wouldLoseQuorum,
 } from "../cluster/rollingRestart.ts";
@@ -173,7 +174,8 @@ function beginBatch(sharded: ShardedWorld, restarts: RollingRestartState): Micro
     endRestart(state, restarts);
     return now;
   }
-  const isBehind = plan.caughtUp && !haveCaughtUp(sharded, restarts);
+  const awaitsHints = restarts.turn.length > 0 && isDraining(state.config.cluster, between(restarts.waitsFrom, now));
+  const isBehind = awaitsHints || (plan.caughtUp && !haveCaughtUp(sharded, restarts));
   const hasTimedOut = between(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT;
   const turn = isBehind ? undefined : turns.find((one) => !plan.caughtUp || canSpare(sharded, one, !hasTimedOut));
   if (turn === undefined) {

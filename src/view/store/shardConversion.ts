@@ -10,7 +10,7 @@ import { isForOneShard, type TimedCommand } from "../../model/protocol/commands.
 import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
 import { findShardingGap } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
-import { findOverloadOption } from "../../model/protocol/overload.ts";
+import { withoutOverloadOptions } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type Placement, type ShardsConfig } from "../../model/protocol/shards.ts";
 import { fitController } from "./fitController.ts";
@@ -42,10 +42,7 @@ function findReasonAgainstShards(
 
 /** Explains why the cluster cannot be sharded, or returns undefined if it can. */
 export function getShardingBlocker({ config }: RunInputs): string | undefined {
-  const reason = findReasonAgainstShards(config, [
-    findOverloadOption(config) && "overload",
-    config.cluster.regions.length > 0 ? "regions" : undefined,
-  ]);
+  const reason = findReasonAgainstShards(config, [config.cluster.regions.length > 0 ? "regions" : undefined]);
   if (reason !== undefined) return reason;
   return config.cluster.replicaCount > MAX_INTERFACE_REPLICAS
     ? `The browser version supports up to ${MAX_INTERFACE_REPLICAS} machines, which is too few for this many replicas per shard.`
@@ -79,7 +76,7 @@ export function convertToSharded(inputs: RunInputs, at: Micros): RunInputs {
     if (command.kind !== "partition" || command.groups.length < 2) return timed;
     return { ...timed, command: { ...command, groups: withRemainingMembers(command.groups, machines) } };
   });
-  return { ...inputs, config: { ...inputs.config, shards }, commands };
+  return { ...inputs, config: { ...withoutOverloadOptions(inputs.config), shards }, commands };
 }
 
 /** Switches between hash and similarity sharding. With similarity sharding, a search probes only one shard. */

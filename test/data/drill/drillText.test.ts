@@ -62,7 +62,9 @@ describe("the drill's Markdown", () => {
     const searches = [{ status: "exhausted", sequences: 99, includesDiskLoss: false } as const];
     const text = formatDrillMarkdown(table, { searches, link: "http://localhost/#drill=1.abc" });
     expect(text).toContain("- Replicas: `index.number_of_replicas: 1`");
-    expect(text).toMatch(/On real servers, \d+ of 3 predictions and \d+ of \d+ calibration cases held\./);
+    expect(text).toMatch(
+      /Writes matched real servers in \d+ of \d+ tests used to tune the model, and in \d of 3 new ones\./,
+    );
     expect(text).toContain("On a busy machine, real writes stopped for up to 3 s");
     expect(text).toContain(
       "The controller (cluster manager) is assumed to run on separate machines, and to survive a zone outage, which takes a third location.",

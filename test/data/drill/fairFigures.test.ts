@@ -38,7 +38,11 @@ describe("the drill's clients", () => {
     "send every search while writes wait, with the shards %j",
     (shards) => {
       const cluster = { preset: "opensearch", controller: { failoverAfter: "4s" } } as const;
-      const cell = runCell("follower-pause", { cluster, shards, workload: { writesPerSecond: 40 } });
+      const cell = runCell("follower-pause", {
+        cluster,
+        shards,
+        workload: { writesPerSecond: 40, hedgeAfter: "60ms" },
+      });
       expect(cell).toMatchObject({ hasOutage: true, failedSearches: { max: 0 }, partialSearches: { max: 0 } });
     },
   );

@@ -1,19 +1,21 @@
 // Presets expand into ordinary options, which scenarios, sweeps and the page can override.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { seconds } from "../../../src/base/units.ts";
+import { seconds, ZERO } from "../../../src/base/units.ts";
 import { applySweptSettings } from "../../../src/cli/experiments/parameterSweep.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import { PRESET_NAMES } from "../../../src/data/databases/databaseEntry.ts";
 import { PRESETS, presetLabel, presetNamed } from "../../../src/data/databases/presets.ts";
 import { buildRunConfig } from "../../../src/data/scenarios/buildConfig.ts";
 import { encodeRunConfig } from "../../../src/data/scenarios/exportScenario.ts";
-import { applyPreset, findMatchingPreset } from "../../../src/data/scenarios/presetConfig.ts";
+import { applyPreset, findMatchingPreset, followPresetRouting } from "../../../src/data/scenarios/presetConfig.ts";
 import { formatExpandedProblem } from "../../../src/data/scenarios/presetOptions.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../../../src/data/scenarios/scenario.ts";
 import { problemAt } from "../../../src/data/scenarios/scenarioProblem.ts";
 import { electsLeader, hasController } from "../../../src/model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../../src/model/protocol/config.ts";
+import { createRunInputs } from "../../../src/view/store/runInputs.ts";
+import { convertToSharded, convertToUnsharded, getShardingBlocker } from "../../../src/view/store/shardConversion.ts";
 
 function unwrap<Value>(result: ScenarioResult<Value>): Value {
   if (!result.ok) throw new Error(result.problem);
@@ -151,10 +153,12 @@ describe("cluster.preset", () => {
   it("labels each preset with its source", () => {
     expect(PRESETS.map(({ name }) => name)).toEqual(PRESET_NAMES);
     expect(presetLabel(presetNamed("opensearch"))).toMatch(
-      /^On real servers, \d of 3 predictions and \d+ of \d+ calibration cases held$/,
+      /^Writes matched real servers in \d+ of \d+ tests used to tune the model, and in \d of 3 new ones\. Searches were not scored$/,
     );
-    expect(presetLabel(presetNamed("patroni-sync"))).toMatch(/^On real servers, \d+ of \d+ calibration cases held$/);
-    expect(presetLabel(presetNamed("qdrant"))).toBe("Taken from documentation, and never run on real servers");
+    expect(presetLabel(presetNamed("patroni-sync"))).toMatch(
+      /^Writes matched real servers in \d+ of \d+ tests used to tune the model\. Searches were not scored$/,
+    );
+    expect(presetLabel(presetNamed("qdrant"))).toBe("Taken from documentation, and not scored against real servers");
     expect(presetNamed("qdrant").differences[0]).toContain("“the leader” stands for any replica");
   });
 });
@@ -200,5 +204,24 @@ describe("presets on the page", () => {
     ]) {
       expect(findMatchingPreset(configOf({ preset: "opensearch", ...change }))).toBeUndefined();
     }
+  });
+});
+
+describe("a preset's clients", () => {
+  it.each(PRESETS)("of $name do not hedge unless the scenario says so", (preset) => {
+    const cluster = { preset: preset.name };
+    expect(configOf(cluster).workload).toMatchObject({ askAgainAfter: 0, writesPerSecond: 5 });
+    expect(applyPreset(configOf({ preset: "opensearch" }), preset).workload).toEqual(configOf(cluster).workload);
+    for (const name of ["hedgeAfter", "askAgainAfter"])
+      expect(configOf(cluster, { workload: { [name]: "1s" } }).workload.askAgainAfter).toBe(seconds(1));
+  });
+
+  it("keep their routing when the page adds or removes shards", () => {
+    const config = configOf({ preset: "opensearch" });
+    const inputs = createRunInputs(config);
+    expect(getShardingBlocker(inputs)).toBeUndefined();
+    const sharded = followPresetRouting(convertToSharded(inputs, ZERO).config);
+    expect(reopen(sharded).shards?.routing).toBe("leastBusy");
+    expect(followPresetRouting(convertToUnsharded(createRunInputs(sharded), ZERO).config)).toEqual(config);
   });
 });

@@ -6,7 +6,6 @@ import { present } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import { datasetForWorkload } from "../../../src/data/dataset.ts";
 import type { Host, Layout } from "../rig/layout.ts";
-import { sleep } from "../rig/waiting.ts";
 import { type Client, cachePerHost } from "./adapter.ts";
 
 export const POSTGRES_PORT = 5432;
@@ -53,6 +52,9 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
   const pickEmbedding = (at: number): readonly number[] => present(embeddings[at % embeddings.length], "an embedding");
   let primary: Host | undefined;
   let writes = 0;
+  const searchesPrimary = ["primary", "read-write"].includes(`${layout.settings.target_session_attrs}`);
+  let searched: Host | undefined;
+  let failovers = 0;
 
   const confirmPrimary = async (host: Host): Promise<Host> => {
     const { rows } = await poolOf(host).query("select pg_is_in_recovery() as standby");
@@ -77,19 +79,21 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
         throw error;
       }
     },
-    // Like a simulated client, it asks its own server first, and each of the others when the answer is overdue.
+    // Like the preset's clients, it asks one server, and looks for another only after an error.
     async search(query) {
-      const own = slot % members.length;
-      let isAnswered = false;
-      await Promise.any(
-        [...members.slice(own), ...members.slice(0, own)].map(async (host, at) => {
-          await sleep(at * toMillis(workload.askAgainAfter));
-          if (isAnswered) return;
-          const { rowCount } = await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);
-          if (rowCount !== workload.k) throw new Error(`${host.name} found ${rowCount} neighbours`);
-          isAnswered = true;
-        }),
-      );
+      const nearest = present(members[(slot + failovers) % members.length], "a server");
+      const host = searched ?? (searchesPrimary ? await Promise.any(members.map(confirmPrimary)) : nearest);
+      searched = host;
+      try {
+        const { rowCount } = await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);
+        if (rowCount !== workload.k) throw new Error(`${host.name} found ${rowCount} neighbours`);
+      } catch (error) {
+        if (searched === host) {
+          searched = undefined;
+          failovers += 1;
+        }
+        throw error;
+      }
     },
   };
 }

@@ -32,6 +32,8 @@ export interface Setting<Value extends SettingValue = SettingValue> {
   /** Short enough for a hint in the form. It names the unit of a bare number. */
   readonly about: string;
   readonly format: ValueFormat<Value>;
+  /** What the form adds to a choice that does not explain itself. */
+  readonly choiceNotes?: Readonly<Record<string, string>>;
   /** The database's default, from which a preset may differ. Absent if it has no fixed default. */
   readonly default?: Value;
   /** The ordinary spelling of this setting. A scenario must not have both. */

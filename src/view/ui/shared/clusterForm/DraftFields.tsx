@@ -52,11 +52,14 @@ export function describeSettingFields(
   preset: Preset | undefined,
 ): readonly FieldDescription[] {
   const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === place));
-  return rows.map(({ name, about, format }) => ({
+  return rows.map(({ name, about, format, choiceNotes = {} }) => ({
     field: fieldOfSetting(name),
     label: name,
     hint: about,
-    choices: format.choices?.map((value) => ({ value, label: value })),
+    choices: format.choices?.map((value) => ({
+      value,
+      label: value in choiceNotes ? `${value} (${choiceNotes[value]})` : value,
+    })),
   }));
 }
 

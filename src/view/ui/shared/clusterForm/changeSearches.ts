@@ -7,13 +7,9 @@ import { SEARCH_TARGETS } from "../../../../data/drill/optionLabels.ts";
 import { listSearchTargets } from "../../../../data/drill/searchTargets.ts";
 import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
 import { withoutOptions } from "../../../../data/scenarios/optionPaths.ts";
-import { mergeWorkload } from "../../../../data/scenarios/presetOptions.ts";
+import { CLIENT_OPTIONS, mergeWorkload } from "../../../../data/scenarios/presetOptions.ts";
 import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config.ts";
 import type { FieldReader } from "./fieldReader.ts";
-
-const CLIENT_OPTIONS = ["hedgeAfter", "askAgainAfter", "retries", "retryBackoff", "retryBudget", "loadBalancing"].map(
-  (name) => `workload.${name}`,
-);
 
 /** Another database brings its own clients. A setup that cannot name its preset spells out their options. */
 export function followClients(setup: ClusterSetup, preset: Preset, initial: ClusterSetup): ClusterSetup {

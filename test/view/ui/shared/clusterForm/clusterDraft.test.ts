@@ -1,6 +1,7 @@
 // The cluster form's logic: a draft gives a setup that runs, or a problem on a field.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import { PRESETS } from "../../../../../src/data/databases/presets.ts";
 import { checkSetup, configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
@@ -385,5 +386,31 @@ describe("any draft", () => {
       expect(await session.open(createRunInputs(configOfSetup(setup)), seconds(1))).toBe(true);
       expect((await session.inputs()).at).toBe(seconds(1));
     }
+  });
+});
+
+describe("the searches of a draft", () => {
+  const configOf = ({ setup }: ResolvedDraft) => configOfSetup(present(setup, "a setup"));
+
+  it("follow the database and its shards", () => {
+    const own: ClusterSetup = { workload: { writesPerSecond: 7, hedgeAfter: "80ms", retries: 1 } };
+    const chosen = edit(own, {}, { system: "opensearch" });
+    expect(configOf(chosen).workload).toMatchObject({ writesPerSecond: 7, askAgainAfter: 0, retries: 3 });
+    expect(chosen.dropped).toEqual(["retries, load balancing and queue options"]);
+    const initial = describeConfig(configOf(chosen));
+    expect(configOf(edit(initial, {}, { system: "qdrant" })).workload.retries).toBeUndefined();
+    for (const healAfter of ["60 s", "never"]) {
+      const sharded = edit(initial, { shards: "3", healAfter });
+      expect(configOf(sharded)).toMatchObject({ shards: { routing: "leastBusy" }, workload: { askAgainAfter: 0 } });
+      expect(sharded.dropped).toEqual([]);
+    }
+  });
+
+  it("go where the database's setting says, or else the general field", () => {
+    const patroni = edit({}, { "settings.target_session_attrs": "any" }, { system: "patroni" }, "drill");
+    expect(configOf(patroni).cluster.readPolicy).toBe("any");
+    expect(patroni.texts.readPolicy).toBeUndefined();
+    expect(configOf(edit({}, { readPolicy: "leader" }, {}, "drill")).cluster.readPolicy).toBe("leader");
+    expect(edit({}, {}, { system: "weaviate" }, "drill").texts.readPolicy).toBeUndefined();
   });
 });

@@ -42,7 +42,7 @@ it("reveals a wrong timeout that is hidden behind More", async () => {
 it("says how far a preset can be trusted, and shows only the fields that apply", async () => {
   const { user, form } = await openForm();
   await user.selectOptions(form.getByRole("combobox", { name: "Database or mode" }), "OpenSearch (Elasticsearch)");
-  expect(form.getByText(/^On real servers, \d of 3 predictions/)).toBeVisible();
+  expect(form.getByText(/^Writes matched real servers.* \d of 3 new ones/)).toBeVisible();
   expect(form.getByRole("textbox", { name: "Replicas" })).toHaveAccessibleDescription(/number_of_replicas \+ 1/);
   for (const name of ["Machines", "Write quorum W"]) expect(form.queryByRole("textbox", { name })).toBeNull();
   expect(form.queryByRole("combobox", { name: "Failover" })).toBeNull();

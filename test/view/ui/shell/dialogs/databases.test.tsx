@@ -37,7 +37,7 @@ describe("the database equivalents dialog", () => {
     expect(dialog).toHaveAccessibleDescription(/the in-sync set: 3 of 3 replicas, or as few as 1 after failures/);
     const own = within(dialog).getByRole("region", { name: "This cluster" });
     expect(own).toHaveTextContent(
-      /On real servers, \d of 3 predictions.*Elasticsearch blocks.*wait_for_active_shards=1/,
+      /Writes matched real servers.* \d of 3 new ones.*Elasticsearch blocks.*wait_for_active_shards=1/,
     );
     expect(within(dialog).getAllByRole("region", { name: /OpenSearch/ })).toHaveLength(1);
     expect(within(dialog).getByRole("region", { name: "Milvus" })).toHaveTextContent("has no preset");

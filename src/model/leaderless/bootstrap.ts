@@ -1,0 +1,35 @@
+/** With `bootstrap`, a replica that has lost its disk streams the data back before it serves anybody. */
+import type { Address } from "../../base/ids.ts";
+import { type Micros, ZERO } from "../../base/units.ts";
+import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import type { Message } from "../protocol/messages.ts";
+import { readReplicas } from "./quorums.ts";
+import { fetchFromOthers } from "./rangeStreaming.ts";
+import type { LeaderlessState } from "./state.ts";
+import { type StepContext, send } from "./stepContext.ts";
+
+/** A learner needs no bootstrap, because its membership change streams the data. */
+export function startBootstrap(state: LeaderlessState, at: Micros): void {
+  const { config, id, startedEmpty } = state;
+  if (!leaderlessConfigOf(config).bootstrap || !startedEmpty || at === ZERO || !readReplicas(config).includes(id))
+    return;
+  fetchFromOthers(state, at);
+  state.isBootstrapping = state.fetches.length > 0;
+}
+
+/** The bootstrap ends once a stream is complete, and each of the others is complete or has timed out. */
+export function finishBootstrap(state: LeaderlessState): void {
+  const streams = state.fetches.filter(({ from }) => readReplicas(state.config).includes(from));
+  const hasData = streams.length === 0 || streams.some(({ isStored }) => isStored);
+  if (!hasData || streams.some(({ isStored, tries }) => !isStored && tries <= 1)) return;
+  state.isBootstrapping = false;
+  if (state.fetchesFor === undefined) state.fetches = [];
+}
+
+/** Refuses clients, and ignores the reads of other coordinators. Returns false for any other message. */
+export function turnAwayRequest(context: StepContext, from: Address, message: Message): boolean {
+  if (message.kind !== "writeRequest" && message.kind !== "readRequest")
+    return message.kind === "askNearest" || (message.kind === "askVersions" && message.under === undefined);
+  send(context, from, { kind: "clientReply", requestId: message.requestId, answer: { kind: "refused" } });
+  return true;
+}

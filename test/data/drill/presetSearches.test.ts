@@ -1,0 +1,120 @@
+// Presets search as their usual clients do, and the drill reports no damage that only the model has.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { runScenario } from "../../../src/cli/headless.ts";
+import { scenarioOfSetup } from "../../../src/data/drill/clusterSetup.ts";
+import { describeColumn } from "../../../src/data/drill/drillAssumptions.ts";
+import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
+import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
+import type { FailureId } from "../../../src/data/drill/failures.ts";
+import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
+import type { ActionFile } from "../../../src/data/scenarios/actionSchema.ts";
+import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
+import { planSetups } from "../../support/drills.ts";
+
+const SHARDS = [undefined, { count: 2, machines: 3 }];
+
+function plan(setup: ClusterSetup): DrillColumn {
+  return present(planSetups([setup]).columns[0], "a column");
+}
+
+function judge(id: FailureId, setup: ClusterSetup, seed = 1): FailureTrial["searches"] {
+  return runFailureTrial(present(listCellTasks(plan(setup), { id, status: "pending" }, seed)[0], "a task")).searches;
+}
+
+function countSearches(setup: ClusterSetup, actions: ActionFile[], until: string): number {
+  const compiled = compileScenario({ ...scenarioOfSetup(setup), actions, until });
+  if (!compiled.ok) throw new Error(compiled.problem);
+  return runScenario(compiled.value).report.clients.searches.succeeded;
+}
+
+describe("a frozen node", () => {
+  it("fails OpenSearch's searches until it is declared down, unless clients hedge", () => {
+    const cluster = { preset: "opensearch" } as const;
+    const { outageSeconds, recovery } = judge("leader-pause", { cluster });
+    expect(recovery).toBe("alone");
+    expect(outageSeconds).toBeGreaterThan(10);
+    expect(outageSeconds).toBeLessThan(35);
+    const workload = { hedgeAfter: "60ms", loadBalancing: "nearest" } as const;
+    expect(judge("leader-pause", { cluster, workload }).outageSeconds).toBe(0);
+  });
+
+  it.each(SHARDS)("gets no searches once it is declared down, with the shards %j", (shards) => {
+    const measure = (controller: { announcesDown?: false }): number =>
+      judge("follower-pause", {
+        cluster: { mode: "sync", controller },
+        shards,
+        workload: { hedgeAfter: "0s", searchesPerSecond: 30 },
+      }).outageSeconds;
+    expect(measure({})).toBeLessThan(1);
+    expect(measure({ announcesDown: false })).toBeGreaterThan(1.5);
+  });
+
+  it("is asked again if it returns while the other replica freezes", () => {
+    const setup: ClusterSetup = {
+      cluster: { replicas: 2, mode: "async", controller: { announcesDown: true } },
+      workload: { hedgeAfter: "0s", loadBalancing: "roundRobin", searchesPerSecond: 6 },
+    };
+    const actions: ActionFile[] = [
+      { at: "1s", do: "pause", replica: "r2", for: "6s" },
+      { at: "7s", do: "pause", replica: "r1" },
+    ];
+    expect(countSearches(setup, actions, "20s") - countSearches(setup, actions, "15s")).toBe(30);
+  });
+});
+
+describe.each(SHARDS)("Cassandra with the shards %j", (shards) => {
+  it.each([
+    ["disk-loss", { bootstrap: false }],
+    ["rolling-restart", { drain: false }],
+    ["leader-crash", { maxHints: 2 }],
+    ["leader-crash", { hintWindow: "1s" }],
+  ] as const)("recovers from %s, but not with %j", (failure, leaderless) => {
+    for (const seed of [1, 2, 3]) {
+      const searches = judge(failure, { cluster: { preset: "cassandra" }, shards }, seed);
+      expect(searches).toMatchObject({ wrongSeconds: 0, agreementSeconds: 0 });
+    }
+    const without: ClusterSetup = { cluster: { preset: "cassandra", leaderless }, shards };
+    expect([1, 2, 3].map((seed) => judge(failure, without, seed).wrongSeconds)).toContain(null);
+  });
+});
+
+it("an emptied Cassandra node answers only once it has streamed from another node", () => {
+  const setup: ClusterSetup = { cluster: { preset: "cassandra" }, workload: { searchesPerSecond: 6 } };
+  const actions: ActionFile[] = [
+    { at: "1ms", do: "crash", replica: "r3", silent: false },
+    { at: "1ms", do: "crash", replica: "r2", silent: false, for: "4s" },
+    { at: "1ms", do: "wipe", replica: "r1" },
+    { at: "6s", do: "crash", replica: "r2", silent: false },
+  ];
+  const count = (until: string): number => countSearches(setup, actions, until);
+  expect(count("4s")).toBe(0);
+  expect(count("12s") - count("9s")).toBe(18);
+});
+
+describe("a column", () => {
+  it.each<[ClusterSetup, RegExp]>([
+    [{}, /go to the nearest replica\. .* after 60 ms \(hedging\)\. It times out after 2 s, and is not retried/],
+    [{ cluster: { preset: "patroni" } }, /go to the leader\. .*no hedging/],
+    [{ cluster: { preset: "redis-sentinel" } }, /go to the leader\./],
+    [{ cluster: { preset: "redis-sentinel", settings: { role: "slave" } } }, /go to the nearest replica/],
+    [{ cluster: { preset: "etcd", settings: { consistency: "s" } } }, /go to the nearest replica/],
+    [{ cluster: { preset: "opensearch" } }, /each replica in turn, unless it was declared down.*up to 3 times/],
+    [{ cluster: { preset: "opensearch" }, shards: {} }, /least busy replica of each shard.*not retried/],
+    [{ cluster: { preset: "opensearch", settings: { preference: "_primary" } } }, /go to the leader\./],
+    [{ cluster: { mode: "leaderless" } }, /An answer needs 2 replicas\. .*no hedging/],
+  ])("says where the searches of %j go", (setup, sentence) => {
+    expect(describeColumn(plan(setup), []).assumptions.join(" ")).toMatch(sentence);
+  });
+
+  it.each<[ClusterSetup, string]>([
+    [{ cluster: { preset: "patroni", controller: { members: "shared" } } }, "etcd on the data machines"],
+    [{ cluster: { preset: "qdrant", controller: { members: "separate" } } }, "consensus on separate machines"],
+    [{ cluster: { controller: { failoverAfter: "5s" } } }, "failover timeout 5 s"],
+    [{ cluster: { readPolicy: "leader" } }, "searches go to the leader"],
+    [{ workload: { hedgeAfter: "0s" } }, "no hedging"],
+    [{ cluster: { preset: "qdrant" }, workload: { hedgeAfter: "60ms" } }, "hedging after 60 ms"],
+  ])("describes %j in the form's words", (setup, words) => {
+    expect(describeColumn(plan(setup), []).changes.join()).toContain(`: ${words}.`);
+  });
+});
