@@ -4,6 +4,7 @@
 import { expect, type Page } from "@playwright/test";
 import type { PresetName } from "../../src/data/databases/presets.ts";
 import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
+import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../src/data/drill/failures.ts";
 import { nameClusters } from "../../src/data/drill/setupText.ts";
 import {
@@ -100,7 +101,7 @@ async function showStaleSearch(page: Page): Promise<void> {
   await showQuorumReplay(page);
   await seekAndWait(page, 15);
   await page.getByRole("button", { name: "Search on r3" }).click();
-  await expect(page.getByText("not here yet").first()).toBeVisible();
+  await expect(page.getByText("missing here").first()).toBeVisible();
 }
 
 async function showStalePartition(page: Page): Promise<void> {
@@ -158,13 +159,21 @@ async function showReplacement(page: Page): Promise<void> {
   await expect(headline(page)).toContainText("r4 is catching up as a learner");
 }
 
-async function showDrill(page: Page, presets: readonly PresetName[], selected?: FailureId): Promise<void> {
-  const clusters = nameClusters(presets.map((preset) => ({ cluster: { preset } })));
-  await page.goto(`./#${drillLinkFragment(clusters.map((cluster) => ({ ...cluster, selected })))}`);
+async function showDrill(
+  page: Page,
+  setups: readonly (PresetName | ClusterSetup)[],
+  selected?: FailureId,
+): Promise<void> {
+  const clusters = nameClusters(setups.map((one) => (typeof one === "string" ? { cluster: { preset: one } } : one)));
+  await page.goto(
+    `./#${drillLinkFragment(clusters.map((cluster, at) => (at === 0 ? { ...cluster, selected } : cluster)))}`,
+  );
   await expect(page.getByText("The drill is complete")).toBeAttached();
   if (selected) await expect(page.getByText(/changes that were tried$/)).toBeVisible();
   await page.getByRole("heading", { level: 2 }).click();
 }
+
+const WEAVIATE_WITHOUT_REPAIR: ClusterSetup = { cluster: { preset: "weaviate", leaderless: { antiEntropy: false } } };
 
 const LARGE_VIEWPORT = { width: 1440, height: 900 };
 
@@ -197,6 +206,11 @@ export const DOC_IMAGES: readonly DocImage[] = [
     file: "drill-columns.png",
     viewport: { width: 1366, height: 768 },
     show: (page) => showDrill(page, ["patroni", "patroni-sync", "opensearch"]),
+  },
+  {
+    file: "drill-searches.png",
+    viewport: LARGE_VIEWPORT,
+    show: (page) => showDrill(page, [WEAVIATE_WITHOUT_REPAIR, "weaviate"], "disk-loss"),
   },
   { file: "stale-search.gif", show: recordStaleSearch },
 ];

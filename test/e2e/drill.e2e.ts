@@ -10,6 +10,7 @@ import type { DrillCluster } from "../../src/data/drill/drillTypes.ts";
 import { FAILURES } from "../../src/data/drill/failureTable.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
+import { describeSearches } from "../../src/data/drill/searches/searchText.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
 import { chooseFromMainMenu, goTo, leader, pause, runHash } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
@@ -69,8 +70,9 @@ test("a link gives the figures and runs that Node computes, and survives Back an
     for (const text of describeColumn(column, columns).assumptions) await expect(notes(page)).toContainText(text);
     for (const cell of column.cells) {
       const { main, lost = "", brief } = describeCell(cell, column);
+      const searches = "result" in cell ? describeSearches(cell.result).main : "";
       const row = table(page).getByRole("row", { name: FAILURES[cell.id].name.title });
-      for (const text of [main, lost, brief?.caveat ?? "", ...(brief?.notes ?? [])])
+      for (const text of [brief?.main ?? main, lost, searches, ...(brief?.notes ?? [])])
         await expect(row).toContainText(text);
     }
   }
@@ -169,13 +171,46 @@ for (const colorScheme of ["light", "dark"] as const)
     const [left, right] = [await isolated.boundingBox(), await detail(page).boundingBox()];
     expect(right?.x).toBeGreaterThanOrEqual((left?.x ?? 0) + (left?.width ?? 0) - 1);
     await expectAccessible(page, "the details beside the table");
-    for (const name of ["Watch", "Close the details", "Add as a column"]) {
+    const button = (name: string): Locator => detail(page).getByRole("button", { name }).first();
+    for (const control of [
+      button("Watch"),
+      button("Close the details"),
+      page.getByText(/^Why searches/),
+      button("Add as a column"),
+    ]) {
       await page.keyboard.press("Tab");
-      await expect(detail(page).getByRole("button", { name }).first()).toBeFocused();
+      await expect(control).toBeFocused();
     }
     await page.keyboard.press("Enter");
     await expect(isolated.nth(1)).toBeFocused();
     await expect(page.getByText("The drill is complete")).toBeAttached();
-    await expect(isolated.nth(1)).toContainText(" 0 lost");
-    await expectAccessible(page, "the details below a row");
+    await expect(isolated).toContainText([/\d lost/, /^(?!.*lost).*Writes: /]);
+    await expectAccessible(page, "the details beside two clusters");
+  });
+
+for (const shards of [undefined, { count: 2, machines: 3 }])
+  test(`Watch stops at a wrong answer ${shards ? "in a shard" : "of a replica"}`, {
+    tag: shards ? "@long" : [],
+  }, async ({ page }) => {
+    const cluster = { preset: "weaviate", replicas: 3, leaderless: { antiEntropy: false } } as const;
+    await page.goto(`./#${drillLinkFragment([{ name: "Ours", setup: { cluster, ...(shards && { shards }) } }])}`);
+    const cell = result(page, "A machine and its disk die");
+    await expect(cell).toContainText("Stay wrong");
+    await cell.click();
+    await expect(detail(page)).toContainText("asyncEnabled");
+    await expectAccessible(page, "the details of wrong searches");
+    await watch(page).click();
+    const story = page.getByRole("region", { name: "What happens" });
+    await expect(story).toContainText(/[rm]\d gives a wrong answer\.It silently leaves out “/);
+    const [, member = "", item = ""] = /([rm]\d) gives.*“(.*)”/s.exec(await story.innerText()) ?? [];
+    await expect(page.getByRole("tab", { name: member, selected: true })).toBeVisible();
+    const first = page.getByRole("list", { name: "Results" }).getByRole("listitem").first();
+    await expect(first).toContainText(`${item} missing here`);
+    await expectAccessible(page, "a wrong answer");
+    await page.getByRole("tab", { name: "correct" }).first().click();
+    await expect(first).not.toContainText("missing here");
+    await expect(first).toContainText(item);
+    await expect(runCard(page)).toContainText("In this run");
+    await page.getByRole("button", { name: "Back to the table" }).click();
+    await expect(watch(page)).toBeFocused();
   });

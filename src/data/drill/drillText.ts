@@ -1,6 +1,6 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
 
-import { formatCount, formatList, plural } from "../../base/formatText.ts";
+import { capitalize, formatCount, formatList, plural } from "../../base/formatText.ts";
 import { abbreviateWarning, listCellWarnings } from "../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { describeCount, formatRange, harmsSearches, hasLoss, roundOutage } from "./cellResult.ts";
@@ -19,10 +19,9 @@ export interface CellText {
   readonly notes: readonly string[];
   /** Sentences on where real servers can do worse. */
   readonly warnings?: readonly string[];
-  /** For the page's table, which has a column for lost writes and room for only the weightiest notes. */
+  /** For the page's table, whose column “Writes” has room for only the weightiest notes. */
   readonly brief?: {
-    readonly lost: string;
-    readonly caveat: string | undefined;
+    readonly main: string;
     readonly notes: readonly string[];
     readonly warnings: readonly string[];
   };
@@ -49,6 +48,12 @@ function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main
   return latency === null
     ? { main: "No outage", tone: "ok" }
     : { main: `Writes take ${formatLatencyMs(latency)}`, tone: "quiet" };
+}
+
+/** Continues the column's label, as in "Writes: Stop for 2.5 s". */
+function shortenOutage(main: string, { recovery, hasOutage }: CellResult): string {
+  if (recovery === "afterRepair") return `Stop ${main.toLowerCase()}`;
+  return recovery === "alone" && hasOutage ? `Stop for ${main}` : capitalize(main.replace(/^Writes /, ""));
 }
 
 /** Outages that differ by less than this are not worth telling apart. */
@@ -94,16 +99,19 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     ...(isUnguaranteed ? [NOT_GUARANTEED] : []),
     ...(result.warning === undefined ? [] : [result.warning]),
   ];
-  const [lateOnes] = describeCount(result.lostAfterTimeout, "late", "late");
+  const outage = describeOutage(id, result);
   const warnings = listCellWarnings(column, id);
+  const lateLosses =
+    lost === undefined
+      ? describeCount(result.lostAfterTimeout, "late write lost", "late writes lost")
+      : describeCount(result.lostAfterTimeout, "late", "late").map((count) => `plus ${count}`);
   const brief = {
-    lost: formatRange(result.lostInTime, formatCount),
-    caveat: isUnguaranteed ? "not guaranteed" : lateOnes && `plus ${lateOnes}`,
-    notes: [...failedWrites, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
+    main: shortenOutage(outage.main, result),
+    notes: [...lateLosses, ...failedWrites, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
     warnings: [...new Set(warnings.map(abbreviateWarning))],
   };
   return {
-    ...describeOutage(id, result),
+    ...outage,
     ...(lost !== undefined && { lost }),
     ...(result.lostItems.max > 0 && { gone: `Data is gone: ${formatLostItems(result)}` }),
     notes,

@@ -1,7 +1,7 @@
 /** The reads and writes of one item as its clients saw them, for the history diagram. */
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ItemPayload } from "./item.ts";
+import type { Item, ItemPayload } from "./item.ts";
 
 /** Recording stops at this many operations on one item, because finding a conflict takes quadratic time or more. */
 export const MAX_RECORDED_OPERATIONS = 500;
@@ -35,6 +35,8 @@ export interface ItemOperation {
 export interface ItemCopy {
   readonly replicaId: ReplicaId;
   readonly payload: ItemPayload | undefined;
+  /** The version that searches find, which is an older one until the replica refreshes. */
+  readonly searchable: Item | undefined;
 }
 
 /** A sequence of operation ids that explains every read, or the operations that no sequence explains together. */

@@ -1,29 +1,61 @@
 /** The story of an unchanged run from the failover drill: it names the cell's cause, and follows the experiment. */
-import { selectDrillResult } from "../store/drillResult.ts";
+import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../store/drillResult.ts";
+import { isPreviewShown } from "../store/searchPanel.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
 
 const TABLE_BUTTON: StoryButton = { label: "Return to the table", action: { kind: "showDrill" } };
 
+const WAIT_STORY: Story = {
+  sentence: "Clients no longer write.",
+  reason: "The drill waits to see whether the cluster recovers by itself.",
+};
+
+function narrateWrongAnswer(
+  { member, replicaId, itemId, flaw, onlyIsolated }: WrongAnswer,
+  { comparison }: ViewState,
+): Story {
+  const returned = comparison?.answers.find((answer) => answer.replicaId === replicaId)?.neighbours ?? [];
+  const name = [...returned, ...(comparison?.truth ?? [])].find(({ id }) => id === itemId)?.item.payload.name;
+  const item = name === undefined ? "an item" : `“${name}”`;
+  const finding = {
+    missing: `It silently leaves out ${item}`,
+    deleted: `It returns ${item} after its deletion`,
+    outdated: `It returns an old version of ${item}`,
+  }[flaw];
+  return {
+    sentence: `${member} gives a wrong answer.`,
+    reason: `${finding}${onlyIsolated ? " for isolated clients" : ""}.`,
+  };
+}
+
 /** Keeps what the ordinary `story` says about the present, and drops its suggestions, which would change the run. */
 export function withDrillResult(story: Story, state: ViewState): Story {
   const result = selectDrillResult(state);
   if (result === undefined || state.failure !== undefined) return story;
-  const { moments, outage, headline, cause } = result;
+  const { moments, outage, headline, cause, writesEndAt = Infinity } = result;
   const { virtualNow: now, lesson } = state;
   const leavesShard = story.step?.action.kind === "showShard" && story.step.action.shard === undefined;
   const link = leavesShard && story.step ? { more: story.step } : {};
   const next = moments.find(({ at }) => at > now);
-  if (next === undefined)
-    return { sentence: headline, reason: cause ?? lesson?.about ?? "", ...link, step: TABLE_BUTTON };
+  const step: StoryButton = next ? { label: next.label, action: { kind: "seek", at: next.at } } : TABLE_BUTTON;
+  const wrong = selectShownWrongAnswer(state);
+  if (wrong !== undefined) return { ...narrateWrongAnswer(wrong, state), ...link, step };
+  // Above the search panel, there is room only for a few words, and the run's card has the cause.
+  const isOfSearch = isPreviewShown(state);
+  if (next === undefined) {
+    const reason = isOfSearch ? "The tabs show each replica’s answer now." : (cause ?? lesson?.about ?? "");
+    return { sentence: headline, reason, ...link, step };
+  }
+  if (now > writesEndAt) return { ...WAIT_STORY, ...link, step };
   // The phases belong to one shard's outage, and an opened shard gives its own reason.
   const phase =
     outage && state.shard === undefined && now >= outage.from ? outage.phases.find(({ to }) => now < to) : undefined;
   return {
     sentence: story.sentence,
-    reason: phase?.text ?? story.reason,
+    reason: phase === undefined || isOfSearch ? story.reason : phase.text,
     ...(story.warnsOfLoss && { warnsOfLoss: true }),
     ...link,
-    step: { label: next.label, action: { kind: "seek", at: next.at } },
+    step,
   };
 }

@@ -45,7 +45,7 @@ export function getProductNote(product: StorefrontProduct): Note | undefined {
     case undefined:
       return insteadOf === undefined ? undefined : { words: `instead of the ${insteadOf.payload.name}` };
     case "missing":
-      return { words: hasOlder ? "only a stale version here" : "not here yet" };
+      return { words: hasOlder ? "only a stale version here" : "missing here" };
     case "unsearchable":
       if (!isShown) return { words: "here, but not yet searchable" };
       return { words: product.now === undefined ? "deleted, but still searchable" : "update not yet searchable" };

@@ -1,5 +1,5 @@
 /** What the failover drill knows about a run that was opened from its table. */
-import type { ClientId } from "../../base/ids.ts";
+import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import {
   countFailures,
@@ -27,6 +27,17 @@ export interface CellOutage {
   readonly phases: readonly { readonly to: Micros; readonly text: string }[];
 }
 
+export interface WrongAnswer {
+  readonly at: Micros;
+  readonly shard: number;
+  /** The name of the replica, or of its machine. */
+  readonly member: string;
+  readonly itemId: string;
+  readonly flaw: "missing" | "deleted" | "outdated";
+  readonly replicaId: ReplicaId;
+  readonly onlyIsolated: boolean;
+}
+
 export interface DrillResult {
   /** The run's figures as a sentence. */
   readonly summary: string;
@@ -38,6 +49,10 @@ export interface DrillResult {
   readonly isolatedClients: readonly string[];
   /** In order. The last one is at `endsAt`. */
   readonly moments: readonly DrillMoment[];
+  /** The run stops here, and the search panel shows the answer. */
+  readonly wrongAnswer?: WrongAnswer | undefined;
+  /** When the drill stops the writes, to wait for the replicas to agree. */
+  readonly writesEndAt?: Micros | undefined;
   readonly endsAt: Micros;
 }
 
@@ -56,6 +71,14 @@ export interface RunWithHistory extends Run {
 export function selectDrillResult({ lesson, undoRuns }: RunWithHistory): DrillResult | undefined {
   const result = lesson?.drillResult;
   return undoRuns.at(-1)?.lesson?.drillResult === result ? undefined : result;
+}
+
+/** The wrong answer, while the run stands at its time. */
+export function selectShownWrongAnswer(
+  state: RunWithHistory & Pick<RunState, "virtualNow" | "playing">,
+): WrongAnswer | undefined {
+  const wrong = selectDrillResult(state)?.wrongAnswer;
+  return !state.playing && state.virtualNow === wrong?.at ? wrong : undefined;
 }
 
 /** The failed requests as the drill counts them; undefined unless its result applies. */

@@ -64,7 +64,7 @@ function faultOf(
     if (words.startsWith("instead of"))
       return isCurrent && !best.includes(item.id) && insteadOf !== undefined && best.includes(insteadOf.id);
     switch (words) {
-      case "not here yet":
+      case "missing here":
         return !isShown && held === undefined && !isLost && best.includes(item.id);
       case "only a stale version here":
         return !isShown && held !== undefined && isOlder && !isLost && best.includes(item.id);
@@ -136,7 +136,7 @@ describe("storefront results", () => {
     }
     const rare = [
       "",
-      "not here yet",
+      "missing here",
       "only a stale version here",
       "instead of",
       "was deleted",

@@ -176,8 +176,8 @@ function StageNarration() {
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
   if (isTaught) return null;
-  if (isOfSearch && !isSharded) return <CustomerText />;
   if (followsDrill) return <DrillText />;
+  if (isOfSearch && !isSharded) return <CustomerText />;
   return isSharded ? <ShardText /> : <StoryPanel />;
 }
 

@@ -25,6 +25,9 @@ export const SINGLE_ROW_VIEWPORT = `(max-width: 56.25em), ${SHORT_VIEWPORT}`;
 /** Wide enough for a small time axis in the footer's single row. */
 export const INLINE_AXIS_VIEWPORT = "(min-width: 50em)";
 
+/** Wide enough for the drill's details beside a table of two clusters. */
+export const WIDE_TABLE_VIEWPORT = "(min-width: 80em)";
+
 /** The stage cannot spare the width for a second column, such as the side panel. */
 export const CRAMPED_VIEWPORT = `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}, (max-aspect-ratio: 3/2)`;
 

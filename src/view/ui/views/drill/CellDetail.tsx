@@ -1,79 +1,70 @@
 /** The selected cell: why it is as it is, what real servers did, and the changes that help. */
 
 import { X } from "lucide-react";
-import { type ReactNode, useEffect, useMemo, useRef } from "react";
-import {
-  explainRisk,
-  explainTrial,
-  listExplainedRuns,
-  type TrialExplanation,
-} from "../../../../data/drill/causeText.ts";
-import { describeCell, describeTrial, NOT_GUARANTEED } from "../../../../data/drill/drillText.ts";
-import type { CellResult, DrillColumn, DrillTable, FailureTrial } from "../../../../data/drill/drillTypes.ts";
+import { type ReactNode, useEffect, useRef } from "react";
+import { type CellText, describeCell } from "../../../../data/drill/drillText.ts";
+import type { CellResult, DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
 import { nameFailure } from "../../../../data/drill/failureTable.ts";
-import { describeRecordedRuns } from "../../../../data/drill/recordedRuns.ts";
 import { isBadCell } from "../../../../data/drill/suggestions/compareCells.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { DETAIL_ID, identifyCell } from "./cellSelection.ts";
+import { type CellSide, getWorstRun, nameFold, orderSides } from "./cellSides.ts";
 import { getDrillSession } from "./drillSession.ts";
 import type { SelectedCell } from "./drillState.ts";
-import { PhaseBars } from "./PhaseBars.tsx";
+import { SearchDetail } from "./SearchDetail.tsx";
 import { SuggestionList } from "./SuggestionList.tsx";
-import { WatchLabel } from "./WatchLabel.tsx";
-import { fitsStage, watchCell } from "./watchTrial.ts";
+import { WatchButton } from "./WatchButton.tsx";
+import { WriteDetail } from "./WriteDetail.tsx";
 import "./cellDetail.css";
 
-/** Emphasises the settings, which the sentences name in brackets. */
-function Cause({ cause = "", blamed }: Pick<TrialExplanation, "cause" | "blamed">): ReactNode {
-  const names = blamed.flatMap((option) => option.names);
-  return cause
-    .split(/(?<=\()([^()]+)(?=\))/)
-    .map((piece, at) =>
-      at % 2 === 1 && names.some((name) => piece.startsWith(name)) ? <strong key={at}>{piece}</strong> : piece,
-    );
-}
-
-interface RunProps {
-  readonly id: string;
+interface ResultProps {
+  readonly cellId: string;
   readonly column: DrillColumn;
-  readonly trial: FailureTrial;
-  readonly isOther?: boolean;
+  readonly result: CellResult;
 }
 
-function WatchButton({ id, column, trial, isOther }: RunProps): ReactNode {
-  const services = useServices();
-  const isWatchable = fitsStage(column.tested);
-  return (
-    <Button id={id} kind={isOther ? undefined : "main"} onClick={() => void watchCell(services, { id, column, trial })}>
-      <WatchLabel isWatchable={isWatchable} />
-      {isOther ? " that run" : isWatchable ? null : " the run"}
-    </Button>
-  );
+function MainWatchButton({ cellId, column, result }: ResultProps): ReactNode {
+  const [side] = orderSides(result);
+  return <WatchButton id={`${cellId}-run`} column={column} trial={getWorstRun(result, side)} side={side} />;
 }
 
-function RunExplanation(props: RunProps): ReactNode {
-  const { trial, column, isOther } = props;
-  const explanation = explainTrial(trial, column);
+function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): ReactNode {
+  const { cellId, column, result } = props;
+  const [leading, folded] = orderSides(result);
+  const explain = (side: CellSide): ReactNode =>
+    side === "writes" ? (
+      <WriteDetail {...props} notes={text.notes} />
+    ) : (
+      <SearchDetail column={column} result={result} />
+    );
   return (
     <>
-      <p className="drill-cause">
-        {isOther ? "In another run: " : null}
-        {explanation.cause === undefined ? describeTrial(trial) : <Cause {...explanation} />}
-      </p>
-      <PhaseBars explanation={explanation} />
-      {isOther ? (
-        <div>
-          <WatchButton {...props} />
-        </div>
-      ) : null}
+      {explain(leading)}
+      {text.warnings?.map((warning) => (
+        <p key={warning} className="warning">
+          {warning}
+        </p>
+      ))}
+      {folded === undefined ? null : (
+        <details>
+          <summary className="small quiet">{nameFold(result, folded)}</summary>
+          <div className="rows one-column">
+            {explain(folded)}
+            <div>
+              <WatchButton
+                id={`${cellId}-${folded}-run`}
+                column={column}
+                trial={getWorstRun(result, folded)}
+                side={folded}
+                what={`the run for ${folded}`}
+              />
+            </div>
+          </div>
+        </details>
+      )}
     </>
   );
-}
-
-function RecordedRuns({ column, result }: { readonly column: DrillColumn; readonly result: CellResult }): ReactNode {
-  const sentences = useMemo(() => describeRecordedRuns(column.setup, result), [column.setup, result]);
-  return sentences.length === 0 ? null : <p className="small strong">{sentences.join(" ")}</p>;
 }
 
 export function CellDetail({
@@ -95,9 +86,6 @@ export function CellDetail({
   const cell = column?.cells.find(({ id }) => id === selected.failure);
   if (column === undefined || cell === undefined) return null;
   const result = "result" in cell ? cell.result : undefined;
-  const risk = result?.lostWrites.max === 0 ? explainRisk(result, column) : undefined;
-  const text = describeCell(cell, column);
-  const notes = text.notes.filter((note) => risk === undefined || note !== NOT_GUARANTEED);
   const close = (): void => {
     document.getElementById(cellId)?.focus();
     drill.select(undefined);
@@ -110,7 +98,7 @@ export function CellDetail({
           {table.columns.length === 1 ? null : <span className="medium plain quiet"> · {column.name}</span>}
         </h3>
         <div className="row fixed">
-          {result && <WatchButton id={`${cellId}-run`} column={column} trial={result.worst} />}
+          {result && <MainWatchButton cellId={cellId} column={column} result={result} />}
           <Button kind="icon" aria-label="Close the details" onClick={close}>
             <X size={16} aria-hidden="true" />
           </Button>
@@ -120,24 +108,7 @@ export function CellDetail({
         <p className="quiet">This failure has no result yet.</p>
       ) : (
         <div ref={why} className="drill-why rows one-column">
-          {listExplainedRuns(result).map((trial, at) => (
-            <RunExplanation key={at} id={`${cellId}-other-run`} column={column} trial={trial} isOther={at > 0} />
-          ))}
-          {risk === undefined ? null : (
-            <p>
-              <Cause {...risk} />
-            </p>
-          )}
-          {text.warnings?.map((warning) => (
-            <p key={warning} className="warning">
-              {warning}
-            </p>
-          ))}
-          <RecordedRuns column={column} result={result} />
-          <p className="small quiet">
-            {notes.length === 0 ? null : <span className="block">{notes.join(" · ")}</span>}
-            Worst run: {result.worst.scenario.about}
-          </p>
+          <Sides cellId={cellId} column={column} result={result} text={describeCell(cell, column)} />
         </div>
       )}
       {isBadCell(column, cell.id) ? <SuggestionList table={table} column={column} selected={selected} /> : null}

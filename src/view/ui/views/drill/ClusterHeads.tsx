@@ -69,7 +69,7 @@ export function FigureLabels({ count }: { readonly count: number }): ReactNode {
       <td className="ink">Select a result to see why.</td>
       {Array.from({ length: count }, (_, index) => (
         <td key={index}>
-          <span>Write outage</span> <span>Lost writes</span>
+          <span>Writes</span> <span>Searches</span>
         </td>
       ))}
     </tr>

@@ -6,7 +6,7 @@ import { summarizeDrill } from "../../../../data/drill/drillHeadline.ts";
 import { MAX_DRILL_CLUSTERS } from "../../../../data/drill/drillPlan.ts";
 import type { ClusterSetup, DrillCluster, DrillTable } from "../../../../data/drill/drillTypes.ts";
 import { describeSetupSize, nameSetup } from "../../../../data/drill/setupText.ts";
-import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
+import { LARGE_VIEWPORT, PHONE_VIEWPORT, WIDE_TABLE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
@@ -33,6 +33,8 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
   const { columns } = table;
   const selected = useStore(drill.store, (state) => state.selected);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
+  const isWide = useMediaQuery(WIDE_TABLE_VIEWPORT);
+  const hasAside = useMediaQuery(LARGE_VIEWPORT) && columns.length <= (isWide ? 2 : 1);
   const { headline, detail } = summarizeDrill(table);
   /** The column in the form. An index past the end is a new column. */
   const [edited, setEdited] = useState<number>();
@@ -41,7 +43,9 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
   useEffect(() => {
     // The form that has just closed first returns the focus to the toolbar.
     const timer = setTimeout(() => {
-      (document.getElementById(drill.watchedId ?? "") ?? heading.current)?.focus();
+      const pressed = document.getElementById(drill.watchedId ?? "");
+      pressed?.closest("details")?.setAttribute("open", "");
+      (pressed ?? heading.current)?.focus();
       drill.watchedId = undefined;
     });
     return () => clearTimeout(timer);
@@ -96,7 +100,12 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
           </Button>
         </div>
       )}
-      <div className="drill-body" data-columns={columns.length} data-selected={selected === undefined ? undefined : ""}>
+      <div
+        className="drill-body"
+        data-columns={columns.length}
+        data-aside={hasAside ? "" : undefined}
+        data-selected={selected === undefined ? undefined : ""}
+      >
         <ResultsTable
           table={table}
           searches={searches}

@@ -1,17 +1,14 @@
 /** One run's outage as a bar of its phases, and the times of its lost writes on the same axis. */
-import type { CSSProperties, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { earlier, later } from "../../../../base/units.ts";
 import { formatPhase, listVisiblePhases, type TrialExplanation } from "../../../../data/drill/causeText.ts";
 import type { TimeSpan } from "../../../../model/protocol/causes.ts";
+import { type BarPart, measureShare } from "./barParts.ts";
+import { TimeBar } from "./TimeBar.tsx";
 
 /** A narrower part has no room for its label, which then goes below the bar. */
 const LABELLED_SHARE = 0.5;
-
-interface Part extends TimeSpan {
-  readonly text: string;
-  readonly tone: string;
-}
 
 function Bar({
   title,
@@ -19,38 +16,14 @@ function Bar({
   axis,
 }: {
   readonly title: string;
-  readonly parts: readonly Part[];
+  readonly parts: readonly Omit<BarPart, "textPlace">[];
   readonly axis: TimeSpan;
 }): ReactNode {
-  const shareOf = (from: number, to: number): number => (to - from) / Math.max(1, axis.to - axis.from);
-  const isLabelled = ({ from, to }: Part): boolean => shareOf(from, to) >= LABELLED_SHARE;
-  const place = ({ from, to }: Part): CSSProperties => ({
-    marginLeft: `min(${100 * shareOf(axis.from, from)}%, 100% - 3px)`,
-    width: `${100 * shareOf(from, to)}%`,
-  });
+  const placed = parts.map(
+    (part): BarPart => ({ ...part, textPlace: measureShare(part, axis) >= LABELLED_SHARE ? "inside" : "below" }),
+  );
   return (
-    <>
-      <dt className="quiet">{title}</dt>
-      <dd>
-        <span className="only-read">{parts.map(({ text }) => text).join(", then ")}</span>
-        <div className="drill-bar" aria-hidden="true">
-          {parts.map((part) => (
-            <span key={`${part.from} ${part.text}`} data-tone={part.tone} style={place(part)}>
-              {isLabelled(part) ? <span>{part.text}</span> : null}
-            </span>
-          ))}
-        </div>
-        <div className="drill-key quiet" aria-hidden="true">
-          {parts
-            .filter((part) => !isLabelled(part))
-            .map(({ from, tone, text }) => (
-              <span key={`${from} ${text}`}>
-                <span data-tone={tone} /> {text}
-              </span>
-            ))}
-        </div>
-      </dd>
-    </>
+    <TimeBar title={title} description={parts.map(({ text }) => text).join(", then ")} parts={placed} axis={axis} />
   );
 }
 

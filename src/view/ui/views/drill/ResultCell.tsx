@@ -2,9 +2,10 @@
 
 import { ChevronRight } from "lucide-react";
 import type { ReactNode } from "react";
-import { describeCell } from "../../../../data/drill/drillText.ts";
-import type { DrillCell, DrillColumn } from "../../../../data/drill/drillTypes.ts";
+import { type CellText, describeCell } from "../../../../data/drill/drillText.ts";
+import type { CellResult, DrillCell, DrillColumn } from "../../../../data/drill/drillTypes.ts";
 import { nameFailure } from "../../../../data/drill/failureTable.ts";
+import { describeSearches, type SearchTone } from "../../../../data/drill/searches/searchText.ts";
 import { DETAIL_ID } from "./cellSelection.ts";
 
 interface ResultCellProps {
@@ -16,10 +17,53 @@ interface ResultCellProps {
   readonly onToggle: () => void;
 }
 
+const SEARCH_STYLES: Readonly<Record<SearchTone, string>> = { ok: "faint", outage: "ink", loss: "strong lost" };
+
+/** Keeps a closing figure, such as "5.5–21 s", on one line. */
+function Finding({ text }: { readonly text: string }): ReactNode {
+  const [words, figure] = text.split(/(\d\S* m?s)$/);
+  return (
+    <>
+      {words}
+      {figure === undefined ? null : <span className="unbroken">{figure}</span>}
+    </>
+  );
+}
+
+function WriteFigures({ text: { main, lost, gone, tone, brief } }: { readonly text: CellText }): ReactNode {
+  const notes = brief?.notes ?? [];
+  return (
+    <span className="drill-figures">
+      <span className={tone === "outage" ? "ink" : "faint"}>
+        <span className="drill-side faint">Writes: </span>
+        <Finding text={brief?.main ?? main} />
+      </span>{" "}
+      {lost === undefined ? null : <span className="strong lost">{lost}</span>}{" "}
+      {gone === undefined ? null : <span className="small strong lost">{gone}</span>}{" "}
+      {notes.length === 0 ? null : <span className="small faint">{notes.join(" · ")}</span>}
+    </span>
+  );
+}
+
+function SearchFigures({ result }: { readonly result: CellResult }): ReactNode {
+  const { main, tone, note } = describeSearches(result);
+  return (
+    <span className="drill-figures">
+      <span>
+        <span className="drill-side faint">Searches: </span>
+        <span className={SEARCH_STYLES[tone]}>
+          <Finding text={main} />
+        </span>
+      </span>{" "}
+      {note === undefined ? null : <span className="small faint">{note}</span>}
+    </span>
+  );
+}
+
 export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }: ResultCellProps): ReactNode {
-  const { main, tone, lost, gone, brief } = describeCell(cell, column);
-  if (cell.status === "notApplicable") return <td className="drill-plain small faint">{main}</td>;
-  const hasLossFigure = cell.id !== "none" || (lost ?? brief?.caveat) !== undefined;
+  const text = describeCell(cell, column);
+  if (cell.status === "notApplicable") return <td className="drill-plain small faint">{text.main}</td>;
+  const warnings = text.brief?.warnings ?? [];
   // The button exists before its result, so that it keeps the focus when a new column fills in.
   return (
     <td>
@@ -35,28 +79,12 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
         <span className="only-read">
           {nameFailure(cell.id, column).title}, {column.name}:
         </span>{" "}
-        {brief === undefined ? (
+        {cell.status === "pending" ? (
           <span className="faint">{isRunning ? "Waiting…" : "Not run"}</span>
         ) : (
           <>
-            <span className={tone === "outage" ? "ink" : hasLossFigure ? "faint" : "faint whole-row"}>
-              {tone === "outage" ? <span className="only-read">Write outage: </span> : null}
-              {main}
-            </span>{" "}
-            {hasLossFigure ? (
-              <span className="drill-lost">
-                <span className={lost === undefined ? "faint" : "strong lost"}>
-                  {brief.lost}
-                  <span className="drill-unit"> lost</span>
-                </span>{" "}
-                {brief.caveat === undefined ? null : <span className="small faint">{brief.caveat}</span>}
-              </span>
-            ) : null}{" "}
-            {gone === undefined ? null : <span className="whole-row small strong lost">{gone}</span>}{" "}
-            {brief.notes.length === 0 ? null : <span className="whole-row small faint">{brief.notes.join(" · ")}</span>}{" "}
-            {brief.warnings.length === 0 ? null : (
-              <span className="whole-row small warning">{brief.warnings.join(" · ")}</span>
-            )}{" "}
+            <WriteFigures text={text} /> <SearchFigures result={cell.result} />{" "}
+            {warnings.length === 0 ? null : <span className="whole-row small warning">{warnings.join(" · ")}</span>}{" "}
             {cell.status === "partial" ? <span className="only-read">provisional</span> : null}
           </>
         )}

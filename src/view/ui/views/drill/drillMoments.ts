@@ -38,6 +38,7 @@ const ACTION_PHRASES: Readonly<Partial<Record<ActionFile["do"], (member: string)
   heal: () => "the network heals",
   crashController: () => "the controller fails",
   restartController: () => "controller restarts",
+  setRates: () => "clients stop writing",
   restartAll: () => "the restarts begin",
 };
 
@@ -48,21 +49,41 @@ function describeActions([action, ...others]: readonly ActionFile[]): string {
   return ACTION_PHRASES[action.do]?.(String(member)) ?? "a fault";
 }
 
+/** Something that happens in the run without being an action of its scenario. */
+interface Milestone {
+  readonly at: Micros;
+  readonly phrase: string;
+}
+
 /** `phases` divide the cell's outage. The outage ends with a successful write unless `isEndless`. */
-export function listMoments(
-  { actions = [] }: ScenarioFile,
-  endsAt: Micros,
-  phases: readonly (TimeSpan & { readonly kind: PhaseKind })[] = [],
-  isEndless = false,
-): readonly DrillMoment[] {
-  const times = [...new Set(actions.flatMap(({ at }) => at ?? []))];
-  // Of the moments that are merged, the one that comes last in this list gives the label.
-  const candidates = [
+export function listPhaseEndings(
+  phases: readonly (TimeSpan & { readonly kind: PhaseKind })[],
+  isEndless: boolean,
+): readonly Milestone[] {
+  return [
     ...phases
       .slice(0, -1)
       .filter(({ from, to }) => to - from >= MIN_PHASE_LENGTH)
       .map(({ kind, to }) => ({ at: to, phrase: PHASE_ENDINGS[kind] ?? "the wait ends" })),
     ...(isEndless ? [] : phases.slice(-1)).map(({ to }) => ({ at: to, phrase: "writes resume" })),
+  ];
+}
+
+/** This moment is neither merged nor delayed, because the answer may be right again an instant later. */
+export function withWrongAnswer(moments: readonly DrillMoment[], at: Micros | undefined): readonly DrillMoment[] {
+  if (at === undefined) return moments;
+  return [...moments.filter((one) => one.at !== at), { at, label: "Next: a wrong answer" }].sort((a, b) => a.at - b.at);
+}
+
+export function listMoments(
+  { actions = [] }: ScenarioFile,
+  endsAt: Micros,
+  milestones: readonly Milestone[] = [],
+): readonly DrillMoment[] {
+  const times = [...new Set(actions.flatMap(({ at }) => at ?? []))];
+  // Of the moments that are merged, the one that comes last in this list gives the label.
+  const candidates = [
+    ...milestones,
     ...times.map((time) => ({
       at: parseDuration(time),
       phrase: describeActions(actions.filter(({ at }) => at === time)),

@@ -1,18 +1,21 @@
 /** Turns one of the drill's trials into what the stage needs to agree with the table. */
 import { present } from "../../../../base/assert.ts";
 import { formatCount, plural } from "../../../../base/formatText.ts";
-import { clientIds, nameOf } from "../../../../base/ids.ts";
-import type { Micros } from "../../../../base/units.ts";
+import { clientIds, MAX_REPLICAS, nameOf, replicaIds } from "../../../../base/ids.ts";
+import { after, type Micros, seconds } from "../../../../base/units.ts";
 import { explainTrial, type TrialExplanation } from "../../../../data/drill/causeText.ts";
 import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import { describeTrial, formatOutage } from "../../../../data/drill/drillText.ts";
-import type { DrillColumn, FailureTrial } from "../../../../data/drill/drillTypes.ts";
+import type { DrillColumn, FailureTrial, TrialSearches } from "../../../../data/drill/drillTypes.ts";
+import { listFindings, type SearchFinding, toRanges } from "../../../../data/drill/searches/cellSearches.ts";
+import { explainSearches } from "../../../../data/drill/searches/searchCauseText.ts";
+import { formatSearchSeconds } from "../../../../data/drill/searches/searchText.ts";
 import { parseDuration } from "../../../../data/scenarios/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { shardName } from "../../../../model/protocol/shards.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
-import type { CellOutage, DrillResult } from "../../../store/drillResult.ts";
-import { listMoments } from "./drillMoments.ts";
+import type { CellOutage, DrillResult, WrongAnswer } from "../../../store/drillResult.ts";
+import { listMoments, listPhaseEndings, withWrongAnswer } from "./drillMoments.ts";
 
 type Phases = TrialExplanation["phases"];
 
@@ -60,7 +63,7 @@ function findCellOutage(trial: FailureTrial, phases: Phases): CellOutage | undef
   };
 }
 
-export function createCellResult(trial: FailureTrial, column: DrillColumn): DrillResult {
+export function createWriteResult(trial: FailureTrial, column: DrillColumn): DrillResult {
   const { scenario, isolatedClients, recovery } = trial;
   const { cause, phases } = explainTrial(trial, column);
   const endsAt = findEnd(scenario);
@@ -70,7 +73,53 @@ export function createCellResult(trial: FailureTrial, column: DrillColumn): Dril
     headline: describeFigures(trial),
     outage: findCellOutage(trial, phases),
     isolatedClients,
-    moments: listMoments(scenario, endsAt, phases, recovery === "never"),
+    moments: listMoments(scenario, endsAt, listPhaseEndings(phases, recovery === "never")),
+    endsAt,
+  };
+}
+
+const SEARCH_HEADLINES: Readonly<Record<SearchFinding, (length: string) => string>> = {
+  staysWrong: () => "Searches stay wrong.",
+  neverResumes: () => "Searches did not resume.",
+  neverAgrees: () => "The replicas still disagree.",
+  failsUntilRepair: () => "Searches failed until the fault ended.",
+  wrong: (length) => `Answers were wrong for ${length}.`,
+  fails: (length) => `Searches failed for ${length}.`,
+  differs: (length) => `The replicas took ${length} to agree.`,
+};
+
+function describeSearchFigures(searches: TrialSearches): string {
+  const [worst] = listFindings(toRanges(searches));
+  if (worst === undefined) return "Searches were correct.";
+  return SEARCH_HEADLINES[worst.finding](formatSearchSeconds({ min: worst.seconds, max: worst.seconds }));
+}
+
+function findWrongAnswer({ example, onlyIsolated }: TrialSearches): WrongAnswer | undefined {
+  if (example === undefined) return undefined;
+  const replicaId = replicaIds(MAX_REPLICAS).find((id) => nameOf(id) === example.replica);
+  return { ...example, replicaId: present(replicaId, "the replica with the wrong answer"), onlyIsolated };
+}
+
+/** For `trial.searches.scenario`, which may go on without writes after `trial.scenario` has ended. */
+export function createSearchResult(trial: FailureTrial, column: DrillColumn): DrillResult {
+  const { searches } = trial;
+  const { scenario, repairAt, agreementSeconds } = searches;
+  const writesEnd = scenario.actions?.find((action) => action.do === "setRates")?.at;
+  const endsAt = findEnd(scenario);
+  const wrongAnswer = findWrongAnswer(searches);
+  // Searches that wait for a leader go through the same phases as writes.
+  const phases = searches.causes.outage === "noLeader" ? explainTrial(trial, column).phases : [];
+  const milestones = [
+    ...listPhaseEndings(phases, trial.recovery === "never"),
+    ...(agreementSeconds ? [{ at: after(repairAt, seconds(agreementSeconds)), phrase: "the replicas agree" }] : []),
+  ];
+  return {
+    ...createWriteResult(trial, column),
+    cause: explainSearches(trial, column),
+    headline: describeSearchFigures(searches),
+    moments: withWrongAnswer(listMoments(scenario, endsAt, milestones), wrongAnswer?.at),
+    wrongAnswer,
+    writesEndAt: writesEnd === undefined ? undefined : parseDuration(writesEnd),
     endsAt,
   };
 }

@@ -11,8 +11,10 @@ import type { DrillResult } from "../../../store/drillResult.ts";
 import { checkDisplayLimits, loadWordVectorsIfNeeded, parseScenarioRun } from "../../files/scenarios/scenarioFiles.ts";
 import { download } from "../../shared/controls/download.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
+import type { CellSide } from "./cellSides.ts";
 import { getDrillSession } from "./drillSession.ts";
-import { createCellResult, createScenarioResult } from "./trialResult.ts";
+import { createScenarioResult, createSearchResult, createWriteResult } from "./trialResult.ts";
+import { stopAtWrongAnswers } from "./wrongAnswerStop.ts";
 
 export interface WatchRequest {
   /** The id of the pressed button. */
@@ -27,6 +29,7 @@ export interface CellWatchRequest {
   readonly id: string;
   readonly column: DrillColumn;
   readonly trial: FailureTrial;
+  readonly side: CellSide;
 }
 
 export function fitsStage(setup: ClusterSetup): boolean {
@@ -45,6 +48,7 @@ async function openOnStage(services: AppServices, text: string, id: string, dril
   // A double click must not open the run twice.
   if (drill.watchedId === id) return;
   drill.watchedId = id;
+  stopAtWrongAnswers(services);
   const lesson = { ...run, drillResult };
   await replaceRun(services, { inputs: run.inputs, at: run.at, lesson, picture: "stage" }, "");
   const state = store.getState();
@@ -77,6 +81,7 @@ export async function watchTrial(services: AppServices, { id, scenario, result }
 }
 
 /** Opens one run of a cell of the table. */
-export async function watchCell(services: AppServices, { id, column, trial }: CellWatchRequest): Promise<void> {
-  await openOrDownload(services, id, trial.scenario, createCellResult(trial, column));
+export async function watchCell(services: AppServices, { id, column, trial, side }: CellWatchRequest): Promise<void> {
+  if (side === "writes") await openOrDownload(services, id, trial.scenario, createWriteResult(trial, column));
+  else await openOrDownload(services, id, trial.searches.scenario, createSearchResult(trial, column));
 }

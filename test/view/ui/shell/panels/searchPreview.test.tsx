@@ -134,7 +134,7 @@ describe("the search preview", () => {
         .map(({ textContent }) => textContent?.replace(/\s+/g, " ").trim()),
     ).toEqual([
       "Hearth jacket €199.00",
-      "Downpour jacket not here yet",
+      "Downpour jacket missing here",
       "Cloudburst jacket sees €229.00 now €205.90",
       "Ember jacket instead of the Downpour jacket €139.90",
     ]);

@@ -50,7 +50,8 @@ it("explains a cell, and adds a suggestion as a column that has the promised res
   expect(added).toHaveFocus();
   expect(added).toHaveAttribute("aria-expanded", "true");
   await complete();
-  expect(added).toHaveTextContent(/ 0 lost/);
+  expect(added).toHaveTextContent("Writes: ");
+  expect(added).not.toHaveTextContent("lost");
   await user.click(button(/^The leader is isolated with a client, Async/));
   await user.click(button(/^Show its column.*Set mode to quorum/));
   expect(screen.getAllByRole("columnheader")).toHaveLength(2);
@@ -83,7 +84,7 @@ it("replaces the last column if the table is full", async () => {
 
 it("says why a cell without a loss has no guarantee, and suggests nothing for a good cell", async () => {
   const { user } = await renderDrill([ASYNC]);
-  expect(button(/^The leader crashes/)).toHaveTextContent("not guaranteed");
+  expect(button(/^The leader crashes/)).not.toHaveTextContent(/lost|guaranteed/);
   await user.click(button(/^The leader crashes/));
   expect(screen.getByText(/^No write was lost in these runs/)).toBeVisible();
   await user.click(button(/^A follower freezes/));
@@ -116,4 +117,23 @@ it("shows a warning about real servers briefly in its cell, and in full in the d
   const { user } = await renderDrill([{ name: "Ours", setup: { cluster: { preset: "patroni" } } }]);
   await user.click(button(/Patroni 3\.0\.2 may lose writes/));
   expect(screen.getByRole("region", { name: "The leader freezes" })).toHaveTextContent("Warning: In Patroni 3.0.2,");
+});
+
+it("leads with wrong searches, folds the writes, and returns from their run to the open fold", async () => {
+  const setup = { cluster: { preset: "weaviate", replicas: 3, leaderless: { antiEntropy: false } } } as const;
+  const { user, store } = await renderDrill([{ name: "Ours", setup }]);
+  const cell = button(/^A machine and its disk die/);
+  expect(cell).toHaveTextContent(/Writes: Stop for [\d.]+ s Searches: Stay wrong \d+% missing$/);
+  await user.click(cell);
+  expect(screen.getByText("asyncEnabled", { selector: ".drill-cause strong" })).toBeVisible();
+  expect(screen.getByRole("figure")).toHaveTextContent(/Down from 0 s to .* Lacks up to \d+ of \d+ items from .* on\./);
+  expect(screen.getByText("Never")).toHaveClass("lost");
+  expect(screen.getByText("Outage")).not.toBeVisible();
+  await user.click(screen.getByText(/^Why writes stopped for [\d.]+ s$/));
+  await user.click(button("Watch the run for writes"));
+  const back = await screen.findByRole("button", { name: "Back to the table" });
+  expect(store.getState().lesson?.drillResult?.headline).toMatch(/^Writes stopped/);
+  await user.click(back);
+  await waitFor(() => expect(button("Watch the run for writes")).toHaveFocus());
+  expect(screen.getByText("Outage")).toBeVisible();
 });

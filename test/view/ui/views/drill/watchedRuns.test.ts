@@ -29,7 +29,7 @@ import {
   selectVisibleOutages,
 } from "../../../../../src/view/ui/drawing/timeAxis/outageBars.ts";
 import { parseScenarioRun } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
-import { createCellResult, createScenarioResult } from "../../../../../src/view/ui/views/drill/trialResult.ts";
+import { createScenarioResult, createWriteResult } from "../../../../../src/view/ui/views/drill/trialResult.ts";
 import { isLongSuite } from "../../../../support/cases.ts";
 import { planSetups } from "../../../../support/drills.ts";
 import { captureRunFrame } from "../../../../support/narrationChecker.ts";
@@ -76,7 +76,7 @@ function watchFailure(setup: ClusterSetup, failure: FailureId) {
   );
   return listCellTasks(column, cell, 1).map((task) => {
     const trial = runFailureTrial(task);
-    const result = createCellResult(trial, column);
+    const result = createWriteResult(trial, column);
     return { trial, result, screens: watch(trial.scenario, result) };
   });
 }

@@ -3,10 +3,17 @@ import type { ReactNode } from "react";
 import { withDrillResult } from "../../../../narration/drillStory.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../../narration/shardedStories.ts";
+import { isPreviewShown } from "../../../../store/searchPanel.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { useCustomerStory } from "../../../shared/hooks/useCustomerStory.ts";
 import { useRealRunView } from "../../../teaching/whatIf/useRealRunView.ts";
 import { StoryLayout } from "./StoryPanel.tsx";
 
 export default function DrillNarration(): ReactNode {
-  const story = useRealRunView((state) => withDrillResult(selectShardedStory(state) ?? selectStory(state), state));
-  return <StoryLayout story={story} below={null} />;
+  const isOfSearch = useView((state) => isPreviewShown(state) && state.picture === "stage");
+  const ofSearch = useCustomerStory();
+  const story = useRealRunView((state) =>
+    withDrillResult(ofSearch ?? selectShardedStory(state) ?? selectStory(state), state),
+  );
+  return <StoryLayout story={story} below={null} isOfSearch={isOfSearch} />;
 }

@@ -1,0 +1,27 @@
+/** One bar for each replica or machine, which shows when it was down and when its answers were wrong. */
+import type { ReactNode } from "react";
+import type { TrialSearches } from "../../../../data/drill/drillTypes.ts";
+import { buildMemberChart } from "./memberChart.ts";
+import { TimeBar } from "./TimeBar.tsx";
+
+export function MemberBars({ searches }: { readonly searches: TrialSearches }): ReactNode {
+  const noun = searches.scenario.shards === undefined ? "replica" : "machine";
+  const { axis, rows, ticks, others } = buildMemberChart(searches, noun);
+  return (
+    <figure className="drill-members small" aria-label={`Each ${noun}’s answers, from the start of the failure`}>
+      <dl className="drill-bars">
+        {rows.map((row) => (
+          <TimeBar key={row.title} {...row} axis={axis} />
+        ))}
+      </dl>
+      <div className="drill-ticks quiet" aria-hidden="true">
+        {ticks.map(({ share, text }) => (
+          <span key={text} style={{ left: `${100 * share}%` }}>
+            {text}
+          </span>
+        ))}
+      </div>
+      {others === undefined ? null : <p className="whole-row quiet">{others}</p>}
+    </figure>
+  );
+}

@@ -1,0 +1,74 @@
+/** Stops a run from the drill at its wrong answer, and previews a search that shows it. A preview leaves the run unchanged. */
+import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { createSimilarItemsQuery } from "../../../controllers/searchQueries.ts";
+import { seekTo } from "../../../controllers/seek.ts";
+import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../../../store/drillResult.ts";
+import type { SearchQuery } from "../../../store/uiState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+
+type PanelState = Pick<ViewState, "panel" | "sheetOpen" | "showsRanks" | "watched" | "question">;
+
+/** A query whose best match is the wrong item: the replica's own copy, or else the item that the replica lacks. */
+async function createQuery({ session }: AppServices, { itemId: id, replicaId }: WrongAnswer): Promise<SearchQuery> {
+  const copies = await session.ask("itemCopies", id);
+  const item =
+    copies.find((copy) => copy.replicaId === replicaId)?.searchable ??
+    (await session.ask("items")).find((one) => one.id === id);
+  if (item === undefined) throw new Error(`The item “${id}” has just been deleted. Search for another item.`);
+  return createSimilarItemsQuery(item);
+}
+
+/** The overview of the shards would send any other query as a real search, which changes the run. */
+function markAsExample(query: SearchQuery): SearchQuery {
+  return { ...query, isUsual: true };
+}
+
+async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Promise<void> {
+  const { store, session } = services;
+  if (store.getState().sharded !== undefined) {
+    store.getState().showShard(wrong.shard);
+    await session.showShard(wrong.shard);
+  }
+  const query = await createQuery(services, wrong);
+  if (selectShownWrongAnswer(store.getState()) !== wrong) return;
+  store.setState({
+    question: markAsExample(query),
+    comparison: undefined,
+    panel: "search",
+    sheetOpen: true,
+    showsRanks: false,
+    watched: { server: wrong.replicaId },
+  });
+}
+
+function hasPlayedPast({ at }: WrongAnswer, now: ViewState, before: ViewState): boolean {
+  return now.playing && now.runId === before.runId && before.virtualNow < at && now.virtualNow >= at;
+}
+
+const followedPages = new WeakSet<AppServices>();
+
+/** Lasts as long as the page, because Undo can bring a run from the drill back. */
+export function stopAtWrongAnswers(services: AppServices): void {
+  if (followedPages.has(services)) return;
+  followedPages.add(services);
+  const { store } = services;
+  /** The side panel as the user had it, which returns with the user's own run. */
+  let ownPanel: PanelState | undefined;
+  store.subscribe((now, before) => {
+    if (ownPanel !== undefined && now.lesson?.drillResult === undefined) {
+      const restored = ownPanel;
+      ownPanel = undefined;
+      const question = now.sharded === undefined ? restored.question : markAsExample(restored.question);
+      store.setState({ ...restored, question, comparison: undefined });
+    }
+    const wrong = selectDrillResult(now)?.wrongAnswer;
+    if (wrong === undefined || now.picture === "drill") return;
+    // Unlike `session.hold`, going back a frame does not keep the user from seeking to a later time.
+    if (hasPlayedPast(wrong, now, before)) void seekTo(services, wrong.at);
+    if (selectShownWrongAnswer(now) === undefined || selectShownWrongAnswer(before) === wrong) return;
+    const { panel, sheetOpen, showsRanks, watched, question } = now;
+    ownPanel ??= { panel, sheetOpen, showsRanks, watched, question };
+    void notifyOnError(services, () => previewWrongAnswer(services, wrong));
+  });
+}

@@ -1,0 +1,104 @@
+// Watches the drill's runs in a real session, and compares the judge's wrong answer with what the search panel gets.
+import { expect, it, vi } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { seconds } from "../../../../../src/base/units.ts";
+import { scenarioOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
+import { listCellTasks } from "../../../../../src/data/drill/drillPlan.ts";
+import type { ClusterSetup, TrialSearches } from "../../../../../src/data/drill/drillTypes.ts";
+import type { FailureId } from "../../../../../src/data/drill/failures.ts";
+import { runFailureTrial } from "../../../../../src/data/drill/failureTrial.ts";
+import { showDrill } from "../../../../../src/view/controllers/drillNavigation.ts";
+import { seekTo } from "../../../../../src/view/controllers/seek.ts";
+import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
+import { selectDrillResult } from "../../../../../src/view/store/drillResult.ts";
+import { isPreviewShown } from "../../../../../src/view/store/searchPanel.ts";
+import { buildStorefrontResults } from "../../../../../src/view/store/storefrontResults.ts";
+import { watchCell } from "../../../../../src/view/ui/views/drill/watchTrial.ts";
+import { planSetups } from "../../../../support/drills.ts";
+import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
+
+const NO_REPAIR: ClusterSetup = { cluster: { preset: "weaviate", replicas: 3, leaderless: { antiEntropy: false } } };
+const MARKS = { missing: "missing", deleted: "ghost", outdated: "outdated" } as const;
+
+function waitForPreview({ store }: HeadlessPage): Promise<void> {
+  return new Promise((resolve) => store.subscribe((state) => isPreviewShown(state) && resolve()));
+}
+
+async function watch(setup: ClusterSetup, failure: FailureId, searches: Partial<TrialSearches> = {}) {
+  const column = present(planSetups([setup]).columns[0], "a column");
+  const cell = present(
+    column.cells.find(({ id }) => id === failure),
+    "a cell",
+  );
+  const trial = runFailureTrial(present(listCellTasks(column, cell, 1)[0], "a task"));
+  const page = await createHeadlessPage(fastClock);
+  page.store.setState({ picture: "drill", sheetOpen: false });
+  await watchCell(page, {
+    id: "run",
+    column,
+    trial: { ...trial, searches: { ...trial.searches, ...searches } },
+    side: "searches",
+  });
+  const result = present(selectDrillResult(page.store.getState()), "the drill's result");
+  return { page, result, wrong: present(result.wrongAnswer, "a wrong answer") };
+}
+
+/** The judge prefers missing items as examples, so a script causes the other flaws. */
+function scriptFlaw(flaw: "deleted" | "outdated"): Partial<TrialSearches> {
+  const write = { at: "2s", client: "c1", id: "p-082" } as const;
+  return {
+    scenario: {
+      ...scenarioOfSetup({ cluster: { leader: "r1" } }),
+      actions: [
+        { at: "1s", do: "isolate", replica: "r3" },
+        flaw === "deleted" ? { ...write, do: "delete" } : { ...write, do: "write", draft: 1 },
+      ],
+      until: "9s",
+    },
+    example: { at: seconds(6), shard: 0, replica: "r3", member: "r3", itemId: write.id, flaw },
+  };
+}
+
+it.each<[string, ClusterSetup, FailureId, Partial<TrialSearches>?]>([
+  ["a missed deletion", {}, "none", scriptFlaw("deleted")],
+  ["a missed update", {}, "none", scriptFlaw("outdated")],
+  ["an empty replica", NO_REPAIR, "disk-loss"],
+  ["a replica that missed writes", NO_REPAIR, "leader-crash"],
+  ["a shard", { ...NO_REPAIR, shards: { count: 3, machines: 4 } }, "leader-crash"],
+  ["an isolated replica", { cluster: { preset: "qdrant" } }, "leader-isolated"],
+  ["a former leader", { cluster: { preset: "opensearch", readPolicy: "leader" } }, "leader-isolated"],
+])("shows the wrong item of %s, and leaves the run unchanged", async (_, setup, failure, searches = {}) => {
+  const { page, result, wrong } = await watch(setup, failure, searches);
+  const { store, session } = page;
+  const { inputs } = await session.inputs();
+  expect(result.moments).toContainEqual({ at: wrong.at, label: "Next: a wrong answer" });
+  await Promise.all([waitForPreview(page), seekTo(page, wrong.at)]);
+  const state = store.getState();
+  const comparison = await session.ask("search", present(state.question.vector, "a query"), 5);
+  const answer = present(
+    comparison.answers.find(({ replicaId }) => replicaId === state.watched?.server),
+    "an answer",
+  );
+  const product = buildStorefrontResults(comparison, answer).products.find(({ item }) => item.id === wrong.itemId);
+  expect(product?.mark).toBe(MARKS[wrong.flaw]);
+  expect(withDrillResult({ sentence: "", reason: "" }, { ...state, comparison })).toMatchObject({
+    sentence: `${wrong.member} gives a wrong answer.`,
+    reason: expect.stringContaining(`“${product?.item.payload.name}”`),
+  });
+  expect((await session.inputs()).inputs).toEqual(inputs);
+  expect(selectDrillResult(state)).toBe(result);
+});
+
+it("stops a playing run once, and closes the panel on the way back", async () => {
+  const { page, result, wrong } = await watch(NO_REPAIR, "disk-loss");
+  const { store, session } = page;
+  expect(store.getState().sheetOpen).toBe(false);
+  await waitForPreview(page);
+  expect(store.getState()).toMatchObject({ playing: false, virtualNow: wrong.at });
+  await session.play();
+  await vi.waitFor(() => expect(store.getState().virtualNow).toBeGreaterThan(wrong.at));
+  expect(result.headline).toBe("Searches stay wrong.");
+  expect(result.moments.map(({ label }) => label)).toContain("Next: clients stop writing");
+  await showDrill(page);
+  expect(store.getState()).toMatchObject({ sheetOpen: false, watched: undefined, question: { vector: undefined } });
+});
