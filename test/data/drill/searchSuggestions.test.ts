@@ -52,6 +52,20 @@ it("leaves hedging to the application", async () => {
   });
 });
 
+it("does not keep a replica searchable by refusing the writes that it would miss", async () => {
+  const { search } = await suggest({ cluster: { preset: "qdrant" } }, "follower-then-leader");
+  expect(search.tried).toContainEqual({ title: "Raise write_consistency_factor to 2", verdict: "noGain" });
+});
+
+it("sends searches to the leader if an isolated replica gives wrong answers", async () => {
+  const { texts } = await suggest({}, "leader-isolated");
+  expect(texts).toContainEqual({
+    set: "cluster.readPolicy=leader",
+    gain: expect.stringMatching(/^Answers stay correct\./),
+    price: expect.stringContaining("load of all searches"),
+  });
+});
+
 describe("with scripted figures", async () => {
   const failure = "leader-pause";
   const template = present(findResult(await runCell({ cluster: { preset: "weaviate" } }, failure), failure), "a cell");

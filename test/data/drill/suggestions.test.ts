@@ -155,7 +155,9 @@ describe("the gain and the price", () => {
     const { texts } = await suggest({ cluster: { preset: "patroni" } }, "follower-then-leader");
     const gainOf = (set: string) => texts.find((one) => one.set === set)?.gain;
     expect(gainOf("cluster.replicas=3")).toMatch(/^No writes are lost in these runs, but that is not guaranteed\./);
-    expect(gainOf("synchronous_mode=true")).toBe("No writes are lost. However, writes stop until the repair.");
+    expect(gainOf("synchronous_mode=true")).toBe(
+      "No writes are lost. However, writes stop until the repair and searches fail until the repair.",
+    );
     const frozen = await suggest({ cluster: { preset: "patroni" } }, "leader-pause");
     expect(frozen.texts.find(({ set }) => set === "synchronous_mode=true")?.gain).toContain(
       "Real servers may still lose",

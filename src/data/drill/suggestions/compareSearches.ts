@@ -27,6 +27,8 @@ export interface CellPair {
 const NOTABLE_SEARCHES = 1.5;
 /** The judge drops stretches below a second, so a figure can jump by that much and one more probe. */
 const NOTABLE_SECONDS = 2;
+/** Searches are sparser than writes, so their figures vary more. */
+const NOTABLE_SHARE = 0.2;
 
 type Duration = "outageSeconds" | "wrongSeconds" | "agreementSeconds";
 
@@ -42,8 +44,8 @@ function compareDurations({ before, after }: CellPair, figure: Duration, noiseSe
   if (!Number.isFinite(from.max + to.max)) return 0;
   const least = Math.max(NOTABLE_SECONDS, noiseSeconds);
   return confirmGain([
-    measureGain(from.max, to.max, least),
-    measureGain((from.min + from.max) / 2, (to.min + to.max) / 2, least),
+    measureGain(from.max, to.max, least, NOTABLE_SHARE),
+    measureGain((from.min + from.max) / 2, (to.min + to.max) / 2, least, NOTABLE_SHARE),
   ]);
 }
 
@@ -92,10 +94,9 @@ function onlyMovesClients({ before, after, original, changed }: CellPair, writes
   );
 }
 
-/** No answer has to show a write that was refused or lost. */
-function keepsFewerWrites({ before, after }: CellPair, { loss, recovery, outage }: Gains<WriteAspect>): boolean {
+function refusesMoreWrites({ before, after }: CellPair, { recovery, outage }: Gains<WriteAspect>): boolean {
   const accepted = measureGain(before?.failedWrites.max ?? 0, after.failedWrites.max, NOTABLE_WRITES);
-  return Math.min(loss, recovery, outage, accepted) < 0;
+  return Math.min(recovery, outage, accepted) < 0;
 }
 
 export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gains<SearchAspect> {
@@ -105,18 +106,20 @@ export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gai
   );
   // The wait for a repair timer is anything up to its interval.
   const timerSeconds = repairAlike(pair) ? Math.min(readRepairSeconds(original), readRepairSeconds(changed)) : 0;
-  const discount = (gain: number): number => (keepsFewerWrites(pair, writes) ? Math.min(0, gain) : gain);
-  const wrongAnswers = discount(compareDurations(pair, "wrongSeconds", timerSeconds));
-  const agreement = discount(compareDurations(pair, "agreementSeconds", timerSeconds));
+  // A replica cannot fall behind writes that are refused, and no answer has to show a write that is lost.
+  const mostAvailability = refusesMoreWrites(pair, writes) ? 0 : 1;
+  const mostCorrectness = writes.loss < 0 ? 0 : mostAvailability;
+  const wrongAnswers = Math.min(mostCorrectness, compareDurations(pair, "wrongSeconds", timerSeconds));
+  const agreement = Math.min(mostCorrectness, compareDurations(pair, "agreementSeconds", timerSeconds));
   const recovery = measureRecoveryGain(before?.searches.recovery, after.searches.recovery);
   // An outage that waits for the repair lasts as long as the drill chooses.
   const endsAlone = recovery === 0 && after.searches.recovery === "alone";
+  const outage = compareDurations(pair, "outageSeconds", NOTABLE_SEARCHES * searchInterval);
   const isMoved = onlyMovesClients(pair, writes);
   return {
-    damage: discount(measureDamageGain(pair)),
-    searchRecovery: isMoved ? 0 : recovery,
-    searchOutage:
-      isMoved || !endsAlone ? 0 : compareDurations(pair, "outageSeconds", NOTABLE_SEARCHES * searchInterval),
+    damage: Math.min(mostCorrectness, measureDamageGain(pair)),
+    searchRecovery: isMoved ? 0 : Math.min(mostAvailability, recovery),
+    searchOutage: isMoved || !endsAlone ? 0 : Math.min(mostAvailability, outage),
     wrongAnswers,
     // A wrong replica also disagrees with the others, which must not count twice.
     agreement: Math.sign(agreement) === Math.sign(wrongAnswers) ? 0 : agreement,

@@ -1,4 +1,5 @@
 /** The respects in which a change can do better or worse, and how much each of them counts. */
+import { groupBy } from "../../../base/groupBy.ts";
 import type { Recovery } from "../searches/searchTypes.ts";
 
 export const WRITE_ASPECTS = ["loss", "guarantee", "recovery", "outage", "latency", "completion"] as const;
@@ -61,6 +62,12 @@ export function isGain({ aspect, gain }: Difference): boolean {
   return gain > 0 && WEIGHTS[aspect] > 0;
 }
 
+/** One event, such as a missing leader, often hits writes and searches alike. */
+const COUNTERPARTS: Readonly<Partial<Record<Aspect, Aspect>>> = { searchRecovery: "recovery", searchOutage: "outage" };
+
+/** Of two counterparts that point the same way, only the larger counts. Together they would outweigh a loss. */
 export function scoreDifferences(differences: readonly Difference[]): number {
-  return differences.reduce((sum, { aspect, gain }) => sum + WEIGHTS[aspect] * gain, 0);
+  return groupBy(differences, ({ aspect }) => COUNTERPARTS[aspect] ?? aspect)
+    .map((pair) => pair.map(({ aspect, gain }) => WEIGHTS[aspect] * gain))
+    .reduce((sum, scores) => sum + Math.max(0, ...scores) + Math.min(0, ...scores), 0);
 }

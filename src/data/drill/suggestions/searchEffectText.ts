@@ -1,8 +1,10 @@
 /** What a change does to searches in one failure, in words. */
+
+import { areSearchesWorse } from "../cellResult.ts";
 import type { CellResult, Range } from "../drillTypes.ts";
 import { formatSearchSeconds } from "../searches/searchText.ts";
 import { gradeDamage } from "./compareSearches.ts";
-import type { Aspect, SearchAspect } from "./differences.ts";
+import { type Aspect, isSearchAspect, type SearchAspect } from "./differences.ts";
 
 function formatInstead(after: Range, before?: Range): string {
   return `${formatSearchSeconds(after)}${before?.max ? ` instead of ${formatSearchSeconds(before)}` : ""}`;
@@ -58,7 +60,7 @@ export function describeRemainingHarm(
   const { recovery, outageSeconds, wrongSeconds } = after.searches;
   const isOpen = (...aspects: readonly Aspect[]): boolean => !aspects.some((aspect) => mentioned.includes(aspect));
   if (gradeDamage(after) > 0 && gradeDamage(before) >= gradeDamage(after))
-    return [Number.isFinite(wrongSeconds.max) ? "The replicas still never agree." : "Answers still stay wrong."];
+    return [Number.isFinite(wrongSeconds.max) ? "The replicas still never agree." : "Answers stay wrong, as before."];
   if (
     isOpen("damage", "wrongAnswers") &&
     gradeDamage(after) === 0 &&
@@ -66,7 +68,9 @@ export function describeRemainingHarm(
     before?.searches.wrongSeconds.max
   )
     return [`${nameAnswers(after)} are still wrong for ${formatSearchSeconds(wrongSeconds)}.`];
-  if (isOpen("searchRecovery", "searchOutage") && outageSeconds.max > 0 && before?.searches.outageSeconds.max)
+  // Beside a write outage of the same length, failed searches are no news.
+  const isNews = mentioned.some(isSearchAspect) || areSearchesWorse(after);
+  if (isNews && isOpen("searchRecovery", "searchOutage") && outageSeconds.max > 0 && before?.searches.outageSeconds.max)
     return [`Searches still fail${recovery === "alone" ? ` for ${formatSearchSeconds(outageSeconds)}` : ""}.`];
   return [];
 }
