@@ -10,7 +10,7 @@ import { isBadCell } from "../../data/drill/suggestions/compareCells.ts";
 import { findSuggestions } from "../../data/drill/suggestions/findSuggestions.ts";
 import type { SuggestionSearch } from "../../data/drill/suggestions/suggestionTypes.ts";
 
-/** Enough for every change of one cluster with dozens of seeds. A result takes about 3 kB. */
+/** Enough for every change of one cluster with dozens of seeds. A result takes a few kB. */
 const MAX_REMEMBERED_TRIALS = 20_000;
 
 export interface SearchChoices {

@@ -6,6 +6,7 @@ import type { CellSearches, ClusterSetup, DrillColumn, Range } from "../../../sr
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runColumn } from "../../../src/data/drill/runDrill.ts";
 import { compareCells, findResult, isBadCell } from "../../../src/data/drill/suggestions/compareCells.ts";
+import { tryChange } from "../../../src/data/drill/suggestions/findSuggestions.ts";
 import { listChanges } from "../../../src/data/drill/suggestions/listChanges.ts";
 import { describePrice } from "../../../src/data/drill/suggestions/suggestionText.ts";
 import { rememberingRunner, suggest } from "../../support/suggestions.ts";
@@ -57,12 +58,32 @@ it("does not keep a replica searchable by refusing the writes that it would miss
   expect(search.tried).toContainEqual({ title: "Raise write_consistency_factor to 2", verdict: "noGain" });
 });
 
-it("sends searches to the leader if an isolated replica gives wrong answers", async () => {
+it("sends searches to a confirmed leader if an isolated replica gives wrong answers", async () => {
   const { texts } = await suggest({}, "leader-isolated");
   expect(texts).toContainEqual({
-    set: "cluster.readPolicy=leader",
+    set: "cluster.readPolicy=linearizable",
     gain: expect.stringMatching(/^Answers stay correct\./),
     price: expect.stringContaining("load of all searches"),
+  });
+});
+
+it("offers a value that is only approximated if there is no exact one, and says so", async () => {
+  const { texts } = await suggest(
+    { cluster: { preset: "redis-sentinel", settings: { "down-after-milliseconds": 5_000 } } },
+    "leader-crash",
+  );
+  expect(texts.find(({ set }) => set === "role=slave")?.price).toContain("the simulation lets any replica answer");
+});
+
+it("judges a longer refresh interval with the original grace", async () => {
+  const original = planColumn({ name: "Ours", setup: {} });
+  const plan = planColumn({ name: "Slow", setup: { cluster: { refreshInterval: "10s" } } });
+  const change = { title: "", settings: [], replaces: [], caveats: [], plan };
+  const { judged } = await tryChange(original, change, "leader-crash", 1, rememberingRunner);
+  expect(findResult(judged, "leader-crash")?.worst.searches.graceSeconds).toBe(2);
+  expect(compareCells(await runCell({}, "leader-crash"), judged, "leader-crash")).toContainEqual({
+    aspect: "wrongAnswers",
+    gain: -1,
   });
 });
 

@@ -174,8 +174,13 @@ describe("the gain and the price", () => {
     expect(texts).toEqual([
       {
         set: "failsafe_mode=true",
-        gain: "Writes do not stop.",
+        gain: "Writes do not stop. No search fails.",
         price: expect.stringContaining("does not make the change free"),
+      },
+      {
+        set: "target_session_attrs=any",
+        gain: "No search fails. The write outage is unchanged.",
+        price: expect.stringContaining("stale answers"),
       },
     ]);
   });

@@ -65,9 +65,13 @@ export function isGain({ aspect, gain }: Difference): boolean {
 /** One event, such as a missing leader, often hits writes and searches alike. */
 const COUNTERPARTS: Readonly<Partial<Record<Aspect, Aspect>>> = { searchRecovery: "recovery", searchOutage: "outage" };
 
-/** Of two counterparts that point the same way, only the larger counts. Together they would outweigh a loss. */
+/** Helping both beats helping one, but two full counts of one outage would outweigh a loss. */
+const SECOND_GAIN_SHARE = 0.25;
+
 export function scoreDifferences(differences: readonly Difference[]): number {
-  return groupBy(differences, ({ aspect }) => COUNTERPARTS[aspect] ?? aspect)
-    .map((pair) => pair.map(({ aspect, gain }) => WEIGHTS[aspect] * gain))
-    .reduce((sum, scores) => sum + Math.max(0, ...scores) + Math.min(0, ...scores), 0);
+  return groupBy(differences, ({ aspect }) => COUNTERPARTS[aspect] ?? aspect).reduce((sum, pair) => {
+    const [one = 0, other = 0] = pair.map(({ aspect, gain }) => WEIGHTS[aspect] * gain);
+    const [high, low] = [Math.max(one, other), Math.min(one, other)];
+    return sum + Math.max(0, high) + (low > 0 ? SECOND_GAIN_SHARE * low : low);
+  }, 0);
 }

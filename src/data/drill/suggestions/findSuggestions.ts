@@ -45,7 +45,7 @@ function withGrace(runner: TrialRunner, grace: Micros): TrialRunner {
   return { run: (task, signal) => runner.run(task.kind === "failure" ? { ...task, grace } : task, signal) };
 }
 
-async function tryChange(
+export async function tryChange(
   plan: DrillColumn,
   change: Change,
   failure: FailureId | undefined,

@@ -46,7 +46,11 @@ function countWarnings({ tested }: DrillColumn): number {
   return compiled.ok ? compiled.value.warnings.length : Number.POSITIVE_INFINITY;
 }
 
-/** Settings come before machines, so that the cheaper of two equally good changes is suggested. */
+function isApproximate({ approximation }: ProposedChange): boolean {
+  return approximation !== undefined;
+}
+
+/** Of two equally good changes the first is suggested, so exact settings precede approximate ones, and machines come last. */
 export function listChanges(column: DrillColumn): readonly Change[] {
   const { setup } = column;
   const [config, preset] = [configWithoutVectors(setup), presetOfSetup(setup)];
@@ -59,7 +63,7 @@ export function listChanges(column: DrillColumn): readonly Change[] {
   const warnings = countWarnings(column);
   return [
     ...listClientChanges(config),
-    ...settings,
+    ...settings.toSorted((a, b) => Number(isApproximate(a)) - Number(isApproximate(b))),
     ...listSearchChanges(config, preset),
     ...listLayoutChanges(setup, config, preset),
   ].flatMap((proposed) => {
@@ -68,7 +72,7 @@ export function listChanges(column: DrillColumn): readonly Change[] {
     const result = configWithoutVectors(changed);
     if (seen.some((other) => deepEqual(other, result))) return [];
     const plan = planColumn({ name: nameSetup(changed), setup: changed });
-    if (countWarnings(plan) > warnings) return [];
+    if (countWarnings(plan) > warnings + Number(isApproximate(proposed))) return [];
     seen.push(result);
     const cost = proposed.cost ?? describeRoutingCost(config, result);
     const replaces = listRemovedKeys(setup, changed, proposed);

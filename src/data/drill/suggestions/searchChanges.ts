@@ -1,5 +1,6 @@
 /** Proposes other ways for the application to send its searches. */
 import { ZERO } from "../../../base/units.ts";
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { anyMayAnswer, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
 import type { Preset } from "../../databases/presets.ts";
@@ -16,6 +17,12 @@ const HEDGING: ProposedChange = {
   cost: "Your application has to repeat slow searches itself, which adds load.",
 };
 
+const CONFIRMED_LEADER: ProposedChange = {
+  title: `Send searches to ${SEARCH_TARGETS.linearizable}`,
+  settings: [{ key: "cluster.readPolicy", value: "linearizable" }],
+  cost: "The leader carries the load of all searches, and each waits for a round trip to the followers.",
+};
+
 export function listSearchChanges(config: RunConfig, preset: Preset | undefined): readonly ProposedChange[] {
   const { cluster, workload } = config;
   return [
@@ -24,6 +31,7 @@ export function listSearchChanges(config: RunConfig, preset: Preset | undefined)
       title: `Send searches to ${SEARCH_TARGETS[value]}`,
       settings: [{ key: "cluster.readPolicy", value }],
     })),
+    ...(preset === undefined && hasLeader(cluster) ? [CONFIRMED_LEADER] : []),
   ];
 }
 

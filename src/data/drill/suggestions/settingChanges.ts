@@ -37,10 +37,12 @@ function describe(settings: readonly SweptSetting[], direction = 0): readonly Pr
   return [{ title, settings, ...(detail !== "" && { detail: `with ${detail}` }) }];
 }
 
-function listGroupChanges(group: SettingGroup, values: SettingValues): readonly ProposedChange[] {
+function listGroupChanges(group: SettingGroup, values: SettingValues, config: RunConfig): readonly ProposedChange[] {
   const choices = listRows(group).flatMap(({ name, format }) =>
     (format.choices ?? []).map(format.parse).flatMap((parsed) => ("value" in parsed ? [{ [name]: parsed.value }] : [])),
   );
+  // For some clients, every way to search on followers is only approximated.
+  const routesSearches = listRows(group).some(({ options }) => options.includes("cluster.readPolicy"));
   const active = spellValues(group, values);
   return [...(group.listAlternatives?.(values) ?? []), ...choices].flatMap((alternative) => {
     const changed = Object.entries(alternative).filter(
@@ -48,13 +50,14 @@ function listGroupChanges(group: SettingGroup, values: SettingValues): readonly 
     );
     const [name = "", value] = changed[0] ?? [];
     if (name !== Object.keys(alternative)[0] || !(name in active)) return [];
-    const spelled = spellValues(group, { ...values, ...Object.fromEntries(changed) });
+    const after = { ...values, ...Object.fromEntries(changed) };
+    const spelled = spellValues(group, after);
     const before = values[name];
     const direction = typeof value === "number" && typeof before === "number" ? value - before : 0;
     return describe(
       changed.map(([key]) => ({ key, value: spelled[key] })),
       direction,
-    );
+    ).map((change) => ({ ...change, approximation: routesSearches ? group.approximate?.(after, config) : undefined }));
   });
 }
 
@@ -65,7 +68,7 @@ export function listDatabaseChanges(
 ): readonly ProposedChange[] {
   return preset.database.settings.groups.flatMap((group) => {
     const reading = readGroup(group, config, entered);
-    return reading && "values" in reading ? listGroupChanges(group, reading.values) : [];
+    return reading && "values" in reading ? listGroupChanges(group, reading.values, config) : [];
   });
 }
 

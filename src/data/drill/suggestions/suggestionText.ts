@@ -226,6 +226,7 @@ export function describePrice(suggestion: Suggestion): readonly string[] | undef
     ...describeHarms(suggestion),
     ...stalls.flatMap(describeStall),
     ...listNewWarnings(suggestion),
+    ...(change.approximation ? [change.approximation] : []),
   ];
   return prices.length === 0 ? [NO_PRICE] : prices;
 }

@@ -12,6 +12,8 @@ export interface ProposedChange {
   readonly settings: readonly SweptSetting[];
   /** A price that no run can show, such as another machine. */
   readonly cost?: string | undefined;
+  /** The warning that the simulation only approximates the new value, if the change is offered all the same. */
+  readonly approximation?: string | undefined;
   /** Of the changes in one family, only one is suggested. */
   readonly family?: string;
 }
