@@ -67,7 +67,7 @@ export const CASSANDRA: Database = {
         },
       },
       shards: { partialAnswers: false, routing: "random" },
-      clients: { following: "Clients use the nearest node, and try another when it does not answer." },
+      clients: { following: "Clients try another node when one does not answer." },
       derivation: [
         "Writes use the level QUORUM, which is a common choice but not the default. R is 1 because vector searches run at ONE. A search fails if any shard does not answer.",
         "Hints, a max_hint_window of three hours, blocking read repair and a gc_grace_seconds of ten days are the defaults.",

@@ -37,6 +37,7 @@ const ALL_LABELS: Readonly<Record<string, string>> = {
   readQuorum: "Read quorum R",
   hedgeAfter: "Hedging after",
   minInSync: "Minimum in-sync set",
+  announcesDown: "Avoidance of failed replicas",
   maxLag: "Lag limit",
   loss: "Message loss",
   by: "Sharding by",

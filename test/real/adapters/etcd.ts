@@ -6,8 +6,7 @@ import type { Adapter } from "./adapter.ts";
 import { buildEtcdCommand, clientUrlOf, findEtcdLeader, moveEtcdLeader, readEtcdRole } from "./etcdServer.ts";
 
 export function createAdapter({ members, settings, workload }: Layout): Adapter {
-  const { consistency: _, ...serverSettings } = settings;
-  const flags = Object.entries(serverSettings).map(([name, value]) => `--${name}=${value}`);
+  const flags = Object.entries(settings).map(([name, value]) => `--${name}=${value}`);
   const connectTo = (hosts: readonly Host[]): Etcd3 =>
     new Etcd3({
       hosts: hosts.map(clientUrlOf),

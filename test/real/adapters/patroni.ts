@@ -17,7 +17,6 @@ const clusterSchema = z.object({ members: z.array(z.object({ name: z.string(), r
 
 /** JSON is also YAML. */
 function writeConfiguration({ name, ip }: Host, folder: string, { controllers, settings }: Layout): string {
-  const { target_session_attrs: _, ...serverSettings } = settings;
   const listenOn = (port: number): object => ({ listen: `${ip}:${port}`, connect_address: `${ip}:${port}` });
   return JSON.stringify({
     scope: "drill",
@@ -25,7 +24,7 @@ function writeConfiguration({ name, ip }: Host, folder: string, { controllers, s
     watchdog: { mode: "off" },
     restapi: listenOn(API_PORT),
     etcd3: { hosts: controllers.map((host) => `${host.ip}:${ETCD_PORT}`) },
-    bootstrap: { initdb: ["no-sync"], dcs: { ...serverSettings, postgresql: { use_pg_rewind: true } } },
+    bootstrap: { initdb: ["no-sync"], dcs: { ...settings, postgresql: { use_pg_rewind: true } } },
     postgresql: {
       ...listenOn(POSTGRES_PORT),
       bin_dir: findPostgresFolder(),

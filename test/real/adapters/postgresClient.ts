@@ -52,7 +52,7 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
   const pickEmbedding = (at: number): readonly number[] => present(embeddings[at % embeddings.length], "an embedding");
   let primary: Host | undefined;
   let writes = 0;
-  const searchesPrimary = ["primary", "read-write"].includes(`${layout.settings.target_session_attrs}`);
+  const searchesPrimary = layout.readPolicy === "leader";
   let searched: Host | undefined;
   let failovers = 0;
 

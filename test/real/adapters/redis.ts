@@ -49,7 +49,7 @@ function defineService({ ip }: Host, kind: Service["kind"], lines: readonly stri
 
 export function createAdapter({ members, controllers, settings, workload }: Layout): Adapter {
   const first = present(members[0], "the first master");
-  const { "down-after-milliseconds": downAfter, client, role: _, ...serverSettings } = settings;
+  const { "down-after-milliseconds": downAfter, client, ...serverSettings } = settings;
   const serverLines = (host: Host): readonly string[] => [
     ...Object.entries(serverSettings).map(([name, value]) => `${name} ${value}`),
     ...(host.name === first.name ? [] : [`replicaof ${first.ip} ${PORTS.server}`]),

@@ -19,6 +19,8 @@ import type { RealDatabase } from "../adapters/realDatabases.ts";
 import type { FaultStep, Host, Layout, RunPlan } from "../rig/layout.ts";
 
 const LEADER_FIRST = ["leader", "inSync", "follower"];
+/** Adapters pass settings on to servers, which would refuse these. Clients follow the read policy instead. */
+const SEARCH_SETTINGS = ["target_session_attrs", "role", "preference", "consistency"];
 
 function readFullSettings(scenario: ScenarioFile, config: RunConfig): SettingValues {
   const { groups } = present(findAppliedPreset(scenario), "the scenario's preset").database.settings;
@@ -26,7 +28,7 @@ function readFullSettings(scenario: ScenarioFile, config: RunConfig): SettingVal
   return Object.fromEntries(
     listRows(...groups).flatMap(({ name, prefix = "" }) => {
       const value = values[name];
-      return value === undefined ? [] : [[`${prefix}${name}`, value]];
+      return value === undefined || SEARCH_SETTINGS.includes(name) ? [] : [[`${prefix}${name}`, value]];
     }),
   );
 }
@@ -55,6 +57,7 @@ function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDat
   return {
     database: database.id,
     settings: readFullSettings(scenario, config),
+    readPolicy: config.cluster.readPolicy,
     members: members.toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader)),
     controllers:
       placed.length > 0 ? placed : Array.from({ length: database.controllerMachines }, (_, at) => ownHost(at)),

@@ -2,7 +2,7 @@
 import type { Micros } from "../../../src/base/units.ts";
 import type { SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import type { JudgedFault, Verdict } from "../../../src/data/drill/judgeRequests.ts";
-import type { WorkloadConfig } from "../../../src/model/protocol/config.ts";
+import type { ReadPolicy, WorkloadConfig } from "../../../src/model/protocol/config.ts";
 
 export type DatabaseId = "etcd" | "redis" | "mongodb" | "patroni" | "opensearch";
 
@@ -16,6 +16,7 @@ export interface Layout {
   readonly database: DatabaseId;
   /** The values from the database's table of settings, under their full names. */
   readonly settings: SettingValues;
+  readonly readPolicy: ReadPolicy;
   /** The data machines. The first leads at the start, or with shards, leads the first shard. */
   readonly members: readonly Host[];
   /** The controller's machines, which may be data machines too. The first leads the controller at the start. */
