@@ -140,12 +140,13 @@ describe("the gain and the price", () => {
   it.runIf(isLongSuite)("lead two Patroni machines with etcd to a setup that survives a dead machine", async () => {
     const two: ClusterSetup = { cluster: { preset: "patroni", controller: { members: "shared" } } };
     const first = await suggest(two, "disk-loss");
-    // A third machine makes a failover possible, and with it a loss in an isolation, so it ranks second.
-    expect(first.texts.slice(0, 2)).toMatchObject([
+    // A third machine makes a failover possible, and with it a loss in an isolation, so it ranks last.
+    expect(first.texts).toMatchObject([
+      { set: "target_session_attrs=any" },
       { set: "synchronous_mode=true" },
       { set: "cluster.replicas=3", price: expect.stringMatching(/one more machine.*lost if the leader is isolated/) },
     ]);
-    const second = await suggest(present(first.search.suggestions[1], "a suggestion").change.plan.setup, "disk-loss");
+    const second = await suggest(present(first.search.suggestions[2], "a suggestion").change.plan.setup, "disk-loss");
     expect(second.texts).toContainEqual(
       expect.objectContaining({ set: "synchronous_mode=true", gain: expect.stringContaining("can no longer lose") }),
     );
