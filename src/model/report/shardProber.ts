@@ -1,5 +1,7 @@
 /** Probes the replicas of one shard, and keeps only the items whose answers could be wrong or could differ. */
+
 import { present } from "../../base/assert.ts";
+import { deepEqual } from "../../base/equality.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { remainingReplicas } from "../cluster/membership.ts";
@@ -37,6 +39,7 @@ export class ShardProber {
   readonly #keepsAllItems: boolean;
   /** The stores that have every item that nobody wrote. Such an item cannot change for as long as its store lasts. */
   readonly #completeStores = new WeakSet<ItemStore>();
+  #latest: ShardProbe<SimulatedProbe> | undefined;
 
   constructor(cluster: LocalCluster, keepsAllItems: boolean) {
     this.ledger = new ItemLedger(cluster.state);
@@ -53,7 +56,7 @@ export class ShardProber {
       return { id, alive, reached, answer: reached && probeAnswer(getReplica(id), reached, at) };
     });
     const items = this.#listSuspects(asked.map(({ answer }) => answer).filter((answer) => answer !== undefined));
-    return {
+    const probe: ShardProbe<SimulatedProbe> = {
       items: items.length === 0 ? NONE : items.map(({ position }) => position),
       replicas: asked.map(({ id, alive, reached, answer }) => ({
         replica: nameOf(id),
@@ -64,6 +67,9 @@ export class ShardProber {
         leadership: reached && this.#findLeadership(getReplica(id), reached),
       })),
     };
+    // Most probes repeat the previous one, and sharing them saves a large cluster much memory.
+    if (this.#latest === undefined || !deepEqual(this.#latest, probe)) this.#latest = probe;
+    return this.#latest;
   }
 
   #listCutOffClients(replica: ReplicaId): readonly string[] {
