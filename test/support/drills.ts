@@ -1,9 +1,13 @@
 /** Runs drills in the test's thread. */
+
 import { checkSetup } from "../../src/data/drill/clusterSetup.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
+import { describeCell } from "../../src/data/drill/drillText.ts";
 import type {
   CellResult,
   ClusterSetup,
+  DrillCell,
+  DrillColumn,
   DrillTable,
   TrialResult,
   TrialRunner,
@@ -12,6 +16,7 @@ import type {
 import type { FailureId } from "../../src/data/drill/failures.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
+import { listSearchCounts } from "../../src/data/drill/searches/searchText.ts";
 import { nameClusters } from "../../src/data/drill/setupText.ts";
 import { createInThreadPool, WorkerPool } from "../../src/host/workerPool.ts";
 
@@ -50,4 +55,11 @@ export function resultOf({ columns }: DrillTable, id: FailureId): CellResult {
   const cell = columns[0]?.cells.find((one) => one.id === id);
   if (cell === undefined || !("result" in cell)) throw new Error(`${id} has no result`);
   return cell.result;
+}
+
+/** The cell's writes and its counts of searches, on one line. */
+export function formatCell(cell: DrillCell, column: DrillColumn): string {
+  const { main, lost, gone, notes, warnings } = describeCell(cell, column);
+  const counts = "result" in cell ? listSearchCounts(cell.result) : [];
+  return [main, lost ?? [], gone ?? [], notes, counts, warnings?.join(" ") ?? []].flat().join("; ");
 }

@@ -8,6 +8,7 @@ import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { type Preset, presetLabel } from "../databases/presets.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { describeControllerPlacement } from "./controllerText.ts";
+import { chooseGrace } from "./drillTiming.ts";
 import type { DrillColumn, DrillTable } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
 import { listZoneNames } from "./faultTargets.ts";
@@ -31,7 +32,7 @@ export const DIFFERENCES_TITLE = "How the simulation differs from the real datab
 
 export function describeMethod({ seeds }: DrillTable): string {
   const runs = seeds === 1 ? "Each result comes from one seed." : `Ranges cover ${seeds} seeds.`;
-  return `Times are the longest that a client could not write. “Lost” writes were acknowledged before the client’s timeout, and then vanished. ${runs}`;
+  return `An outage is the time for which the worst-hit client could not write or search. “Lost” writes were acknowledged before the client’s timeout, and then vanished. Searches are “wrong” while any replica would give a wrong answer, and “stay wrong” if five minutes without writes do not end that. ${runs}`;
 }
 
 function describeConditions({ faultLength }: DrillColumn, { cluster, workload }: RunConfig): readonly string[] {
@@ -83,6 +84,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
       ...describeControllerPlacement(config, preset),
       ...describeClients(config, preset),
       ...describeSearchRoute(config),
+      `An answer is wrong if it ignores a write that was acknowledged more than ${toSeconds(chooseGrace(config))} s earlier.`,
       ...describeSlowHeartbeats(tested),
       ...listSetupAssumptions(setup),
     ],

@@ -87,11 +87,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const late = `${lost === undefined ? "" : "more "}acknowledged late and lost`;
   const failedWrites = result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes");
   const isUnguaranteed = !hasLoss(result) && result.risks.length > 0;
-  const counts = [
-    ...describeCount(result.lostAfterTimeout, late, late),
-    ...failedWrites,
-    ...describeCount(result.staleAnswers, "stale answer", "stale answers"),
-  ];
+  const counts = [...describeCount(result.lostAfterTimeout, late, late), ...failedWrites];
   const notes = [
     ...describeControllerCases(id, result),
     ...counts,
@@ -118,12 +114,6 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     ...(warnings.length > 0 && { warnings: warnings.map(({ text }) => `Warning: ${text}`) }),
     brief,
   };
-}
-
-/** The cell on one line. */
-export function formatCell(cell: DrillCell, column: DrillColumn): string {
-  const { main, lost, gone, notes, warnings } = describeCell(cell, column);
-  return [main, lost ?? [], gone ?? [], notes, warnings?.join(" ") ?? []].flat().join("; ");
 }
 
 function describeLosses({ lostInTime, lostAfterTimeout }: TrialFigures): string {

@@ -6,7 +6,7 @@ import { runScenario } from "../../../src/cli/headless.ts";
 import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
 import { listCellTasks, planDrill } from "../../../src/data/drill/drillPlan.ts";
-import { describeCell, formatCell } from "../../../src/data/drill/drillText.ts";
+import { describeCell } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup, DrillTable, TrialTask } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { readFigures } from "../../../src/data/drill/judgeRequests.ts";
@@ -16,7 +16,14 @@ import { ScriptedRun } from "../../../src/data/drill/scriptedRun.ts";
 import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { createInThreadPool } from "../../../src/host/workerPool.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
-import { createReversingRunner, drillSetup, inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
+import {
+  createReversingRunner,
+  drillSetup,
+  formatCell,
+  inlineRunner,
+  planSetups,
+  resultOf,
+} from "../../support/drills.ts";
 
 /** Runs each cell's scenario as `sim` does, from its text. */
 function expectReproducible(table: DrillTable) {

@@ -1,15 +1,16 @@
 // The drill's own choices must not appear as failures of the database, nor hide any.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { summarizeCell } from "../../../src/data/drill/cellResult.ts";
 import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
-import { describeTrial, formatCell } from "../../../src/data/drill/drillText.ts";
+import { describeTrial } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup, DrillCell, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { runSequenceTrial } from "../../../src/data/drill/sequenceTrial.ts";
-import { planSetups } from "../../support/drills.ts";
+import { formatCell, planSetups } from "../../support/drills.ts";
 
 /** Runs only one cell, of the first setup. */
 function runCell(id: FailureId, ...setups: readonly ClusterSetup[]) {

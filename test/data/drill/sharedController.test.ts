@@ -9,14 +9,13 @@ import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { describeColumn } from "../../../src/data/drill/drillAssumptions.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
-import { formatCell } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup, DrillTable } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { parseDuration } from "../../../src/data/scenarios/duration.ts";
 import { listControllerMembers } from "../../../src/model/protocol/controllerMembers.ts";
 import { caseCount } from "../../support/cases.ts";
-import { drillSetup, planSetups, resultOf } from "../../support/drills.ts";
+import { drillSetup, formatCell, planSetups, resultOf } from "../../support/drills.ts";
 
 const columnOf = (setup: ClusterSetup) => present(planSetups([setup]).columns[0], "a column");
 const tasksOf = (setup: ClusterSetup, id: FailureId, seed = 1) =>

@@ -3,11 +3,11 @@ import { explainTrial } from "../../../src/data/drill/causeText.ts";
 import { summarizeCell } from "../../../src/data/drill/cellResult.ts";
 import { describeColumn } from "../../../src/data/drill/drillAssumptions.ts";
 import { listCellTasks, planColumn } from "../../../src/data/drill/drillPlan.ts";
-import { formatCell } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup, DrillColumn, FailureTask } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { ignoresHeartbeats, withSlowHeartbeats } from "../../../src/data/drill/slowHeartbeats.ts";
 import { caseCount } from "../../support/cases.ts";
+import { formatCell } from "../../support/drills.ts";
 
 const cluster = { preset: "opensearch" } as const;
 const shards = { count: 2, machines: 4 };

@@ -151,10 +151,11 @@ export function describeSpan({ state, worstAnswer }: MemberSpan): string {
     : `Up to ${plural(missing + deleted + outdated, "item")} wrong`;
 }
 
-export function listSearchCounts({ failedSearches, partialSearches }: CellResult): readonly string[] {
+export function listSearchCounts({ failedSearches, partialSearches, staleAnswers }: CellResult): readonly string[] {
   return [
     ...describeCount(failedSearches, "failed search", "failed searches"),
     ...describeCount(partialSearches, "incomplete search", "incomplete searches"),
+    ...describeCount(staleAnswers, "stale answer", "stale answers"),
   ];
 }
 
