@@ -3,10 +3,9 @@
  * time.
  */
 
-import { present } from "../../base/assert.ts";
 import { plural } from "../../base/formatText.ts";
-import { lazyModule } from "../../base/lazyModules.ts";
 import type { Micros } from "../../base/units.ts";
+import { followPresetRouting } from "../../data/scenarios/presetConfig.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import { findOverloadOption } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -38,41 +37,34 @@ async function replayConverted(
   services: AppServices,
   convert: (inputs: RunInputs, at: Micros) => RunInputs | string,
   nameOf: (shards: ShardsConfig | undefined) => string,
-  prepare?: () => Promise<unknown>,
 ): Promise<void> {
-  await rewriteRun(
-    services,
-    (before, now) => {
-      const locked = whyShardingIsLocked(services.store.getState());
-      if (locked !== undefined) return locked;
-      const inputs = convert(before, now);
-      if (typeof inputs === "string") return inputs;
-      const name = nameOf(inputs.config.shards);
-      const why = before.config.shards === undefined ? getShardedReplayBlocker(before) : undefined;
-      const story = why === undefined ? "the same events were replayed." : `a new run has started. ${why}`;
-      const dropped = findOverloadOption(before.config)
-        ? " Retries, load balancing and queue options do not apply to shards."
-        : "";
-      return {
-        inputs,
-        name: `${name}, from the beginning`,
-        tellsAnew: true,
-        says: (kept) => `${name}: ${story}${dropped} The earlier run is kept as “${kept}”.`,
-        // The earlier modes' results describe another cluster.
-        afterwards: async () =>
-          services.store.setState(({ currentBranch }) => ({
-            currentBranch: { ...currentBranch, modeSwitch: undefined },
-          })),
-      };
-    },
-    prepare,
-  );
+  await rewriteRun(services, (before, now) => {
+    const locked = whyShardingIsLocked(services.store.getState());
+    if (locked !== undefined) return locked;
+    const inputs = convert(before, now);
+    if (typeof inputs === "string") return inputs;
+    const name = nameOf(inputs.config.shards);
+    const why = before.config.shards === undefined ? getShardedReplayBlocker(before) : undefined;
+    const story = why === undefined ? "the same events were replayed." : `a new run has started. ${why}`;
+    const dropped = findOverloadOption(before.config)
+      ? " Retries, load balancing and queue options do not apply to shards."
+      : "";
+    return {
+      inputs,
+      name: `${name}, from the beginning`,
+      tellsAnew: true,
+      says: (kept) => `${name}: ${story}${dropped} The earlier run is kept as “${kept}”.`,
+      // The earlier modes' results describe another cluster.
+      afterwards: async () =>
+        services.store.setState(({ currentBranch }) => ({
+          currentBranch: { ...currentBranch, modeSwitch: undefined },
+        })),
+    };
+  });
 }
 
-const presetConfig = lazyModule(() => import("../../data/scenarios/presetConfig.ts"));
-
 function followPreset(inputs: RunInputs): RunInputs {
-  return { ...inputs, config: present(presetConfig.loaded, "the presets").followPresetRouting(inputs.config) };
+  return { ...inputs, config: followPresetRouting(inputs.config) };
 }
 
 /** Replays an unsharded run with shards, or a sharded run without them. */
@@ -87,7 +79,6 @@ export async function toggleSharding(services: AppServices): Promise<void> {
       shards === undefined
         ? "No sharding"
         : `${plural(shards.count, "shard")} on ${plural(shards.machines, "machine")}`,
-    presetConfig.load,
   );
 }
 

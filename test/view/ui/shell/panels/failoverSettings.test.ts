@@ -3,7 +3,11 @@ import { expect, it } from "vitest";
 import { CONTROLLER, clientId, controllerMemberId } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import { PRESETS, presetNamed } from "../../../../../src/data/databases/presets.ts";
-import { applyPreset, findMatchingPreset } from "../../../../../src/data/scenarios/presetConfig.ts";
+import {
+  applyPreset,
+  findMatchingPreset,
+  followPresetRouting,
+} from "../../../../../src/data/scenarios/presetConfig.ts";
 import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import { electsLeader, protocolOf } from "../../../../../src/model/protocol/clusterTraits.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
@@ -96,7 +100,8 @@ it("gives every electing database a controller whose timeouts fit", () => {
 it("keeps the controller's faults with shards, and drops them without a leader", () => {
   const span = { from: seconds(1), to: seconds(1) };
   const sharded = convertToSharded(FAULTY, span.to);
-  expect(convertToUnsharded(sharded, span.to)).toEqual(FAULTY);
+  const back = convertToUnsharded(sharded, span.to);
+  expect({ ...back, config: followPresetRouting(back.config) }).toEqual(FAULTY);
   const leaderless = convertRunToMode("leaderless", FAULTY, span.to, []);
   expect(leaderless.config.cluster).not.toHaveProperty("controller");
   expect(leaderless.commands.map(({ command }) => command)).toEqual([{ kind: "partition", groups: [[r1], [r2]] }]);

@@ -242,5 +242,5 @@ it("starts a preset without the shards and the workload of a scenario", async ()
   page.store.setState({ lesson: builtInToLoadedScenario(scenario.value) });
   await startPreset(page, presetNamed("patroni"));
   const { config } = (await page.session.inputs()).inputs;
-  expect([config.shards, config.workload]).toEqual([undefined, firstPageRun(1).workload]);
+  expect([config.shards, config.workload]).toEqual([undefined, { ...firstPageRun(1).workload, askAgainAfter: 0 }]);
 });
