@@ -4,8 +4,9 @@ import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { deepEqual } from "../../../../base/equality.ts";
 import { plural } from "../../../../base/formatText.ts";
+import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import { hasManyShards, MAX_DRILL_CLUSTERS } from "../../../../data/drill/drillPlan.ts";
-import type { DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
+import type { ClusterSetup, DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -33,12 +34,17 @@ interface SuggestionItemProps extends Omit<SuggestionListProps, "column"> {
   readonly suggestion: Suggestion;
 }
 
+/** One setup may spell out a value that the other takes from its preset. */
+function isSameCluster(a: ClusterSetup, b: ClusterSetup): boolean {
+  return a.cluster?.preset === b.cluster?.preset && deepEqual(configOfSetup(a), configOfSetup(b));
+}
+
 function SuggestionItem({ table: { columns }, selected, suggestion }: SuggestionItemProps): ReactNode {
   const drill = getDrillSession(useServices());
   const { title, detail, plan, caveats } = suggestion.change;
   const [gain, ...others] = describeGain(suggestion, selected.failure);
   const price = describePrice(suggestion);
-  const existing = columns.findIndex(({ setup }) => deepEqual(setup, plan.setup));
+  const existing = columns.findIndex(({ tested }) => isSameCluster(tested, plan.tested));
   const isFull = columns.length === MAX_DRILL_CLUSTERS;
   const target = { ...selected, column: existing >= 0 ? existing : Math.min(columns.length, MAX_DRILL_CLUSTERS - 1) };
   const compare = (): void => {

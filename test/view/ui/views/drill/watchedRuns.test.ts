@@ -29,7 +29,11 @@ import {
   selectVisibleOutages,
 } from "../../../../../src/view/ui/drawing/timeAxis/outageBars.ts";
 import { parseScenarioRun } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
-import { createScenarioResult, createWriteResult } from "../../../../../src/view/ui/views/drill/trialResult.ts";
+import {
+  createScenarioResult,
+  createSearchResult,
+  createWriteResult,
+} from "../../../../../src/view/ui/views/drill/trialResult.ts";
 import { isLongSuite } from "../../../../support/cases.ts";
 import { planSetups } from "../../../../support/drills.ts";
 import { captureRunFrame } from "../../../../support/narrationChecker.ts";
@@ -190,6 +194,31 @@ it("names the shard whose leader is isolated", () => {
   );
   // The client stays stuck until the repair, so no earlier moment may announce the end of its wait.
   expect(listButtons(screens).slice(0, 2)).toEqual(["Next: the partition", "Next: the network heals"]);
+});
+
+it.each([
+  ["weaviate", "leader-crash"],
+  ["cassandra", "disk-loss"],
+  ["mongodb", "leader-crash"],
+] as const)("follows the searches of %s in %s, and announces nothing early", (preset, failure) => {
+  const column = present(planSetups([{ cluster: { preset } }]).columns[0], "a column");
+  const cell = present(
+    column.cells.find(({ id }) => id === failure),
+    "a cell",
+  );
+  // Later seeds move the fault within the repair interval.
+  const trial = runFailureTrial(present(listCellTasks(column, cell, 4).at(-1), "a task"));
+  const { scenario, faultAt, example, endsAt } = trial.searches;
+  const result = createSearchResult(trial, column);
+  const screens = watch(scenario, result);
+  const listTimes = (text: string): readonly Micros[] =>
+    screens
+      .filter(({ state, story }) => withDrillResult(story, { ...state, playing: false }).sentence.includes(text))
+      .map(({ state }) => state.virtualNow);
+  expect(screens[0]?.state.virtualNow).toBeGreaterThanOrEqual(faultAt - millis(5_000));
+  expect(listTimes("gives a wrong answer")).toEqual(example === undefined ? [] : [example.at]);
+  expect(listTimes(result.headline)).toEqual([endsAt]);
+  expect(listButtons(screens)).not.toContain("Next: a fault");
 });
 
 it("steps through the shortest way to lose a write", () => {
