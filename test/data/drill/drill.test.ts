@@ -174,12 +174,14 @@ describe("the drill", () => {
     const texts = Object.fromEntries(column?.cells.map((cell) => [cell.id, formatCell(cell, column)]) ?? []);
     expect(texts).toMatchObject({
       none: expect.stringMatching(/^Writes take 2\d\.\d ms$/),
-      "leader-crash": expect.stringMatching(/^2\d–3[0-2] s; None lost here, but not guaranteed$/),
+      "leader-crash": expect.stringMatching(
+        /^2\d–3[0-2] s; Failure lasts 60 s; None lost here, but not guaranteed; \d\d–\d\d failed searches$/,
+      ),
       "follower-pause": "No outage",
       "follower-then-leader": expect.stringMatching(
-        /s; 100 lost; \d failed searches; Down: follower 20 s, both 3 s, leader 60 s; A follower past the lag limit cannot take over$/,
+        /s; 100 lost; Down: follower 20 s, both 3 s, leader 60 s; A follower past the lag limit cannot take over; \d\d–\d\d failed searches$/,
       ),
-      "controller-down": "Until it returns",
+      "controller-down": expect.stringMatching(/^Until it returns; Failure lasts 60 s; \d\d–\d\d failed searches$/),
       "zone-outage": "Does not apply: no zones",
       "rolling-restart": expect.stringMatching(/^2\.\d(–2\.\d)? s; Each restart takes 1 s$/),
     });

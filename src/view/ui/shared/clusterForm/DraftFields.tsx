@@ -27,6 +27,8 @@ const FIELD_HINTS: Readonly<Record<GeneralField, string>> = {
   restartTime: "Until a restarted replica has loaded its index.",
 };
 
+const MAX_SHORT_CHOICE_LENGTH = 18;
+
 export interface FieldDescription {
   readonly field: DraftField;
   readonly label: string;
@@ -125,7 +127,10 @@ export function DraftFields({ fields, resolved, inputMode, onText }: DraftFields
             onFocus={({ target }) => target.select()}
           />
         ) : (
-          <select {...control}>
+          <select
+            {...control}
+            data-long-choices={choices.some(({ label }) => label.length > MAX_SHORT_CHOICE_LENGTH) || undefined}
+          >
             {choices.map((choice) => (
               <option key={choice.value} value={choice.value}>
                 {choice.label}
