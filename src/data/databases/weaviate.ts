@@ -42,7 +42,7 @@ export const WEAVIATE: Database = {
       name: "weaviate",
       title: "Weaviate",
       summary:
-        "Three replicas without a leader. Writes wait for two, and background repair updates the third, as in version 1.38 and later. For an older version, check asyncEnabled.",
+        "Three replicas without a leader. Writes wait for two, and background repair updates the third, as in version 1.38 and later. Older versions run it only if you turn on asyncEnabled.",
       keywords: [],
       cluster: {
         replicas: 3,

@@ -46,7 +46,7 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
       prefix: "replicationConfig.",
       about: "Whether replicas repair each other. Before version 1.38, choose false unless you have turned it on.",
       format: ON_OR_OFF,
-      choiceNotes: { false: "default before 1.38", true: "default from 1.38" },
+      choiceNotes: { false: "before 1.38", true: "from 1.38" },
       options: ["cluster.leaderless.antiEntropy"],
       caveats: [
         {
