@@ -31,6 +31,13 @@ export function harmsSearches({ searches }: CellResult): boolean {
   return listFindings(searches).length > 0;
 }
 
+/** True if the searches that count as failed all got their answer in the end, such as from a retry. */
+export function areSearchesOnlyLate({ searches, failedSearches, partialSearches }: CellResult): boolean {
+  return (
+    searches.recovery === "alone" && searches.outageSeconds.max > 0 && failedSearches.max + partialSearches.max === 0
+  );
+}
+
 /** Searches are sparse, so an outage that hits both kinds of request can look this much longer for searches. */
 const SEARCH_OUTAGE_ERROR_SECONDS = 2;
 

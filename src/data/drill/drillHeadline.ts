@@ -4,7 +4,7 @@ import { capitalize, formatList, plural } from "../../base/formatText.ts";
 import { areSearchesWorse, hasLoss } from "./cellResult.ts";
 import { formatOutage } from "./drillText.ts";
 import type { CellResult, DrillColumn, DrillTable, Recovery } from "./drillTypes.ts";
-import { compareFindings, listFindings, type SearchFinding } from "./searches/cellSearches.ts";
+import { compareFindings, listFindings, type RankedFinding, type SearchFinding } from "./searches/cellSearches.ts";
 import { formatSearchSeconds } from "./searches/searchText.ts";
 
 export interface DrillSummary {
@@ -56,11 +56,16 @@ const SEARCH_CLAUSES: Readonly<Record<SearchFinding, (time: string) => string>> 
   staysWrong: () => "searches stay wrong",
   neverResumes: () => "searches do not resume",
   neverAgrees: () => "replicas never agree again",
-  failsUntilRepair: () => "searches fail until the repair",
+  failsUntilRepair: () => "searches fail until the fault ends",
   wrong: (time) => `searches are wrong for up to ${time}`,
   fails: (time) => `searches fail for up to ${time}`,
   differs: (time) => `replicas differ for up to ${time}`,
 };
+
+function describeFindings(finding: SearchFinding, all: readonly RankedFinding[]): string {
+  const max = Math.max(...all.map(({ seconds }) => seconds));
+  return SEARCH_CLAUSES[finding](formatSearchSeconds({ min: max, max }));
+}
 
 /** The worst kind of finding, and the failures that have it. */
 function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
@@ -69,16 +74,14 @@ function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
       .flatMap(({ searches }) => listFindings(searches).map((one) => ({ ...one, onlyIsolated: searches.onlyIsolated })))
       .sort(compareFindings);
   const [[usual], all] = [list(true), list(false)];
-  const finding = (all[0] ?? usual)?.finding;
+  if (usual !== undefined && all.every((one) => compareFindings(usual, one) <= 0))
+    return `${describeFindings(usual.finding, [usual])} even when nothing is broken.`;
+  const finding = all[0]?.finding;
   if (finding === undefined) return `no search failed or was wrong${isComplete ? "" : " so far"}.`;
-  const same = usual?.finding === finding ? [usual] : all.filter((one) => one.finding === finding);
-  const max = Math.max(...same.map(({ seconds }) => seconds));
+  const same = all.filter((one) => one.finding === finding);
   const whose = finding === "wrong" && same.every(({ onlyIsolated }) => onlyIsolated) ? "isolated clients’ " : "";
-  const when =
-    usual?.finding === finding
-      ? "even when nothing is broken"
-      : `in ${same.length} of ${countFailures(column, isComplete)}`;
-  return `${whose}${SEARCH_CLAUSES[finding](formatSearchSeconds({ min: max, max }))} ${when}.`;
+  const baseline = usual === undefined ? "" : ", and suffer even when nothing is broken";
+  return `${whose}${describeFindings(finding, same)} in ${same.length} of ${countFailures(column, isComplete)}${baseline}.`;
 }
 
 function leadsWithSearches(column: DrillColumn): boolean {

@@ -18,6 +18,8 @@ import type { ClusterSetup } from "./drillTypes.ts";
 
 /** One client to isolate, and one that shows what everybody else experiences. */
 const MIN_CLIENTS = 2;
+/** Each client must search three times in the shortest fault, or one timeout would look like a lasting outage. */
+const MAX_SEARCH_GAP_SECONDS = 3;
 /** Random arrivals come in bursts, so `maxInFlight` is this multiple of the average need. */
 const IN_FLIGHT_HEADROOM = 3;
 
@@ -62,6 +64,7 @@ export function planWorkload(setup: ClusterSetup): WorkloadFile {
   const leastWriteRate = Math.min(LIMITS.rate.max, clients * (config.shards?.count ?? 1));
   workload.writesPerSecond = Math.max(workload.writesPerSecond, leastWriteRate);
   workload.searchesPerSecond ||= DEFAULT_WORKLOAD.searchesPerSecond;
+  workload.searchesPerSecond = Math.max(workload.searchesPerSecond, Math.ceil(clients / MAX_SEARCH_GAP_SECONDS));
   const needed = IN_FLIGHT_HEADROOM * countWaitingRequests(configOfSetup({ ...setup, workload }).workload);
   if (workload.maxOpen === undefined && needed > config.workload.maxOpen)
     workload.maxInFlight ??= Math.min(LIMITS.inFlight.max, needed);

@@ -110,7 +110,10 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
 }
 
 /** Runs of earlier releases lack these options, and are still based on their preset. */
-const NEWER_OPTIONS = ["cluster.controller.announcesDown"];
+const NEWER_OPTIONS = [
+  "cluster.controller.announcesDown",
+  ...["bootstrap", "drain", "hintWindow", "maxHints"].map((name) => `cluster.leaderless.${name}`),
+];
 
 /** True if the cluster differs from the preset only in its size, its failover timeout or the database's own settings. */
 function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {

@@ -5,7 +5,6 @@
 
 import { plural } from "../../base/formatText.ts";
 import type { Micros } from "../../base/units.ts";
-import { followPresetRouting } from "../../data/scenarios/presetConfig.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import { findOverloadOption } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -63,12 +62,10 @@ async function replayConverted(
   });
 }
 
-function followPreset(inputs: RunInputs): RunInputs {
-  return { ...inputs, config: followPresetRouting(inputs.config) };
-}
-
 /** Replays an unsharded run with shards, or a sharded run without them. */
 export async function toggleSharding(services: AppServices): Promise<void> {
+  const { followPresetRouting } = await import("../../data/scenarios/presetConfig.ts");
+  const followPreset = (inputs: RunInputs): RunInputs => ({ ...inputs, config: followPresetRouting(inputs.config) });
   await replayConverted(
     services,
     (inputs, at) =>

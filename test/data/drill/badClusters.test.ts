@@ -9,7 +9,7 @@ import { formatDrillSummary } from "../../../src/cli/drill/drillSummary.ts";
 import { listCellWarnings } from "../../../src/data/databases/cellWarnings.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
-import { formatCell, NOT_GUARANTEED } from "../../../src/data/drill/drillText.ts";
+import { NOT_GUARANTEED } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { nameFailure } from "../../../src/data/drill/failureTable.ts";
@@ -18,7 +18,7 @@ import { runSequenceTrial } from "../../../src/data/drill/sequenceTrial.ts";
 import { findSuggestions } from "../../../src/data/drill/suggestions/findSuggestions.ts";
 import { checkScenario } from "../../../src/data/scenarios/scenario.ts";
 import { describeFailoverTime } from "../../../src/view/ui/shell/regions/regionTradeOffs.ts";
-import { drillSetup, inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
+import { drillSetup, formatCell, inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
 
 const NO_LIMITS = { maxLost: undefined, maxOutage: undefined, exempt: [] };
 const ONE_COPY = { cluster: { preset: "weaviate", settings: { factor: 1 } } } as const;

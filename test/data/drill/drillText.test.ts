@@ -51,7 +51,7 @@ describe("the drill's sentences", () => {
     ]);
     expect(headlines.at(-1)).toMatch(/^Asynchronous: writes lost in [1-6] of 8 failures\.$/);
     expect(describeTrial(resultOf(table, "leader-isolated").worst)).toMatch(
-      /^In this run, writes stop for up to 0\.\d s, \d+ acknowledged writes are lost and no search fails\. .* isolated c1\.$/,
+      /^In this run, writes stop for up to 0\.\d s, \d+ acknowledged writes are lost, no search fails and an isolated replica’s answers are wrong for \d s\. .* isolated c1\.$/,
     );
   });
 });

@@ -1,14 +1,16 @@
 // Presets search as their usual clients do, and the drill reports no damage that only the model has.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
-import { scenarioOfSetup } from "../../../src/data/drill/clusterSetup.ts";
+import { configOfSetup, scenarioOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { describeColumn } from "../../../src/data/drill/drillAssumptions.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import type { ActionFile } from "../../../src/data/scenarios/actionSchema.ts";
+import { findMatchingPreset } from "../../../src/data/scenarios/presetConfig.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { planSetups } from "../../support/drills.ts";
 
@@ -117,4 +119,9 @@ describe("a column", () => {
   ])("describes %j in the form's words", (setup, words) => {
     expect(describeColumn(plan(setup), []).changes.join()).toContain(`: ${words}.`);
   });
+});
+
+it("recognises a Cassandra run that lacks the options for recovery", () => {
+  const leaderless = { bootstrap: false, drain: false, hintWindow: "300s", maxHints: 1_000 };
+  expect(findMatchingPreset(configOfSetup({ cluster: { preset: "cassandra", leaderless } }))?.name).toBe("cassandra");
 });

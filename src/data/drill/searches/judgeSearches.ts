@@ -1,8 +1,8 @@
 /** Turns the records of a run into the drill's verdict on searches. It does not matter whether they are simulated or real. */
 import { groupBy } from "../../../base/groupBy.ts";
 import { type Micros, micros, seconds, toSeconds } from "../../../base/units.ts";
-import type { ReplicaProbe, SearchRecords } from "../../../model/protocol/searchRecords.ts";
-import { listMemberSpans } from "./memberSpans.ts";
+import type { SearchRecords } from "../../../model/protocol/searchRecords.ts";
+import { listMemberSpans, servesOthers } from "./memberSpans.ts";
 import { judgeSearchOutage } from "./searchOutage.ts";
 import type { SearchConditions, SearchVerdict } from "./searchTypes.ts";
 import {
@@ -30,11 +30,6 @@ function dropBriefStretches(flags: readonly boolean[], length: number): readonly
     start = end + 1;
   }
   return kept;
-}
-
-/** True if some client that the fault has not isolated can reach the replica. */
-export function servesOthers({ cutOffFrom }: ReplicaProbe, { clients, isolatedClients }: SearchConditions): boolean {
-  return clients.some((client) => !isolatedClients.includes(client) && !cutOffFrom.includes(client));
 }
 
 /** The worst answer that a search can get combines the worst replica of each shard. */
@@ -68,7 +63,7 @@ export function judgeSearches(records: SearchRecords, conditions: SearchConditio
     worstAnswer: sumFlaws(worst, items.flat(), grace),
     onlyIsolated: worstPart !== undefined && !reachesOthers.includes(true),
     graceSeconds: toSeconds(grace),
-    spans: listMemberSpans(records, wrong, grace),
+    spans: listMemberSpans(records, wrong, conditions),
     ...(worstPart && { example: pickExample(worstPart, grace) }),
   };
 }

@@ -1,13 +1,13 @@
 /** Says which replica, or which machine, was down, right or wrong at which time. */
 import { type Micros, micros } from "../../../base/units.ts";
-import type { Probe, SearchRecords } from "../../../model/protocol/searchRecords.ts";
-import type { MemberSpan } from "./searchTypes.ts";
+import type { Probe, ReplicaProbe, SearchRecords } from "../../../model/protocol/searchRecords.ts";
+import type { MemberSpan, SearchConditions } from "./searchTypes.ts";
 import { countWrongItems, sumFlaws, type WrongAnswer } from "./wrongAnswers.ts";
 
 type State = MemberSpan["state"];
 
 /** A machine has the highest-ranking state of its replicas. */
-const RANKS: Readonly<Record<State, number>> = { down: 0, frozen: 1, notAnswering: 2, correct: 3, wrong: 4 };
+const RANKS: Readonly<Record<State, number>> = { down: 0, frozen: 1, notAnswering: 2, cutOff: 3, correct: 4, wrong: 5 };
 
 interface OpenSpan {
   readonly state: State;
@@ -15,11 +15,21 @@ interface OpenSpan {
   worst?: { readonly answers: readonly WrongAnswer[]; readonly probe: Probe };
 }
 
-function readStates({ shards }: Probe, wrong: readonly WrongAnswer[]): ReadonlyMap<string, State> {
+/** True if some client that the fault has not isolated can reach the replica. */
+export function servesOthers({ cutOffFrom }: ReplicaProbe, { clients, isolatedClients }: SearchConditions): boolean {
+  return clients.some((client) => !isolatedClients.includes(client) && !cutOffFrom.includes(client));
+}
+
+function readStates(
+  { shards }: Probe,
+  wrong: readonly WrongAnswer[],
+  conditions: SearchConditions,
+): ReadonlyMap<string, State> {
   const states = new Map<string, State>(wrong.map(({ from }) => [from.member, "wrong"]));
   for (const { replicas } of shards)
-    for (const { member, state: reaction } of replicas) {
-      const state = reaction === "answered" ? "correct" : reaction;
+    for (const replica of replicas) {
+      const { member, state: reaction } = replica;
+      const state = reaction !== "answered" ? reaction : servesOthers(replica, conditions) ? "correct" : "cutOff";
       if (RANKS[state] >= RANKS[states.get(member) ?? state]) states.set(member, state);
     }
   return states;
@@ -29,9 +39,9 @@ function readStates({ shards }: Probe, wrong: readonly WrongAnswer[]): ReadonlyM
 export function listMemberSpans(
   { items, probes, probeInterval }: SearchRecords,
   wrong: readonly (readonly WrongAnswer[])[],
-  grace: Micros,
+  conditions: SearchConditions,
 ): readonly MemberSpan[] {
-  const states = probes.map((probe, index) => readStates(probe, wrong[index] ?? []));
+  const states = probes.map((probe, index) => readStates(probe, wrong[index] ?? [], conditions));
   const members = new Set<string>();
   for (const now of states) for (const member of now.keys()) members.add(member);
   const listSpans = (member: string): readonly MemberSpan[] => {
@@ -50,7 +60,13 @@ export function listMemberSpans(
         worst?.probe.shards[shard]?.replicas.some((one) => one.member === member && one.state === "answered"),
       );
       const to = spans[index + 1]?.from ?? null;
-      return { member, state, from, to, ...(worst && { worstAnswer: sumFlaws(worst.answers, served.flat(), grace) }) };
+      return {
+        member,
+        state,
+        from,
+        to,
+        ...(worst && { worstAnswer: sumFlaws(worst.answers, served.flat(), conditions.grace) }),
+      };
     });
   };
   // Names differ only in their numbers, so the shorter name has the lower number.

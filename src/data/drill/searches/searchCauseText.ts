@@ -1,6 +1,8 @@
 /** Says why a run's searches failed or were wrong, with the names of the database's own settings. */
+
 import { capitalize } from "../../../base/formatText.ts";
 import { toSeconds } from "../../../base/units.ts";
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
 import { stateReason, type TrialExplanation } from "../causeText.ts";
@@ -71,11 +73,19 @@ const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reaso
     options: ["cluster.leaderless.antiEntropy"],
   }),
   hintsLost: () => ({
-    clause: "no hint was left for some writes, and background repair is off",
+    clause: "no hint was left for some writes, so you must run a repair yourself, because background repair is off",
     options: ["cluster.leaderless.antiEntropy"],
   }),
   allCopiesGone: () => ({ clause: "no replica that takes searches has the right data any more" }),
-  repairTooSlow: () => ({ clause: "the replicas still differed five minutes after the fault had ended" }),
+  repairTooSlow: ({ cluster }) => {
+    const clause = "the replicas still differed five minutes after the fault had ended";
+    if (hasLeader(cluster)) return { clause };
+    const interval = toSeconds(leaderlessConfigOf(cluster).antiEntropyInterval);
+    return {
+      clause: `${clause}, with a background repair every ${interval} s`,
+      options: ["cluster.leaderless.antiEntropyInterval"],
+    };
+  },
 };
 
 function describeWrongAnswers(

@@ -7,7 +7,7 @@ import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/e
 import type { SearchRecord } from "../../../model/protocol/searchRecords.ts";
 import type { SimulatedRecords } from "../../../model/report/searchMeter.ts";
 import type { SimulatedProbe } from "../../../model/report/shardProber.ts";
-import { servesOthers } from "./judgeSearches.ts";
+import { servesOthers } from "./memberSpans.ts";
 import { listWorstFailures } from "./searchOutage.ts";
 import type {
   SearchCauses,
@@ -36,8 +36,14 @@ function explainGap(cluster: ClusterConfig, reached: readonly SimulatedProbe[]):
   return needsLeader ? "noLeader" : "noneInSync";
 }
 
-function explainFailure({ cluster, records }: JudgedRun, { client, startedAt }: SearchRecord): SearchOutageCause {
-  const shards = records.probes.find(({ at }) => at >= startedAt - records.probeInterval / 2)?.shards ?? [];
+function explainFailure(
+  { cluster, records, conditions }: JudgedRun,
+  { client, startedAt, endedAt }: SearchRecord,
+): SearchOutageCause {
+  // The middle of the first attempt, as far as that falls within the fault.
+  const end = Math.min(endedAt, startedAt + conditions.clientTimeout, Math.max(startedAt, conditions.repairAt));
+  const middle = (startedAt + end) / 2;
+  const shards = records.probes.find(({ at }) => at >= middle - records.probeInterval / 2)?.shards ?? [];
   const isReached = ({ cutOffFrom, state }: SimulatedProbe): boolean =>
     !cutOffFrom.includes(client) && state !== "down" && state !== "frozen";
   const gap = shards.find(({ replicas }) => !replicas.some((one) => isReached(one) && one.state === "answered"));

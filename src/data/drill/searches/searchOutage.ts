@@ -16,6 +16,10 @@ function hasFailed({ isComplete, startedAt, endedAt }: SearchRecord, { clientTim
   return !isComplete || endedAt - startedAt > clientTimeout;
 }
 
+function wasOpenAt({ startedAt, endedAt }: SearchRecord, at: number): boolean {
+  return startedAt < at && endedAt > at;
+}
+
 /** The searches of each client that counts, in the order of sending. */
 function groupByClient(searches: Searches, { isolatedClients }: SearchConditions): readonly Searches[] {
   const counted = searches.filter(({ client }) => !isolatedClients.includes(client));
@@ -27,7 +31,11 @@ function groupByClient(searches: Searches, { isolatedClients }: SearchConditions
 
 /** The failed searches of the client that has the most. */
 export function listWorstFailures(searches: Searches, conditions: SearchConditions): Searches {
-  const failures = groupByClient(searches, conditions).map((own) => own.filter((one) => hasFailed(one, conditions)));
+  const failures = groupByClient(searches, conditions).map((own) => {
+    // A longer fault would also have failed the searches that a long timeout kept waiting for the repair.
+    const isStopped = wasStoppedUntilRepair(own, conditions);
+    return own.filter((one) => hasFailed(one, conditions) || (isStopped && wasOpenAt(one, conditions.repairAt)));
+  });
   return pickLargest(failures, ({ length }) => length) ?? [];
 }
 
@@ -41,9 +49,8 @@ function wasStoppedUntilRepair(own: Searches, conditions: SearchConditions): boo
   if (faultLength === undefined) return false;
   const length = Math.min(faultLength, Math.max(STOPPED_SHARE * faultLength, MIN_STOPPED_SEARCHES * searchInterval));
   const last = own.filter(({ startedAt, endedAt }) => startedAt < repairAt && endedAt >= repairAt - length);
-  // A search that only the repair rescued shows nothing either way.
-  const telling = last.filter((one) => one.endedAt <= repairAt || hasFailed(one, conditions));
-  return telling.length > 0 && telling.every((one) => hasFailed(one, conditions));
+  if (last.some((one) => one.endedAt <= repairAt && !hasFailed(one, conditions))) return false;
+  return last.some((one) => hasFailed(one, conditions) || wasOpenAt(one, repairAt - length / 2));
 }
 
 export function judgeSearchOutage(

@@ -1,8 +1,10 @@
 /** The findings on searches in words, for the page, the terminal and Markdown alike. */
+
 import { capitalize, formatCount, formatList, plural } from "../../../base/formatText.ts";
 import { between, earlier, toSeconds } from "../../../base/units.ts";
-import { describeCount, formatRange } from "../cellResult.ts";
+import { areSearchesOnlyLate, describeCount, formatRange } from "../cellResult.ts";
 import type { CellResult, Range, TrialSearches } from "../drillTypes.ts";
+import { FAILURES } from "../failureTable.ts";
 import { listFindings, MOST_MISSING_SHARE, type SearchFinding } from "./cellSearches.ts";
 import { OUTAGE_REMARKS } from "./searchCauseText.ts";
 import type { AnswerFlaws, MemberSpan } from "./searchTypes.ts";
@@ -44,7 +46,7 @@ function describeFinding(finding: SearchFinding, { searches }: CellResult): stri
     case "neverAgrees":
       return Number.isFinite(agreementSeconds.min) ? "May never agree" : "Never agree";
     case "failsUntilRepair":
-      return "Fail until repaired";
+      return `Fail ${FAILURES[searches.worst.failure].untilRepair.toLowerCase()}`;
     case "wrong":
       return `Wrong for ${formatSearchSeconds(wrongSeconds)}`;
     case "fails":
@@ -54,7 +56,10 @@ function describeFinding(finding: SearchFinding, { searches }: CellResult): stri
   }
 }
 
-function qualifyWrongAnswers({ searches: { onlyIsolated, missingShare } }: CellResult): string | undefined {
+function qualifyFinding(finding: SearchFinding, result: CellResult): string | undefined {
+  const { onlyIsolated, missingShare } = result.searches;
+  if (finding === "fails" && areSearchesOnlyLate(result)) return "answered late";
+  if (finding !== "staysWrong" && finding !== "wrong") return undefined;
   if (onlyIsolated) return ISOLATED_ONLY;
   return missingShare > MOST_MISSING_SHARE ? `${Math.floor(100 * missingShare)}% missing` : undefined;
 }
@@ -63,19 +68,19 @@ function qualifyWrongAnswers({ searches: { onlyIsolated, missingShare } }: CellR
 export function describeSearches(result: CellResult): SearchText {
   const { finding } = listFindings(result.searches)[0] ?? {};
   if (finding === undefined) return { main: result.isFinished ? "Correct" : "Did not finish", tone: "ok" };
-  const note = finding === "staysWrong" || finding === "wrong" ? qualifyWrongAnswers(result) : undefined;
+  const note = qualifyFinding(finding, result);
   const tone = finding === "staysWrong" || finding === "neverAgrees" ? "loss" : "outage";
   return { main: describeFinding(finding, result), tone, ...(note && { note }) };
 }
 
 /** All findings on one line, the worst first. */
 export function formatSearches(result: CellResult): string {
-  const qualifier = qualifyWrongAnswers(result);
   const texts = listFindings(result.searches).map(({ finding }) => {
     const text = describeFinding(finding, result).toLowerCase();
     if (finding === "neverAgrees") return `replicas ${text}`;
     if (finding === "differs") return `replicas agree after ${formatSearchSeconds(result.searches.agreementSeconds)}`;
-    return qualifier && (finding === "staysWrong" || finding === "wrong") ? `${text} (${qualifier})` : text;
+    const qualifier = qualifyFinding(finding, result);
+    return qualifier ? `${text} (${qualifier})` : text;
   });
   return capitalize(texts.join("; ")) || describeSearches(result).main;
 }
@@ -138,6 +143,7 @@ export function listSearchFindings(result: CellResult): readonly FindingText[] {
 const SPAN_LABELS: Readonly<Record<MemberSpan["state"], string>> = {
   correct: "Correct answers",
   wrong: "Wrong answers",
+  cutOff: "Isolated",
   down: "Down",
   frozen: "Frozen",
   notAnswering: "Takes no searches",
@@ -169,7 +175,7 @@ export function listSearchClauses({
 }: TrialSearches): readonly string[] {
   const ending = {
     alone: `for ${formatNumber(outageSeconds)} s`,
-    afterRepair: "until the repair",
+    afterRepair: "until the fault ends",
     never: "without end",
   }[recovery];
   const whose = onlyIsolated ? "an isolated replica’s answers" : "some answers";

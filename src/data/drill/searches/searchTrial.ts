@@ -33,6 +33,8 @@ export class SearchTrial {
   #restartedAt: Micros;
   /** For each shard, the number of replicas that answered before the fault. */
   #usualAnswers: readonly number[] = [];
+  /** The number of searches until they had resumed. A later failure, such as a lost packet, is not due to the fault. */
+  #countedSearches: number | undefined;
 
   /** The run must have had no event yet, and must already have its other meters. */
   constructor(script: ScriptedRun, isThorough = false) {
@@ -72,7 +74,8 @@ export class SearchTrial {
       isolatedClients,
     };
     this.#awaitOutcome(conditions);
-    const records = this.#meter.read();
+    const all = this.#meter.read();
+    const records = { ...all, searches: all.searches.slice(0, this.#countedSearches) };
     const verdict = judgeSearches(records, conditions);
     const causes = findSearchCauses({ cluster, records, conditions, verdict });
     return { ...verdict, causes, faultAt: this.#faultAt, repairAt: conditions.repairAt, endsAt: this.#script.now };
@@ -82,7 +85,7 @@ export class SearchTrial {
     const script = this.#script;
     // By then the last write is due, and any damage has lasted long enough to count.
     const settledAt = script.now + conditions.grace + findShortestStretch(conditions.grace) + PROBE_INTERVAL;
-    const mustWait = (): boolean => this.#isThorough || this.#mayChange(conditions, settledAt);
+    const mustWait = (): boolean => this.#mayChange(conditions, settledAt) || this.#isThorough;
     if (!mustWait()) return;
     // Further writes would overwrite the small collection, and so hide that nothing repairs it.
     script.act({ do: "setRates", writesPerSecond: 0, readsPerSecond: 0 });
@@ -92,9 +95,9 @@ export class SearchTrial {
   #mayChange(conditions: SearchConditions, settledAt: number): boolean {
     const { grace, repairAt } = conditions;
     const records = this.#meter.read();
+    if (!areSearchesFailing(records.searches, conditions)) this.#countedSearches ??= records.searches.length;
     const last = records.probes.at(-1);
-    if (last === undefined || last.at < repairAt + grace || areSearchesFailing(records.searches, conditions))
-      return true;
+    if (last === undefined || last.at < repairAt + grace || this.#countedSearches === undefined) return true;
     if (countAnswers(last).some((count, shard) => count < (this.#usualAnswers[shard] ?? 0))) return true;
     const isSettled = last.at >= settledAt;
     if (doReplicasDiffer(records, last, grace)) return !isSettled || this.#meter.mayRepairItself();

@@ -43,8 +43,8 @@ export interface SearchCauses {
 /** A stretch in which a replica, or a machine of a sharded cluster, was in one state. */
 export interface MemberSpan {
   readonly member: string;
-  /** "notAnswering" is a running member that would not answer a search, such as a follower if clients ask the leader. */
-  readonly state: "correct" | "wrong" | "down" | "frozen" | "notAnswering";
+  /** A "cutOff" member answers correctly, but only isolated clients reach it. A "notAnswering" one runs, but takes no searches. */
+  readonly state: "correct" | "cutOff" | "wrong" | "down" | "frozen" | "notAnswering";
   readonly from: Micros;
   /** Null if the state lasted until the run ended. */
   readonly to: Micros | null;

@@ -1,9 +1,11 @@
 /** Decides what a change does to searches in one failure, apart from chance and from gains that are only apparent. */
+
 import { deepEqual } from "../../../base/equality.ts";
 import { toSeconds } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/effectiveConfig.ts";
+import { areSearchesOnlyLate } from "../cellResult.ts";
 import type { CellResult, Range } from "../drillTypes.ts";
 import {
   confirmGain,
@@ -29,6 +31,10 @@ const NOTABLE_SEARCHES = 1.5;
 const NOTABLE_SECONDS = 2;
 /** Searches are sparser than writes, so their figures vary more. */
 const NOTABLE_SHARE = 0.2;
+
+/** The share of an outage that late answers make up for. */
+const LATE_ANSWER_WORTH = 0.5;
+const NOTABLE_UNANSWERED = 5;
 
 type Duration = "outageSeconds" | "wrongSeconds" | "agreementSeconds";
 
@@ -94,6 +100,11 @@ function onlyMovesClients({ before, after, original, changed }: CellPair, writes
   );
 }
 
+/** An outage of the same length is worse if retries no longer rescue its searches. */
+export function losesLateAnswers(before: CellResult | undefined, after: CellResult): boolean {
+  return before !== undefined && areSearchesOnlyLate(before) && after.failedSearches.max >= NOTABLE_UNANSWERED;
+}
+
 function refusesMoreWrites({ before, after }: CellPair, { recovery, outage }: Gains<WriteAspect>): boolean {
   const accepted = measureGain(before?.failedWrites.max ?? 0, after.failedWrites.max, NOTABLE_WRITES);
   return Math.min(recovery, outage, accepted) < 0;
@@ -114,7 +125,9 @@ export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gai
   const recovery = measureRecoveryGain(before?.searches.recovery, after.searches.recovery);
   // An outage that waits for the repair lasts as long as the drill chooses.
   const endsAlone = recovery === 0 && after.searches.recovery === "alone";
-  const outage = compareDurations(pair, "outageSeconds", NOTABLE_SEARCHES * searchInterval);
+  const outage =
+    compareDurations(pair, "outageSeconds", NOTABLE_SEARCHES * searchInterval) ||
+    (losesLateAnswers(before, after) ? -LATE_ANSWER_WORTH : 0);
   const isMoved = onlyMovesClients(pair, writes);
   return {
     damage: Math.min(mostCorrectness, measureDamageGain(pair)),

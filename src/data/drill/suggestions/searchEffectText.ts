@@ -3,7 +3,7 @@
 import { areSearchesWorse } from "../cellResult.ts";
 import type { CellResult, Range } from "../drillTypes.ts";
 import { formatSearchSeconds } from "../searches/searchText.ts";
-import { gradeDamage } from "./compareSearches.ts";
+import { gradeDamage, losesLateAnswers } from "./compareSearches.ts";
 import { type Aspect, isSearchAspect, type SearchAspect } from "./differences.ts";
 
 function formatInstead(after: Range, before?: Range): string {
@@ -39,6 +39,8 @@ export function describeSearchEffect(aspect: SearchAspect, before: CellResult | 
           ? "Searches resume after the repair"
           : "Searches fail until the repair";
       if (outageSeconds.max === 0) return "No search fails";
+      if (losesLateAnswers(before, after))
+        return `Searches fail for ${formatSearchSeconds(outageSeconds)}, and retries no longer rescue them all`;
       return aspect === "searchRecovery"
         ? `Searches resume by themselves after ${formatSearchSeconds(outageSeconds)}`
         : `Searches fail for ${formatInstead(outageSeconds, before?.searches.outageSeconds)}`;
@@ -46,8 +48,8 @@ export function describeSearchEffect(aspect: SearchAspect, before: CellResult | 
       if (wrongSeconds.max === 0) return "Answers stay correct";
       return `${nameAnswers(after)} are wrong for ${formatInstead(wrongSeconds, before?.searches.wrongSeconds)}`;
     case "agreement":
-      if (agreementSeconds.max === 0) return "The replicas agree at once after the repair";
-      return `The replicas disagree for ${formatInstead(agreementSeconds, before?.searches.agreementSeconds)} after the repair`;
+      if (agreementSeconds.max === 0) return "The replicas agree as soon as the fault ends";
+      return `The replicas disagree for ${formatInstead(agreementSeconds, before?.searches.agreementSeconds)} after the fault`;
   }
 }
 

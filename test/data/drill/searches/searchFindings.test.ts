@@ -8,6 +8,7 @@ import type { FailureId } from "../../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../../src/data/drill/failureTrial.ts";
 import { explainSearches } from "../../../../src/data/drill/searches/searchCauseText.ts";
 import { describeSearches, listSearchFindings } from "../../../../src/data/drill/searches/searchText.ts";
+import { losesLateAnswers } from "../../../../src/data/drill/suggestions/compareSearches.ts";
 import { planSetups } from "../../../support/drills.ts";
 
 const UNREPAIRED = { preset: "weaviate", settings: { asyncEnabled: false } } as const;
@@ -89,4 +90,30 @@ it("moves the fault within the repair interval, and gives the first seed a long 
   expect(Math.max(...times) - Math.min(...times)).toBeGreaterThan(10);
   // The 8 s of the isolation itself, and a third of the interval of 30 s.
   expect(runs[0]?.wrongSeconds).toBeGreaterThan(18);
+});
+
+it.each([{ clientTimeout: "30s" }, { searchesPerSecond: 0.05 }])(
+  "sees that the only replica is frozen with %j",
+  (workload) => {
+    const { result } = runCell({ cluster: { replicas: 1 }, workload }, "leader-pause");
+    expect(describeSearches(result).main).toBe("Fail until it returns");
+  },
+);
+
+it("does not take one timeout among many clients for a lasting outage", () => {
+  expect(runCell({ cluster: UNREPAIRED, workload: { clients: 20 } }, "leader-pause").recovery).toBe("alone");
+});
+
+it("says when retries answer every search late, and notices a change that ends this", () => {
+  const { result } = runCell({ cluster: { preset: "opensearch" } }, "leader-pause");
+  expect(describeSearches(result).note).toBe("answered late");
+  const changed = runCell({ cluster: { preset: "opensearch", readPolicy: "leader" } }, "leader-pause").result;
+  expect([losesLateAnswers(result, changed), losesLateAnswers(result, result)]).toEqual([true, false]);
+});
+
+it("shows that an isolated leader's right answers reach nobody else", () => {
+  expect(runCell({ cluster: { preset: "redis-sentinel" } }, "leader-isolated").spans[0]).toMatchObject({
+    member: "r1",
+    state: "cutOff",
+  });
 });

@@ -123,7 +123,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
   };
   const chooseShards = () => {
     onOpen(false);
-    if (shards === undefined) void toggleSharding(services);
+    if (shards === undefined) void notifyOnError(services, () => toggleSharding(services));
   };
   /** Selects the option for a digit key. Returns false for any other key. */
   const press = (key: string): boolean => {

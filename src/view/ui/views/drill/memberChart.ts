@@ -39,7 +39,7 @@ function countFlaws({ worstAnswer }: MemberSpan): number {
 }
 
 function rankHarm(spans: readonly MemberSpan[]): number {
-  const hasFailed = spans.some(({ state }) => state === "down" || state === "frozen");
+  const hasFailed = spans.some(({ state }) => state === "down" || state === "frozen" || state === "cutOff");
   return 2 * Math.max(...spans.map(countFlaws)) + Number(hasFailed);
 }
 
