@@ -67,7 +67,7 @@ export const WEAVIATE: Database = {
         "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",
         "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",
         "Weaviate keeps its metadata in Raft, which needs a majority of its voters. That is not simulated.",
-        "Before version 1.38, Weaviate also compares replicas when a node returns, so it can repair them sooner.",
+        "Before version 1.38, repair that is turned on also compares replicas when a node returns, so it can start sooner.",
         "Real writes are acknowledged up to a minute before they are on disk.",
       ],
     },

@@ -50,9 +50,7 @@ export function areSearchesWorse(...results: readonly CellResult[]): boolean {
     if (result.recovery !== "alone")
       return worst.grade > GRADES[result.recovery === "never" ? "neverResumes" : "untilRepair"];
     if (!result.hasOutage || worst.grade > GRADES.temporary) return true;
-    return (
-      worst.seconds > result.writeOutageSeconds.max + (worst.finding === "fails" ? SEARCH_OUTAGE_ERROR_SECONDS : 0)
-    );
+    return worst.weight > result.writeOutageSeconds.max + (worst.finding === "fails" ? SEARCH_OUTAGE_ERROR_SECONDS : 0);
   });
 }
 
@@ -69,7 +67,7 @@ const SEVERITY: readonly ((trial: FailureTrial) => number)[] = [
 
 const SEARCH_SEVERITY: typeof SEVERITY = [
   ({ searches }) => listFindings(toRanges(searches))[0]?.grade ?? 0,
-  ({ searches }) => listFindings(toRanges(searches))[0]?.seconds ?? 0,
+  ({ searches }) => listFindings(toRanges(searches))[0]?.weight ?? 0,
   ({ searches: { worstAnswer } }) => worstAnswer.missing + worstAnswer.deleted + worstAnswer.outdated,
   ({ searches }) => searches.outageSeconds,
 ];

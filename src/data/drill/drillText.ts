@@ -103,7 +103,12 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
       : describeCount(result.lostAfterTimeout, "late", "late").map((count) => `plus ${count}`);
   const brief = {
     main: shortenOutage(outage.main, result),
-    notes: [...lateLosses, ...failedWrites, ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"])],
+    notes: [
+      ...lateLosses,
+      ...(isUnguaranteed ? ["loss possible"] : []),
+      ...failedWrites,
+      ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"]),
+    ],
     warnings: [...new Set(warnings.map(abbreviateWarning))],
   };
   return {

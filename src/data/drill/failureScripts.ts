@@ -204,6 +204,6 @@ export const restartAll: FailureScript = (script, { faultLength }) => {
   );
   script.waitWhile(() => isRestarting(run), limit);
   if (isRestarting(run)) warning ??= "The rolling restart had not finished when the run ended.";
-  const about = `Each ${config.shards === undefined ? "replica" : "machine"} restarts in turn, once the previous one has caught up.`;
+  const about = `Each ${config.shards === undefined ? "replica" : "machine"} restarts in turn, once the previous one ${hasLeader(config.cluster) ? "has caught up" : "runs again"}.`;
   return { about, repair: [], hazards: ["handover", "restart"], warning };
 };

@@ -45,9 +45,7 @@ async function replayConverted(
     const name = nameOf(inputs.config.shards);
     const why = before.config.shards === undefined ? getShardedReplayBlocker(before) : undefined;
     const story = why === undefined ? "the same events were replayed." : `a new run has started. ${why}`;
-    const dropped = findOverloadOption(before.config)
-      ? " Retries, load balancing and queue options do not apply to shards."
-      : "";
+    const dropped = findOverloadOption(before.config) ? " Retries and load balancing do not apply to shards." : "";
     return {
       inputs,
       name: `${name}, from the beginning`,

@@ -11,12 +11,19 @@ const WAIT_STORY: Story = {
   reason: "The drill waits to see whether the cluster recovers by itself.",
 };
 
+const AGREEMENT_STORY: Story = {
+  sentence: "The replicas agree again.",
+  reason: "Only the newest writes can still differ.",
+};
+
+/** Undefined once the user searches for something else. */
 function narrateWrongAnswer(
   { member, replicaId, itemId, flaw, onlyIsolated }: WrongAnswer,
   { comparison }: ViewState,
-): Story {
+): Story | undefined {
   const returned = comparison?.answers.find((answer) => answer.replicaId === replicaId)?.neighbours ?? [];
   const name = [...returned, ...(comparison?.truth ?? [])].find(({ id }) => id === itemId)?.item.payload.name;
+  if (comparison !== undefined && name === undefined) return undefined;
   const item = name === undefined ? "an item" : `“${name}”`;
   const finding = {
     missing: `It silently leaves out ${item}`,
@@ -33,20 +40,22 @@ function narrateWrongAnswer(
 export function withDrillResult(story: Story, state: ViewState): Story {
   const result = selectDrillResult(state);
   if (result === undefined || state.failure !== undefined) return story;
-  const { moments, outage, headline, cause, writesEndAt = Infinity } = result;
+  const { moments, outage, headline, cause, writesEndAt = Infinity, agreesAt = Infinity } = result;
   const { virtualNow: now, lesson } = state;
   const leavesShard = story.step?.action.kind === "showShard" && story.step.action.shard === undefined;
   const link = leavesShard && story.step ? { more: story.step } : {};
   const next = moments.find(({ at }) => at > now);
   const step: StoryButton = next ? { label: next.label, action: { kind: "seek", at: next.at } } : TABLE_BUTTON;
   const wrong = selectShownWrongAnswer(state);
-  if (wrong !== undefined) return { ...narrateWrongAnswer(wrong, state), ...link, step };
+  const finding = wrong && narrateWrongAnswer(wrong, state);
+  if (finding !== undefined) return { ...finding, ...link, step };
   // Above the search panel, there is room only for a few words, and the run's card has the cause.
   const isOfSearch = isPreviewShown(state);
   if (next === undefined) {
     const reason = isOfSearch ? "The tabs show each replica’s answer now." : (cause ?? lesson?.about ?? "");
     return { sentence: headline, reason, ...link, step };
   }
+  if (now >= agreesAt) return { ...AGREEMENT_STORY, ...link, step };
   if (now > writesEndAt) return { ...WAIT_STORY, ...link, step };
   // The phases belong to one shard's outage, and an opened shard gives its own reason.
   const phase =

@@ -51,6 +51,8 @@ export interface DrillResult {
   readonly moments: readonly DrillMoment[];
   /** The run stops here, and the search panel shows the answer. */
   readonly wrongAnswer?: WrongAnswer | undefined;
+  /** When the replicas stop differing after the fault; undefined if they agree at once, or never. */
+  readonly agreesAt?: Micros | undefined;
   /** When the drill stops the writes, to wait for the replicas to agree. */
   readonly writesEndAt?: Micros | undefined;
   readonly endsAt: Micros;

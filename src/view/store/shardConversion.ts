@@ -10,7 +10,7 @@ import { isForOneShard, type TimedCommand } from "../../model/protocol/commands.
 import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
 import { findShardingGap } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
-import { withoutOverloadOptions } from "../../model/protocol/overload.ts";
+import { findOverloadOption, withoutOverloadOptions } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type Placement, type ShardsConfig } from "../../model/protocol/shards.ts";
 import { fitController } from "./fitController.ts";
@@ -42,7 +42,12 @@ function findReasonAgainstShards(
 
 /** Explains why the cluster cannot be sharded, or returns undefined if it can. */
 export function getShardingBlocker({ config }: RunInputs): string | undefined {
-  const reason = findReasonAgainstShards(config, [config.cluster.regions.length > 0 ? "regions" : undefined]);
+  // A preset brings its clients' retries and load balancing along, so those are dropped rather than refused.
+  const { workload } = withoutOverloadOptions(config);
+  const reason = findReasonAgainstShards(config, [
+    findOverloadOption({ ...config, workload }) && "overload",
+    config.cluster.regions.length > 0 ? "regions" : undefined,
+  ]);
   if (reason !== undefined) return reason;
   return config.cluster.replicaCount > MAX_INTERFACE_REPLICAS
     ? `The browser version supports up to ${MAX_INTERFACE_REPLICAS} machines, which is too few for this many replicas per shard.`

@@ -246,7 +246,7 @@ describe("a silent replica", () => {
     expect(targets(client.ask(read, millis(2_300)))).toEqual([r1]);
     // The backoff resets to 5 s.
     while (client.state.open.length > 0) client.timer();
-    expect(client.state.known[0]).toEqual({ until: millis(9_300), silences: 1, isVoter: true });
+    expect(client.state.known[0]).toEqual({ until: millis(9_300), silences: 1, isVoter: true, isDown: false });
   });
 });
 

@@ -50,6 +50,10 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
       options: ["cluster.leaderless.antiEntropy"],
       caveats: [
         {
+          text: "Before version 1.38, update replicationConfig.asyncEnabled on each existing collection.",
+          source: "https://weaviate.github.io/typescript-client/types/ReplicationConfigUpdate.html",
+        },
+        {
           text: "From version 1.38, the server decides asyncEnabled, so you cannot set it on a collection.",
           source: "https://weaviate.github.io/typescript-client/types/core_src.ReplicationConfig.html",
         },

@@ -13,9 +13,11 @@ export type SearchFinding =
 
 export interface RankedFinding {
   readonly finding: SearchFinding;
-  /** A higher grade is worse. Within a grade, the longer time is worse. */
+  /** A higher grade is worse. Within a grade, the greater weight is worse. */
   readonly grade: number;
   readonly seconds: number;
+  /** The seconds, but fewer if only isolated clients were affected. */
+  readonly weight: number;
 }
 
 /** One scale for the findings on writes and on searches. Only a lost write is worse than all of these. */
@@ -30,10 +32,12 @@ export const GRADES = {
 } as const;
 
 export const MOST_MISSING_SHARE = 0.5;
+/** Keeps the wrong answers of isolated clients from hiding a similar outage of everybody else. */
+const ISOLATED_SHARE = 0.5;
 
 /** Sorts the worst first. */
 export function compareFindings(a: RankedFinding, b: RankedFinding): number {
-  return b.grade - a.grade || b.seconds - a.seconds;
+  return b.grade - a.grade || b.weight - a.weight;
 }
 
 type Figures = Omit<CellSearches, "worst">;
@@ -68,6 +72,7 @@ export function listFindings({
   agreementSeconds,
   recovery,
   missingShare,
+  onlyIsolated,
 }: Figures): readonly RankedFinding[] {
   const rank = (
     seconds: number,
@@ -75,8 +80,9 @@ export function listFindings({
     finding: SearchFinding,
     grade: number,
   ): readonly RankedFinding[] => {
-    if (!Number.isFinite(seconds)) return [{ finding: endless, grade: GRADES[endless], seconds: 0 }];
-    return seconds === 0 ? [] : [{ finding, grade, seconds }];
+    if (!Number.isFinite(seconds)) return [{ finding: endless, grade: GRADES[endless], seconds: 0, weight: 0 }];
+    const weight = finding === "wrong" && onlyIsolated ? ISOLATED_SHARE * seconds : seconds;
+    return seconds === 0 ? [] : [{ finding, grade, seconds, weight }];
   };
   return [
     ...rank(

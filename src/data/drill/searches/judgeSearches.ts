@@ -52,7 +52,11 @@ export function judgeSearches(records: SearchRecords, conditions: SearchConditio
   const wrong = found.map((answers, index) => (isWrong[index] ? answers : []));
   const reachesOthers = keepLasting(wrong.map((answers) => answers.some(({ from }) => servesOthers(from, conditions))));
   const worst = pickLargest(wrong.map(combineWorstReplicas), countWrongItems) ?? [];
-  const worstPart = pickWorst(worst);
+  const onlyIsolated = worst.length > 0 && !reachesOthers.includes(true);
+  // The worst moment can come just after the repair, when it no longer shows the isolation.
+  const worstPart = pickWorst(
+    onlyIsolated ? wrong.flat().filter(({ from }) => !servesOthers(from, conditions)) : worst,
+  );
   const differs = keepLasting(probes.map((probe) => probe.at > repairAt && doReplicasDiffer(records, probe, grace)));
   const lastDiffering = probes[differs.lastIndexOf(true)];
   const agreedAt = lastDiffering === undefined ? repairAt : lastDiffering.at + probeInterval / 2;
@@ -61,7 +65,7 @@ export function judgeSearches(records: SearchRecords, conditions: SearchConditio
     wrongSeconds: isWrong.at(-1) ? null : toSeconds(micros(isWrong.filter(Boolean).length * probeInterval)),
     agreementSeconds: differs.at(-1) ? null : toSeconds(micros(agreedAt - repairAt)),
     worstAnswer: sumFlaws(worst, items.flat(), grace),
-    onlyIsolated: worstPart !== undefined && !reachesOthers.includes(true),
+    onlyIsolated,
     graceSeconds: toSeconds(grace),
     spans: listMemberSpans(records, wrong, conditions),
     ...(worstPart && { example: pickExample(worstPart, grace) }),

@@ -1,9 +1,9 @@
 /** Probes a scripted run from its fault on, and continues the run until its searches can be judged. */
 import { clientIds, nameOf } from "../../../base/ids.ts";
-import { after, later, type Micros, micros, millis, seconds } from "../../../base/units.ts";
+import { after, later, type Micros, micros, seconds } from "../../../base/units.ts";
 import type { Probe } from "../../../model/protocol/searchRecords.ts";
 import { SearchMeter } from "../../../model/report/searchMeter.ts";
-import { MAX_AWAITED_RECOVERY } from "../drillTiming.ts";
+import { MAX_AWAITED_RECOVERY, PROBE_INTERVAL } from "../drillTiming.ts";
 import type { FailureTrial, TrialSearches } from "../drillTypes.ts";
 import type { ScriptedRun } from "../scriptedRun.ts";
 import { findShortestStretch, judgeSearches } from "./judgeSearches.ts";
@@ -11,8 +11,6 @@ import { findSearchCauses } from "./searchCauses.ts";
 import { areSearchesFailing } from "./searchOutage.ts";
 import type { SearchConditions } from "./searchTypes.ts";
 import { doReplicasDiffer, listWrongAnswers } from "./wrongAnswers.ts";
-
-const PROBE_INTERVAL = millis(500);
 
 function countAnswers({ shards }: Probe): readonly number[] {
   return shards.map(({ replicas }) => replicas.filter(({ state }) => state === "answered").length);

@@ -234,5 +234,5 @@ export function describePrice(suggestion: Suggestion): readonly string[] | undef
 /** For a finished search without a suggestion. */
 export function describeNoSuggestion({ tried }: SuggestionSearch): string {
   if (tried.length === 0) return "The drill knows no change to try for this cluster.";
-  return `Nothing helps: ${plural(tried.length, "single change was", "single changes were")} tried. Several changes together may still help.`;
+  return `No further change helps: ${plural(tried.length, "single change was", "single changes were")} tried. Several changes together may still help.`;
 }

@@ -36,6 +36,9 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
       cluster.queueOrder,
     ],
   ],
+  ["the choice of a replica for each shard’s searches", ({ shards }) => shards?.routing],
+  // The default delay follows the network, so only turning hedging on or off is surely the user's choice.
+  ["the choice of hedging", ({ workload }) => workload.askAgainAfter > 0],
   ["the number of shards that a search probes", ({ shards }) => shards?.nprobe],
   ["the limit of replicas per machine", ({ shards }) => shards?.room],
 ];

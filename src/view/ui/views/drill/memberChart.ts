@@ -18,7 +18,7 @@ const MIN_AXIS_LENGTH = seconds(10);
 const MAX_TICKS = 5;
 const TICK_STEPS_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_800];
 
-type ChartedRun = Pick<TrialSearches, "spans" | "faultAt" | "endsAt" | "wrongSeconds">;
+type ChartedRun = Pick<TrialSearches, "spans" | "faultAt" | "repairAt" | "endsAt" | "wrongSeconds">;
 
 interface MemberRow {
   readonly title: string;
@@ -71,12 +71,19 @@ function describeRow(spans: readonly MemberSpan[], faultAt: Micros): string {
 }
 
 /** `noun` is "replica" or "machine". */
-export function buildMemberChart({ spans, faultAt, endsAt, wrongSeconds }: ChartedRun, noun: string): MemberChart {
+export function buildMemberChart(
+  { spans, faultAt, repairAt, endsAt, wrongSeconds }: ChartedRun,
+  noun: string,
+): MemberChart {
   const names = [...new Set(spans.map(({ member }) => member))];
   const members = names.map((name) => spans.filter(({ member }) => member === name));
   const others = members.toSorted((a, b) => rankHarm(b) - rankHarm(a)).slice(MAX_ROWS);
   const shown = members.filter((member) => !others.includes(member));
-  const length = Math.max(MIN_AXIS_LENGTH, ...shown.flat().map(({ from }) => AXIS_STRETCH * (from - faultAt)));
+  const length = Math.max(
+    MIN_AXIS_LENGTH,
+    2 * (repairAt - faultAt),
+    ...shown.flat().map(({ from }) => AXIS_STRETCH * (from - faultAt)),
+  );
   const end = micros(faultAt + length);
   // A run ends early once nothing can correct its answers, so its last states also hold after its end.
   const axis = { from: faultAt, to: wrongSeconds === null ? end : earlier(endsAt, end) };

@@ -1,11 +1,13 @@
 /** Turns one of the drill's trials into what the stage needs to agree with the table. */
+
 import { present } from "../../../../base/assert.ts";
 import { formatCount, plural } from "../../../../base/formatText.ts";
 import { clientIds, MAX_REPLICAS, nameOf, replicaIds } from "../../../../base/ids.ts";
-import { after, type Micros, seconds } from "../../../../base/units.ts";
+import { type Micros, micros, seconds } from "../../../../base/units.ts";
 import { explainTrial, type TrialExplanation } from "../../../../data/drill/causeText.ts";
 import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import { describeTrial, formatOutage } from "../../../../data/drill/drillText.ts";
+import { PROBE_INTERVAL } from "../../../../data/drill/drillTiming.ts";
 import type { DrillColumn, FailureTrial, TrialSearches } from "../../../../data/drill/drillTypes.ts";
 import { listFindings, type SearchFinding, toRanges } from "../../../../data/drill/searches/cellSearches.ts";
 import { explainSearches } from "../../../../data/drill/searches/searchCauseText.ts";
@@ -49,7 +51,7 @@ function findCellOutage(trial: FailureTrial, phases: Phases): CellOutage | undef
   const client = clientIds(workload.clients).find((id) => nameOf(id) === outage?.client);
   if (outage === undefined || client === undefined || first === undefined || last === undefined) return undefined;
   const figure = `${formatOutage(figures.writeOutageSeconds)} s`;
-  const subject = `${outage.client}’s ${figure} outage${shards === undefined ? "" : ` in shard ${shardName(outage.shard)}`}`;
+  const subject = `${outage.client}’s ${figure} write outage${shards === undefined ? "" : ` in shard ${shardName(outage.shard)}`}`;
   return {
     client,
     shard: outage.shard,
@@ -107,11 +109,12 @@ export function createSearchResult(trial: FailureTrial, column: DrillColumn): Dr
   const writesEnd = scenario.actions?.find((action) => action.do === "setRates")?.at;
   const endsAt = findEnd(scenario);
   const wrongAnswer = findWrongAnswer(searches);
-  // Searches that wait for a leader go through the same phases as writes.
-  const phases = searches.causes.outage === "noLeader" ? explainTrial(trial, column).phases : [];
+  const { phases } = explainTrial(trial, column);
+  // The figure ends between two probes, and only the later one has seen the replicas agree.
+  const agreesAt = agreementSeconds ? micros(repairAt + seconds(agreementSeconds) + PROBE_INTERVAL / 2) : undefined;
   const milestones = [
     ...listPhaseEndings(phases, trial.recovery === "never"),
-    ...(agreementSeconds ? [{ at: after(repairAt, seconds(agreementSeconds)), phrase: "the replicas agree" }] : []),
+    ...(agreesAt ? [{ at: agreesAt, phrase: "the replicas agree" }] : []),
   ];
   return {
     ...createWriteResult(trial, column),
@@ -119,6 +122,7 @@ export function createSearchResult(trial: FailureTrial, column: DrillColumn): Dr
     headline: describeSearchFigures(searches),
     moments: withWrongAnswer(listMoments(scenario, endsAt, milestones), wrongAnswer?.at),
     wrongAnswer,
+    agreesAt,
     writesEndAt: writesEnd === undefined ? undefined : parseDuration(writesEnd),
     endsAt,
   };

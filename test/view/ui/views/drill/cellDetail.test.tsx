@@ -84,7 +84,7 @@ it("replaces the last column if the table is full", async () => {
 
 it("says why a cell without a loss has no guarantee, and suggests nothing for a good cell", async () => {
   const { user } = await renderDrill([ASYNC]);
-  expect(button(/^The leader crashes/)).not.toHaveTextContent(/lost|guaranteed/);
+  expect(button(/^The leader crashes/)).toHaveTextContent("loss possible");
   await user.click(button(/^The leader crashes/));
   expect(screen.getByText(/^No write was lost in these runs/)).toBeVisible();
   await user.click(button(/^A follower freezes/));

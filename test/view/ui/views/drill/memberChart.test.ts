@@ -4,7 +4,12 @@ import type { MemberSpan } from "../../../../../src/data/drill/searches/searchTy
 import { buildMemberChart } from "../../../../../src/view/ui/views/drill/memberChart.ts";
 
 const FAULT_SECONDS = 47;
-const RUN = { faultAt: seconds(FAULT_SECONDS), endsAt: seconds(FAULT_SECONDS + 310), wrongSeconds: null };
+const RUN = {
+  faultAt: seconds(FAULT_SECONDS),
+  repairAt: seconds(FAULT_SECONDS + 10),
+  endsAt: seconds(FAULT_SECONDS + 310),
+  wrongSeconds: null,
+};
 
 /** The times count from the fault. */
 function span(member: string, state: MemberSpan["state"], from: number, to?: number, missing = 236): MemberSpan {

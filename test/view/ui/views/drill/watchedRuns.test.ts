@@ -181,7 +181,7 @@ it("tells the story of Patroni's isolated leader", () => {
     "Only c1 can write, and its writes are at risk.",
   );
   expect(screens.map(({ story }) => story.reason)).toContainEqual(
-    expect.stringMatching(/^Current phase of c\d’s \d+ s outage: \d+ s waiting for the failover timeout/),
+    expect.stringMatching(/^Current phase of c\d’s \d+ s write outage: \d+ s waiting for the failover timeout/),
   );
   expect(screens.findLast(({ state }) => state.stranded)?.state.stranded?.holders).toEqual([1]);
   expect(screens.at(-1)?.story.reason).toBe(result.cause);

@@ -102,3 +102,18 @@ it("stops a playing run once, and closes the panel on the way back", async () =>
   await showDrill(page);
   expect(store.getState()).toMatchObject({ sheetOpen: false, watched: undefined, question: { vector: undefined } });
 });
+
+it("stops during the isolation if only isolated clients get wrong answers", async () => {
+  const { result } = await watch({ cluster: { preset: "opensearch" } }, "leader-isolated");
+  expect(result.moments.map(({ label }) => label).join()).toMatch(/writes resume.*a wrong answer.*the network heals/);
+});
+
+it("says when the replicas agree again", async () => {
+  const { page, result } = await watch({ cluster: { preset: "weaviate" } }, "leader-isolated");
+  const moment = present(
+    result.moments.find(({ label }) => label === "Next: the replicas agree"),
+    "the agreement",
+  );
+  const story = withDrillResult({ sentence: "", reason: "" }, { ...page.store.getState(), virtualNow: moment.at });
+  expect(story.sentence).toBe("The replicas agree again.");
+});

@@ -111,12 +111,20 @@ export function SearchPreview(): ReactNode {
         panelId={panelId}
         onChoose={choose}
       />
-      <section id={panelId} className="results column" role={role} aria-label="Preview">
+      <section id={panelId} className="results column" role={role} aria-label="Preview" tabIndex={-1}>
         <div aria-live="polite">
           <SourceLine label="Preview:">
             {describePreview(preview)}{" "}
             {isInstead && hasClient ? (
-              <LinkButton onPress={() => choose(undefined)}>View as {formatClientName(shop)}</LinkButton>
+              <LinkButton
+                onPress={() => {
+                  // This button disappears, and would take the focus with it.
+                  document.getElementById(panelId)?.focus({ preventScroll: true });
+                  choose(undefined);
+                }}
+              >
+                View as {formatClientName(shop)}
+              </LinkButton>
             ) : null}
           </SourceLine>
         </div>
