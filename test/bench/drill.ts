@@ -73,7 +73,8 @@ function benchmarkCases(cases: readonly DrillCase[]): Promise<readonly Benchmark
     const results: BenchmarkResult[] = [];
     for (const one of cases) {
       const runs: DrillMeasurement[] = [];
-      for (let run = 0; run < one.runs; run += 1) runs.push(await measureDrill(address, one.setup, "complete"));
+      for (let run = 0; run < one.runs; run += 1)
+        runs.push(await measureDrill(address, one.setup, one.setup.shards ? "complete" : "suggestions"));
       results.push(...reportCase(one, runs));
     }
     return results;

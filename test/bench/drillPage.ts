@@ -11,7 +11,7 @@ import { LEADER_SELECTOR, withPage } from "./pageHelpers.ts";
 const MEMORY_SAMPLE_INTERVAL_MS = 500;
 
 /** When a measurement ends. Every cell has a result once the first seed has finished. */
-export type Extent = "firstResults" | "complete";
+export type Extent = "firstResults" | "complete" | "suggestions";
 
 export interface DrillMeasurement extends Timings, Partial<SuggestionTimings> {
   /** Of the page's process, which includes its workers. Other programs disturb it less than they disturb `seconds`. */
@@ -95,7 +95,7 @@ async function watchProcess(browser: Browser) {
   };
 }
 
-/** Uses a new browser, so that no result comes from a cache. A cluster without shards also gets its suggestions timed. */
+/** Uses a new browser, so that no result comes from a cache. */
 export function measureDrill(
   address: string,
   setup: ClusterSetup,
@@ -125,7 +125,7 @@ export function measureDrill(
         ]);
         const cpuSeconds = (await readCpuSeconds()) - cpuBefore;
         const memory = { peakMegabytes: peak, addedMegabytes: peak - memoryBefore };
-        const suggestions = setup.shards === undefined && (await timeSuggestions(page));
+        const suggestions = extent === "suggestions" && (await timeSuggestions(page));
         return { ...timings, cpuSeconds, ...memory, ...suggestions, fallbacks };
       } finally {
         clearInterval(sampler);

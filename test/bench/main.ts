@@ -6,7 +6,7 @@
  *   `drill-200`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
- * - `drill-against DIR`: compare the speed of sharded drills with another checkout, which must be built.
+ * - `drill-against DIR`: compare the speed of drills with another checkout, which must be built.
  * - `loading DIST...`: compare the loading cost of builds.
  * - `frames DIST...`: compare the CPU time per frame of builds.
  * - `numbers DIST`: measure the cost of dragging each what-if value in the lessons.
