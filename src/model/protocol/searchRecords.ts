@@ -10,7 +10,7 @@ export interface WriteRecord {
   /** Null if the client never learned that the write succeeded. */
   readonly acknowledgedAt: Micros | null;
   /** Identifies this write in an answer. It may be absent unless the write is an acknowledged insert or update. */
-  readonly version?: string;
+  readonly version?: string | undefined;
   readonly isLost: boolean;
 }
 

@@ -17,11 +17,28 @@ export interface LedgerItem extends ItemRecord {
   newest: Version | undefined;
 }
 
-interface Request {
+/** A large cluster has tens of thousands of writes, and few of them ever need the name of their version. */
+class LedgerWrite implements WriteRecord {
   readonly item: LedgerItem;
-  readonly write: { -readonly [Key in keyof WriteRecord]: WriteRecord[Key] };
-  version?: Version;
-  isGone?: boolean;
+  readonly deletes: boolean;
+  readonly sentAt: Micros;
+  acknowledgedAt: Micros | null = null;
+  stored: Version | undefined;
+  /** True once the write is lost for good. */
+  isGone = false;
+  isLost = false;
+  #name: string | undefined;
+
+  constructor(item: LedgerItem, deletes: boolean, sentAt: Micros) {
+    this.item = item;
+    this.deletes = deletes;
+    this.sentAt = sentAt;
+  }
+
+  get version(): string | undefined {
+    this.#name ??= this.stored && nameVersion(this.stored);
+    return this.#name;
+  }
 }
 
 export function nameVersion(version: Version): string {
@@ -35,7 +52,7 @@ export class ItemLedger {
   /** The items that some client has tried to write. */
   readonly written: LedgerItem[] = [];
   readonly #byId = new Map<string, LedgerItem>();
-  readonly #requests = new Map<RequestId, Request>();
+  readonly #requests = new Map<RequestId, LedgerWrite>();
   readonly #state: ClusterState;
 
   /** The shard must have had no event yet. */
@@ -51,7 +68,7 @@ export class ItemLedger {
       },
       fact: ({ at, fact }) => {
         if (fact.kind === "writeAcknowledged") this.#acknowledge(fact.requestId, fact.version, at);
-        if (fact.kind === "writeLost") this.#getRequest(fact.requestId).isGone = true;
+        if (fact.kind === "writeLost") this.#getWrite(fact.requestId).isGone = true;
       },
     });
   }
@@ -60,11 +77,11 @@ export class ItemLedger {
   markLostWrites(): void {
     const state = this.#state;
     const survives = hasLeader(state.config.cluster) ? createSurvivalTest(state, monitorOf(state).truth) : () => true;
-    for (const { write, version, isGone = false } of this.#requests.values())
-      write.isLost = isGone || (version !== undefined && !survives(version));
+    for (const write of this.#requests.values())
+      write.isLost = write.isGone || (write.stored !== undefined && !survives(write.stored));
   }
 
-  #getRequest(requestId: RequestId): Request {
+  #getWrite(requestId: RequestId): LedgerWrite {
     return present(this.#requests.get(requestId), "a write that was sent");
   }
 
@@ -78,17 +95,16 @@ export class ItemLedger {
   #addWrite(requestId: RequestId, { id, kind }: WriteOperation, sentAt: Micros): void {
     if (this.#requests.has(requestId)) return;
     const item = this.#byId.get(id) ?? this.#addItem(id);
-    const write = { deletes: kind === "delete", sentAt, acknowledgedAt: null, isLost: false };
+    const write = new LedgerWrite(item, kind === "delete", sentAt);
     if (item.writes.push(write) === 1) this.written.push(item);
-    this.#requests.set(requestId, { item, write });
+    this.#requests.set(requestId, write);
   }
 
   #acknowledge(requestId: RequestId, version: Version, at: Micros): void {
-    const request = this.#getRequest(requestId);
-    const { item, write } = request;
-    request.version = version;
+    const write = this.#getWrite(requestId);
+    const { item } = write;
+    write.stored = version;
     write.acknowledgedAt = at;
-    write.version = nameVersion(version);
     if (item.writes.findLast(({ acknowledgedAt }) => acknowledgedAt !== null) === write)
       item.newest = write.deletes ? undefined : version;
   }

@@ -5,6 +5,7 @@
 
 import { plural } from "../../base/formatText.ts";
 import type { Micros } from "../../base/units.ts";
+import { followPresetRouting } from "../../data/scenarios/presetConfig.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import { findOverloadOption } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -62,7 +63,6 @@ async function replayConverted(
 
 /** Replays an unsharded run with shards, or a sharded run without them. */
 export async function toggleSharding(services: AppServices): Promise<void> {
-  const { followPresetRouting } = await import("../../data/scenarios/presetConfig.ts");
   const followPreset = (inputs: RunInputs): RunInputs => ({ ...inputs, config: followPresetRouting(inputs.config) });
   await replayConverted(
     services,
