@@ -113,6 +113,8 @@ function listInnocent(task: FailureTask, trial: FailureTrial, blamed: readonly B
     ]);
     return !probes.some((probe) => {
       const other = rerun(task, probe);
+      // An outage that ends by itself can happen to last as long as the fault for which the other run waited.
+      if (of === "outage" && trial.recovery === "afterRepair" && other?.recovery === "alone") return true;
       return other !== undefined && Math.abs(measure(of, other) - measure(of, trial)) >= (of === "loss" ? 1 : 0.05);
     });
   });
