@@ -25,6 +25,8 @@ export async function expectAccessible(page: Page, state: string, { within }: Au
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(`${source}; 0`);
   // An outdated diagram is dimmed for a moment, which can begin in the middle of an audit.
   await page.evaluate(() => document.documentElement.style.setProperty("--outdated-opacity", "1"));
+  // Text is fitted to a new layout only when the browser renders, and may overflow until then.
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
   expect(await runAxe(page, within, undefined), state).toEqual([]);
   await changeTheme(page);
   expect(await runAxe(page, within, ["color-contrast"]), `${state}, in the other theme`).toEqual([]);

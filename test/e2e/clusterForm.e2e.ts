@@ -16,7 +16,7 @@ test("the form explains an impossible cluster, starts a possible one, and Undo t
   await press("o", "Tab", "Tab", "3", "Tab", "Tab", "2", "Tab");
   const machines = form.getByRole("textbox", { name: "Machines" });
   await expect(machines).toHaveValue("4");
-  await press("1", "Tab", "Tab", "Tab", "Tab", "Enter");
+  await press("1", "Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
   await expect(form.getByRole("textbox", { name: "follower_check.timeout" })).toHaveValue("10s");
   await expect(machines).toHaveAccessibleDescription(/Enter at least 2 machines/);
   await expectAccessible(page, "the cluster form with a problem");
