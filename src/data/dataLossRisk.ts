@@ -5,9 +5,13 @@ import { hasLeader } from "../model/protocol/clusterTraits.ts";
 import type { ComparedSettings } from "../model/protocol/comparison.ts";
 import { type ClusterConfig, DEFAULT_NETWORK } from "../model/protocol/config.ts";
 import { forcesHandover, replicasToAcknowledge } from "../model/protocol/effectiveConfig.ts";
+import { mayDropAllFollowers } from "../model/protocol/quorumRules.ts";
 
-/** An event that endangers acknowledged writes. In a "failover" the leader is replaced, and in a "handover" it resigns. */
-export type Hazard = "failover" | "handover" | "restart" | "diskLoss";
+/**
+ * An event that endangers acknowledged writes. In a "failover" the leader stops and is replaced, in an "isolation" it is
+ * replaced while it runs on alone, and in a "handover" it resigns.
+ */
+export type Hazard = "failover" | "isolation" | "handover" | "restart" | "diskLoss";
 
 /** This guarantee does not depend on the network. */
 function guaranteesWrites(cluster: ClusterConfig): boolean {
@@ -16,12 +20,19 @@ function guaranteesWrites(cluster: ClusterConfig): boolean {
   return whyNotGuaranteed("AcknowledgedWritesKept", cluster, DEFAULT_NETWORK, withdrawals) === "";
 }
 
+/** A leader that has stopped drops no follower. */
+function withoutDropping({ controller, ...cluster }: ClusterConfig): ClusterConfig {
+  return { ...cluster, ...(controller && { controller: { ...controller, dropFollowerAfter: undefined } }) };
+}
+
 /** `disks` is the number of disks that a "diskLoss" destroys. */
 export function mayLoseWrites(cluster: ClusterConfig, hazard: Hazard, disks = 1): boolean {
   switch (hazard) {
     case "failover":
       // A single replica has no successor that could lack a write.
-      return hasLeader(cluster) && cluster.replicaCount > 1 && !guaranteesWrites(cluster);
+      return hasLeader(cluster) && cluster.replicaCount > 1 && !guaranteesWrites(withoutDropping(cluster));
+    case "isolation":
+      return mayLoseWrites(cluster, "failover") || mayDropAllFollowers(cluster);
     case "handover":
       return cluster.replicaCount > 1 && forcesHandover(cluster);
     case "restart":
@@ -37,6 +48,6 @@ export type DataLossRisk = "leader" | "disk" | undefined;
 /** The disk of a single replica is left out, because no compared setting could protect it. */
 export function dataLossRisk(settings: ComparedSettings, base: ClusterConfig): DataLossRisk {
   const cluster = { ...base, ...settings };
-  if (mayLoseWrites(cluster, "failover")) return "leader";
+  if (mayLoseWrites(cluster, "isolation")) return "leader";
   return cluster.replicaCount > 1 && mayLoseWrites(cluster, "diskLoss") ? "disk" : undefined;
 }

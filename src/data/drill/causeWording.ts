@@ -6,7 +6,7 @@ import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
 import { leaderTimeoutOf } from "../../model/protocol/controllerMembers.ts";
 import { replicasToAcknowledge, waitsForW } from "../../model/protocol/effectiveConfig.ts";
-import { mayDegrade } from "../../model/protocol/quorumRules.ts";
+import { countGuaranteedCopies, mayDegrade, mayDropFollowers } from "../../model/protocol/quorumRules.ts";
 import type { OptionPath } from "../databases/settings/settingTable.ts";
 import type { Failure } from "./failureTable.ts";
 
@@ -209,6 +209,11 @@ export function explainUnsafeWrites({ cluster }: CauseContext): Reason {
     return {
       clause: hasLeader(cluster) ? "writes do not wait for a follower" : "writes wait for only one replica",
       options,
+    };
+  if (mayDropFollowers(cluster) && !cluster.controller?.uncleanElection)
+    return {
+      clause: `a leader stops waiting for a silent follower after ${formatSetTime(cluster.controller?.dropFollowerAfter)}, and a write needs only ${plural(countGuaranteedCopies(cluster), "replica")}`,
+      options: ["cluster.controller.minInSync"],
     };
   if (electsLeader(cluster) || !hasLeader(cluster)) return { clause: "writes wait for too few replicas", options };
   return cluster.controller?.uncleanElection

@@ -128,7 +128,7 @@ export const isolateLeader: FailureScript = (script, { faultLength, ...options }
   script.act(createIsolation(config, [leader.member], client));
   script.wait(faultLength);
   const about = `${describeTarget(config, leader)} and the client ${client} are separated from everything else for ${formatSeconds(faultLength)}.`;
-  return { about, repair: [{ do: "heal" }], hazards: ["failover"], isolatedClients: [client] };
+  return { about, repair: [{ do: "heal" }], hazards: ["isolation"], isolatedClients: [client] };
 };
 
 export const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...options }) => {

@@ -45,6 +45,8 @@ export const NEUTRAL_CONTROLLER_OPTIONS = {
   members: "separate",
   oddMembers: false,
   minMembers: 1,
+  dropFollowerAfter: "0s",
+  keepsTimers: false,
   promotionTime: "0s",
   silenceFrom: "lastPing",
   inSyncChanges: "atOnce",
@@ -63,6 +65,7 @@ export const controller = mapCodec(
       detectsDisconnect: z.optional(flag),
       maxLag: optionalField(durationCodec),
       minInSync: z.optional(integerWithin(1, 50)),
+      dropFollowerAfter: optionalField(durationCodec),
       uncleanElection: z.optional(flag),
       maxFailoverLag: z.optional(integerInLimit(LIMITS.maxFailoverLag)),
       lease: optionalField(durationCodec),
@@ -74,6 +77,7 @@ export const controller = mapCodec(
       minMembers: z.optional(integerWithin(1, MAX_LISTED_MEMBERS)),
       leaderTimeout: optionalField(durationCodec),
       electionTime: optionalField(durationCodec),
+      keepsTimers: z.optional(flag),
       promotionTime: optionalField(durationCodec),
       silenceFrom: z.optional(oneOf(["lastPing", "missedPing"])),
       inSyncChanges: z.optional(oneOf(["atOnce", "nextLoop"])),
@@ -88,7 +92,8 @@ export const controller = mapCodec(
   ),
   (options): ControllerConfig => {
     const { members: sites, oddMembers, minMembers = 1, promotionTime, failsafe, minFollowers, ...others } = options;
-    const { silenceFrom, inSyncChanges, handover, client, announcesDown, ...given } = others;
+    const { silenceFrom, inSyncChanges, handover, client, dropFollowerAfter, keepsTimers, announcesDown, ...given } =
+      others;
     return {
       ...DEFAULT_CONTROLLER,
       maxLag: given.failoverAfter ?? DEFAULT_CONTROLLER.failoverAfter,
@@ -96,6 +101,8 @@ export const controller = mapCodec(
       ...(sites !== undefined && sites !== "separate" && { members: sites }),
       ...(oddMembers === true && { oddMembers }),
       ...(minMembers > 1 && { minMembers }),
+      ...(Boolean(dropFollowerAfter) && { dropFollowerAfter }),
+      ...(keepsTimers === true && { keepsTimers }),
       ...(Boolean(promotionTime) && { promotionTime }),
       ...(silenceFrom === "missedPing" && { silenceFrom }),
       ...(inSyncChanges === "nextLoop" && { inSyncChanges }),

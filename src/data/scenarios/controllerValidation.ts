@@ -21,6 +21,7 @@ const DURATION_LIMITS = [
   ["maxLag", LIMITS.controllerTimeout],
   ["lease", LIMITS.controllerTimeout],
   ["followerTimeout", LIMITS.controllerTimeout],
+  ["dropFollowerAfter", LIMITS.delay],
   ["demoteAfter", LIMITS.delay],
   ["leaderTimeout", LIMITS.delay],
   ["electionTime", LIMITS.delay],

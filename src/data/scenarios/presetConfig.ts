@@ -111,9 +111,12 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
 
 /** Runs of earlier releases lack these options, and are still based on their preset. */
 const NEWER_OPTIONS = [
-  "cluster.controller.announcesDown",
+  ...["announcesDown", "dropFollowerAfter", "keepsTimers"].map((name) => `cluster.controller.${name}`),
   ...["bootstrap", "drain", "hintWindow", "maxHints"].map((name) => `cluster.leaderless.${name}`),
 ];
+
+/** A preset's values were fitted together with `keepsTimers`, so a run without that option has others. */
+const ELECTION_TIMES = ["cluster.controller.leaderTimeout", "cluster.controller.electionTime"];
 
 /** True if the cluster differs from the preset only in its size, its failover timeout or the database's own settings. */
 function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
@@ -128,6 +131,7 @@ function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
     ...adjustable,
     "cluster.controller.failoverAfter",
     ...NEWER_OPTIONS,
+    ...(usual.controller?.keepsTimers && !cluster.controller?.keepsTimers ? ELECTION_TIMES : []),
     ...(lagFollowsTimeout ? ["cluster.controller.maxLag"] : []),
   ];
   return (

@@ -128,6 +128,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     why: 'Mode "leaderless" uses it only to move the replicas of shards',
   }),
   ["minInSync", followersInSync],
+  ["dropFollowerAfter", followersInSync],
   [
     "maxFailoverLag",
     {

@@ -71,10 +71,10 @@ export function reachesController(
   return borrowLinks(machines, member, machine).every(({ isCut }) => !isCut);
 }
 
-/** The leading member finds the connections of killed replicas closed. A new one also restarts every silence timer. */
+/** The leading member finds the connections of killed replicas closed. A new one may also restart every silence timer. */
 function resumeWork(state: ClusterState, isElected: boolean): void {
   const { now, members, config } = state;
-  if (isElected) present(state.controller, "a controller").timersSince = now;
+  if (isElected && !config.cluster.controller?.keepsTimers) present(state.controller, "a controller").timersSince = now;
   if (config.cluster.controller?.detectsDisconnect !== true) return;
   for (const { id, alive, refuses } of members)
     if (!alive && refuses) sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);

@@ -98,6 +98,22 @@ export function mayDegrade(config: ClusterConfig): boolean {
   return config.mode === "synchronous" && config.synchronousDegrades && electsLeader(config);
 }
 
+/**
+ * True if a leader may acknowledge writes without a follower that the controller can still appoint. A majority as the
+ * minimum does not make that safe, because an appointment needs no votes. Only a minimum of the whole set does.
+ */
+export function mayDropFollowers(config: ClusterConfig, voters = config.replicaCount): boolean {
+  return (
+    config.controller?.dropFollowerAfter !== undefined &&
+    minimumInSync(config, voters) < replicasToAcknowledge(config, voters)
+  );
+}
+
+/** True if even a leader that reaches nobody drops its followers and carries on. */
+export function mayDropAllFollowers(config: ClusterConfig): boolean {
+  return mayDropFollowers(config) && minimumInSync(config) === 1;
+}
+
 /** A majority of the voters and, during joint consensus, also of the previous voters. */
 export function majorityQuorumOf(members: Members): Quorum {
   return voterSetsOf(members).map((among) => ({ among, needed: majorityOf(among.length) }));
@@ -179,6 +195,7 @@ function controllerRules(config: ClusterConfig, members: Members, { awaited, con
     if (awaited !== undefined) return allOf(awaited);
     if (controller === undefined || (isConnected(leader) && hasMajority(storing)))
       return [{ among: filterJoinable(allMembersOf(members)), needed: minimum }];
+    if (mayDropFollowers(config, voters.length)) return [{ among: controller.assignment.inSync, needed: minimum }];
     return allOf(replicasToAcknowledge(config, voters.length) === 1 ? [leader] : controller.assignment.inSync);
   };
   const writeQuorum = (leader: ReplicaId, storing: Replicas): Quorum => [
@@ -313,7 +330,7 @@ export function countGuaranteedCopies(config: ClusterConfig, voters = config.rep
 
 /** True if every acknowledged write is on every possible new leader: on a majority, or on the whole in-sync set. */
 export function keepsWritesOnFailover(config: ClusterConfig): boolean {
-  if (hasController(config)) return !allowsUncleanElection(config);
+  if (hasController(config)) return !allowsUncleanElection(config) && !mayDropFollowers(config);
   return countGuaranteedCopies(config) >= majorityOf(config.replicaCount);
 }
 

@@ -21,8 +21,13 @@ export interface ControllerSession {
   request: AssignmentRequest | undefined;
   /** Followers outside the in-sync set that the leader already waits for. */
   joining: readonly ReplicaId[];
-  /** The in-sync set and `joining`. */
+  /** The in-sync set and `joining`, without `dropped`. */
   awaited: readonly ReplicaId[];
+  /** Silent followers that the leader no longer waits for, although the controller may hold them to be in sync. */
+  dropped: readonly ReplicaId[];
+  /** With `dropFollowerAfter`: the first and the last step since this replica began to lead or last woke up. */
+  activeSince: Micros;
+  activeAt: Micros;
   /** When this leader first heard of a later term; `NEVER` until then. */
   deposedAt: Micros;
   /** When this replica last heard a failsafe round of its leader. */
@@ -53,6 +58,9 @@ export function createControllerSession(config: ControllerConfig, { restoredAt }
     request: undefined,
     joining: [],
     awaited: [],
+    dropped: [],
+    activeSince: at,
+    activeAt: at,
     deposedAt: NEVER,
     vouchedAt: undefined,
     loopAt: at,
