@@ -7,7 +7,7 @@ import type { DrillLimits } from "./drillOptions.ts";
 import type { DrillFailure, DrillOpenRange, DrillReport } from "./reportTypes.ts";
 
 type CheckedFailure = Pick<DrillFailure, "id" | "recovery" | "hasOutage" | "finished" | "warning"> &
-  Partial<Pick<DrillFailure, "lostItems" | "searches">> &
+  Partial<Pick<DrillFailure, "lostItems" | "searches" | "databaseWarnings">> &
   Readonly<Record<"lostWrites" | "writeOutageSeconds", { readonly max: number }>>;
 
 /** The parts of a report that the limits apply to. */
@@ -45,9 +45,22 @@ function describeExcessOutage(
   });
 }
 
+function describeExcessDisagreement(
+  { searches, databaseWarnings = [] }: CheckedFailure,
+  { maxDisagreement }: DrillLimits,
+): readonly string[] {
+  if (searches === undefined) return [];
+  const reasons = databaseWarnings.filter(({ error }) => error === "agreement").map(({ text }) => text);
+  return describeExcessTime(searches.agreementSeconds.max, maxDisagreement, {
+    flag: "max-disagreement",
+    endless: reasons.length === 0 ? "the replicas never agreed again" : "real replicas may never agree again",
+    lasted: "the replicas agreed again after",
+  }).map((problem) => (reasons.length === 0 ? problem : `${problem}. ${reasons.join(" ")}`));
+}
+
 function describeHarmToSearches({ searches }: CheckedFailure, limits: DrillLimits): readonly string[] {
   if (searches === undefined) return [];
-  const { recovery, outageSeconds, wrongSeconds, agreementSeconds, onlyIsolated } = searches;
+  const { recovery, outageSeconds, wrongSeconds, onlyIsolated } = searches;
   return [
     ...describeExcessTime(recovery === "alone" ? outageSeconds.max : null, limits.maxSearchOutage, {
       flag: "max-search-outage",
@@ -58,11 +71,6 @@ function describeHarmToSearches({ searches }: CheckedFailure, limits: DrillLimit
       flag: "max-wrong-answers",
       endless: "answers stayed wrong",
       lasted: `answers${onlyIsolated ? " to isolated clients" : ""} were wrong for`,
-    }),
-    ...describeExcessTime(agreementSeconds.max, limits.maxDisagreement, {
-      flag: "max-disagreement",
-      endless: "the replicas never agreed again",
-      lasted: "the replicas agreed again after",
     }),
   ];
 }
@@ -99,6 +107,7 @@ export function listExceededLimits(
           ...describeExcessLoss(failure.lostWrites.max, failure.lostItems?.max ?? 0, limits),
           ...describeExcessOutage(failure, limits),
           ...describeHarmToSearches(failure, limits),
+          ...describeExcessDisagreement(failure, limits),
           ...describeIdleCluster(failure, limits),
           ...describeUnfinished(failure, limits),
         ].map((problem) => `${name}: ${failure.id}: ${problem}`),

@@ -2,7 +2,6 @@
 
 import { assert, present } from "../../base/assert.ts";
 import { toSeconds } from "../../base/units.ts";
-import { listCellWarnings } from "../../data/databases/cellWarnings.ts";
 import { describeCause, explainTrial } from "../../data/drill/causeText.ts";
 import { describeColumn, describeMethod } from "../../data/drill/drillAssumptions.ts";
 import { describeCell } from "../../data/drill/drillText.ts";
@@ -19,6 +18,7 @@ import {
   listSetArguments,
 } from "../../data/drill/suggestions/suggestionText.ts";
 import type { Suggestion } from "../../data/drill/suggestions/suggestionTypes.ts";
+import { listCellWarnings } from "../../data/drill/warnedResults.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 import type {
   DrillCase,

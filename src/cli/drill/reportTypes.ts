@@ -66,7 +66,7 @@ export interface DrillSearches {
   readonly outageSeconds: DrillOpenRange;
   /** The total time in which some replica would have given a wrong answer without any error. */
   readonly wrongSeconds: DrillOpenRange;
-  /** The time from the repair, or the last restart, until the replicas' answers stopped differing. */
+  /** The time from the repair, or the last restart, until the replicas' answers stopped differing. A database warning of "agreement" makes it endless. */
   readonly agreementSeconds: DrillOpenRange;
   /** When searches resumed with the worst seed. */
   readonly recovery: "alone" | "afterRepair" | "never";
@@ -99,10 +99,10 @@ export interface DrillSuggestion extends DrillCase {
   readonly searches: DrillSearches;
 }
 
-/** A way in which the real database can do worse than the simulation. It changes no figure. */
+/** A way in which the real database can do worse than the simulation. Only "agreement" changes a figure. */
 export interface DrillDatabaseWarning {
   /** The part of the result that can be too optimistic. Later versions may add values. */
-  readonly error: "recovery" | "loss" | "time" | "searches";
+  readonly error: "recovery" | "loss" | "time" | "searches" | "answers" | "agreement";
   readonly text: string;
   /** A web address, or the path of a recording in Replicascope's repository. */
   readonly source: string;

@@ -1,16 +1,21 @@
 /** Where a real database does worse than the simulation. The drill shows each warning in the cells that it concerns. */
+import { formatList } from "../../base/formatText.ts";
+import { groupBy } from "../../base/groupBy.ts";
+import type { PhaseKind } from "../../model/protocol/causes.ts";
 import type { FailureId } from "../drill/failures.ts";
 import type { MappedConfig, SettingValues } from "./settings/settingTable.ts";
 
-/** The part of a cell's result that can be too optimistic. */
-export type WarnedError = "recovery" | "loss" | "time" | "searches";
+/** The part of a cell's result that can be too optimistic. Only "agreement" changes a figure: it makes that time endless. */
+export type WarnedError = "recovery" | "loss" | "time" | "searches" | "answers" | "agreement";
 
 export interface CellWarning {
   readonly failures: readonly FailureId[];
+  /** Limits the warning to the runs in which writes met this obstacle. */
+  readonly obstacle?: PhaseKind;
   readonly error: WarnedError;
   /** One short sentence that can stand alone. */
   readonly text: string;
-  /** Such as "Patroni 3.0.2", if other versions do not have the problem. */
+  /** Such as "Patroni 3.0.2", if the problem is known only of that version. */
   readonly server?: string;
   /** A web address, or the path of a recording in the repository. */
   readonly source: string;
@@ -21,11 +26,13 @@ export interface WarningRule extends CellWarning {
   readonly when: (settings: SettingValues, config: MappedConfig) => boolean;
 }
 
-const ERROR_TEXT: Readonly<Record<WarnedError, string>> = {
-  recovery: "may not recover",
-  loss: "may lose writes",
-  time: "may take longer",
-  searches: "may fail searches",
+const ERRORS: Readonly<Record<WarnedError, { readonly side: "writes" | "searches"; readonly phrase: string }>> = {
+  recovery: { side: "writes", phrase: "not recover" },
+  loss: { side: "writes", phrase: "lose writes" },
+  time: { side: "writes", phrase: "take longer" },
+  searches: { side: "searches", phrase: "fail searches" },
+  answers: { side: "searches", phrase: "miss items" },
+  agreement: { side: "searches", phrase: "stay out of sync" },
 };
 
 /** With several shards, a follower's machine may lead one of them. */
@@ -45,14 +52,15 @@ export function selectWarnings(
   return rules.flatMap(({ when, ...warning }) => (when(settings, config) ? [withFrozenLeaders(warning, config)] : []));
 }
 
-export function listCellWarnings(
-  { cellWarnings }: { readonly cellWarnings: readonly CellWarning[] },
-  failure: FailureId,
-): readonly CellWarning[] {
-  return cellWarnings.filter(({ failures }) => failures.includes(failure));
+export function concernsSearches({ error }: CellWarning): boolean {
+  return ERRORS[error].side === "searches";
 }
 
-/** Such as "real servers may take longer". */
-export function abbreviateWarning({ server = "real servers", error }: CellWarning): string {
-  return `${server} ${ERROR_TEXT[error]}`;
+/** One phrase for each server, such as "real servers may take longer". */
+export function abbreviateWarnings(warnings: readonly CellWarning[]): readonly string[] {
+  const nameServer = ({ server = "real servers" }: CellWarning): string => server;
+  return groupBy(warnings, nameServer).map((same) => {
+    const phrases = new Set(same.map(({ error }) => ERRORS[error].phrase));
+    return `${nameServer(same[0])} may ${formatList([...phrases], "or")}`;
+  });
 }

@@ -1,5 +1,61 @@
+import { FAILURE_IDS } from "../drill/failures.ts";
+import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { PARTIAL_WRITES, QDRANT_SETTINGS } from "./settings/qdrant.ts";
+
+const SERVER = "Qdrant 1.18.3";
+const SOURCE_TREE = "https://github.com/qdrant/qdrant/blob/v1.18.3";
+const UPDATE_SOURCE = `${SOURCE_TREE}/lib/collection/src/shards/replica_set/update.rs`;
+
+const acknowledgesAlone: WarningRule["when"] = (settings, { cluster }) =>
+  cluster.replicaCount > 1 && settings.write_consistency_factor === 1;
+
+const EMPTIED_NODE = {
+  failures: ["disk-loss"],
+  server: SERVER,
+  text: `In ${SERVER}, a node with an empty disk exits, and stays down until you replace it.`,
+  source: `${SOURCE_TREE}/src/tonic/api/raft_api.rs`,
+} as const;
+
+const CELL_WARNINGS: readonly WarningRule[] = [
+  {
+    when: acknowledgesAlone,
+    failures: ["leader-isolated"],
+    error: "time",
+    server: SERVER,
+    text: `In ${SERVER}, a low update_rate_limit (the default on few cores) blocks the isolated node for about 39 s, and losses begin only then.`,
+    source: `${SOURCE_TREE}/lib/storage/src/content_manager/toc/point_ops.rs`,
+  },
+  {
+    // A node misses no acknowledged write if every write needs every replica.
+    when: (settings, { cluster }) =>
+      settings.write_consistency_factor !== cluster.replicaCount && cluster.replicaCount > 1,
+    failures: ["leader-pause", "follower-pause", "leader-isolated"],
+    error: "answers",
+    server: SERVER,
+    text: `In ${SERVER}, a node that wakes or reconnects answers from stale data for up to 5 s.`,
+    source: `${SOURCE_TREE}/lib/collection/src/shards/replica_set/mod.rs`,
+  },
+  {
+    when: (settings) => Number(settings.write_consistency_factor) > 1,
+    failures: FAILURE_IDS,
+    obstacle: "minInSync",
+    error: "agreement",
+    server: SERVER,
+    text: `In ${SERVER}, replicas can differ until you repeat the failed writes that too few of them accepted.`,
+    source: UPDATE_SOURCE,
+  },
+  {
+    when: acknowledgesAlone,
+    failures: ["leader-isolated"],
+    error: "agreement",
+    server: SERVER,
+    text: `In ${SERVER}, a write that failed in the isolation can stay on one replica until you repeat it.`,
+    source: UPDATE_SOURCE,
+  },
+  { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
+  { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
+];
 
 export const QDRANT: Database = {
   name: "Qdrant",
@@ -26,6 +82,7 @@ export const QDRANT: Database = {
   },
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
   controller: { name: "consensus", decider: "the cluster’s consensus on which replicas are active" },
+  cellWarnings: CELL_WARNINGS,
   traps: [
     "write_consistency_factor does not speed up writes, which always wait for every active replica. It only sets how many must succeed.",
     "Concurrent writes to the same point can leave replicas inconsistent. With ordering=strong, writes go through one leader; the default is weak.",

@@ -1,3 +1,4 @@
+import type { WarningRule } from "./cellWarnings.ts";
 import {
   COUNTS_ALL_REGIONS,
   type Database,
@@ -14,6 +15,29 @@ const WEAVIATE_READS: TemplatesByQuorum = {
   all: "consistencyLevel: ALL",
   other: { none: "The levels are one replica, a majority and all." },
 };
+
+const SERVER = "Weaviate 1.39.0";
+const SOURCE_TREE = "https://github.com/weaviate/weaviate/blob/v1.39.0";
+
+const CELL_WARNINGS: readonly WarningRule[] = [
+  {
+    // The node must stop without a shutdown, and return with its disk.
+    when: () => true,
+    failures: ["leader-crash", "leader-restart", "follower-then-leader", "zone-outage"],
+    error: "answers",
+    server: SERVER,
+    text: `In ${SERVER}, a crash can leave part of the last batch unsearchable on that node, even after repair.`,
+    source: `${SOURCE_TREE}/adapters/repos/db/shard_write_batch_objects.go`,
+  },
+  {
+    when: (_, { cluster }) => cluster.replicaCount > 1,
+    failures: ["leader-isolated"],
+    error: "answers",
+    server: SERVER,
+    text: `In ${SERVER}, writes just after an isolation can reach only one copy, so the healthy nodes miss items too.`,
+    source: `${SOURCE_TREE}/cluster/router/router.go`,
+  },
+];
 
 export const WEAVIATE: Database = {
   name: "Weaviate",
@@ -33,6 +57,7 @@ export const WEAVIATE: Database = {
     quorum: WEAVIATE_READS,
   },
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
+  cellWarnings: CELL_WARNINGS,
   traps: [
     "The read level does not apply to the vector index: one replica picks the hits, even at ALL. With one shard, no level checks the hits. With several, a higher level repairs stale hits, but still returns them unchanged.",
     "With the deletionStrategy NoAutomatedResolution a deleted object may come back. TimeBasedResolution keeps it deleted unless an update is newer; DeleteOnConflict always does.",

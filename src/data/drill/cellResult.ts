@@ -93,6 +93,7 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
   };
   const rangeOf = (figure: keyof TrialFigures): Range => findRange(({ figures }) => figures[figure]);
   const wrong = trials.filter(({ searches }) => searches.wrongSeconds !== 0);
+  const differing = trials.filter(({ searches }) => searches.agreementSeconds === null);
   const warning = trials.find((trial) => trial.warning !== undefined)?.warning;
   return {
     seeds,
@@ -110,6 +111,7 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
       wrongSeconds: findRange(({ searches }) => toRanges(searches).wrongSeconds.max),
       agreementSeconds: findRange(({ searches }) => toRanges(searches).agreementSeconds.max),
       recovery: findWorstRecovery(trials.map(({ searches }) => searches)),
+      onlyRealDiffer: differing.length > 0 && differing.every(({ searches }) => searches.onlyRealDiffer),
       onlyIsolated: wrong.length > 0 && wrong.every(({ searches }) => searches.onlyIsolated),
       missingShare: findRange(({ searches }) => toRanges(searches).missingShare).max,
       worst: pickWorst(trials, SEARCH_SEVERITY),
@@ -118,6 +120,7 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     isFinished: trials.every(({ isFinished }) => isFinished),
     hasOutage: trials.some(({ hasOutage }) => hasOutage),
     risks: [...new Set(trials.flatMap(({ risks }) => risks))],
+    obstacles: [...new Set(trials.flatMap(({ obstacles }) => obstacles))],
     recovery: findWorstRecovery(trials),
     worst: pickWorst(trials, SEVERITY),
     slowest: pickWorst(trials, SEVERITY.slice(1)),

@@ -60,6 +60,7 @@ const SEARCH_CLAUSES: Readonly<Record<SearchFinding, (time: string) => string>> 
   wrong: (time) => `searches are wrong for up to ${time}`,
   fails: (time) => `searches fail for up to ${time}`,
   differs: (time) => `replicas differ for up to ${time}`,
+  realDiffer: () => "real replicas may never agree again",
 };
 
 function describeFindings(finding: SearchFinding, all: readonly RankedFinding[]): string {
@@ -111,6 +112,16 @@ function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
   return `${isComplete ? "Its" : "So far, its"} writes stopped ${formatList(parts)}.`;
 }
 
+/** Empty if the summary of the searches already says this, which it does if they have no worse finding. */
+function summarizeRealDifferences(column: DrillColumn): readonly string[] {
+  const findings = listResults(column)
+    .flatMap(({ searches }) => listFindings(searches))
+    .sort(compareFindings);
+  const same = findings.filter(({ finding }) => finding === "realDiffer");
+  if (same.length === 0 || same[0] === findings[0]) return [];
+  return [`${capitalize(describeFindings("realDiffer", same))} in ${plural(same.length, "failure")}.`];
+}
+
 /** The headline names the worst finding for the first cluster. */
 export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable): DrillSummary {
   const [first, ...others] = columns;
@@ -126,6 +137,12 @@ export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable)
     : capitalize(summarizeSearches(first, isComplete));
   return {
     headline: summarizeColumn(first, isComplete),
-    detail: [summarizeOutages(first, isComplete), otherSide, ...caveat, ...comparisons].join(" "),
+    detail: [
+      summarizeOutages(first, isComplete),
+      otherSide,
+      ...summarizeRealDifferences(first),
+      ...caveat,
+      ...comparisons,
+    ].join(" "),
   };
 }

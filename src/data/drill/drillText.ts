@@ -1,7 +1,7 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
 
 import { capitalize, formatCount, formatList, plural } from "../../base/formatText.ts";
-import { abbreviateWarning, listCellWarnings } from "../databases/cellWarnings.ts";
+import { abbreviateWarnings } from "../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { describeCount, formatRange, harmsSearches, hasLoss, roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
@@ -9,6 +9,7 @@ import type { CellResult, DrillCell, DrillColumn, FailureTrial, TrialFigures } f
 import type { FailureId } from "./failures.ts";
 import { FAILURES } from "./failureTable.ts";
 import { listSearchClauses } from "./searches/searchText.ts";
+import { listCellWarnings } from "./warnedResults.ts";
 
 export interface CellText {
   readonly main: string;
@@ -109,7 +110,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
       ...failedWrites,
       ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"]),
     ],
-    warnings: [...new Set(warnings.map(abbreviateWarning))],
+    warnings: abbreviateWarnings(warnings),
   };
   return {
     ...outage,

@@ -1,7 +1,7 @@
 /** The inputs and results of the failover drill. All of them are plain data, so they can cross threads and processes. */
 
 import type { Micros } from "../../base/units.ts";
-import type { LossGroup } from "../../model/protocol/causes.ts";
+import type { LossGroup, PhaseKind } from "../../model/protocol/causes.ts";
 import type { Outage } from "../../model/report/causeMeter.ts";
 import type { InitialItems } from "../../model/report/initialItemMeter.ts";
 import type { CellWarning } from "../databases/cellWarnings.ts";
@@ -96,6 +96,8 @@ export interface FailureTrial {
   readonly risks: readonly Hazard[];
   /** The lost writes by their cause, the largest group first. */
   readonly losses: readonly LossGroup[];
+  /** What kept the cluster from acknowledging writes at any time, including those of isolated clients. */
+  readonly obstacles: readonly PhaseKind[];
   /** The names of the clients that the figures leave out, such as `c1`. */
   readonly isolatedClients: readonly string[];
   /** Only for the failure `none`. The latency is the median, and null if no write was acknowledged. Answers are those to reads and searches. */
@@ -180,6 +182,8 @@ export interface CellSearches {
   readonly outageSeconds: Range;
   readonly wrongSeconds: Range;
   readonly agreementSeconds: Range;
+  /** True if `agreementSeconds` is endless only because of a warning about real servers. */
+  readonly onlyRealDiffer: boolean;
   /** The worst recovery of any run. */
   readonly recovery: Recovery;
   /** True if answers were wrong, but in every run only for isolated clients. */
@@ -204,6 +208,8 @@ export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> 
   readonly hasOutage: boolean;
   /** The risks of all runs, each once. */
   readonly risks: readonly Hazard[];
+  /** The obstacles of all runs, each once. */
+  readonly obstacles: readonly PhaseKind[];
   /** The worst recovery of any seed. */
   readonly recovery: Recovery;
   /** The run with the most lost writes and items, then the worst recovery, the longest outage and the most harm to searches. */

@@ -98,7 +98,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const conclude = (): FailureRun["trial"] => {
     const { report, baseline } = finish();
     const verdict = judgeRequests(readRequests(run), report, fault, needsRepair);
-    const { outage, losses } = explain((client) => !isolatedClients.includes(nameOf(client)));
+    const { outage, losses, obstacles } = explain((client) => !isolatedClients.includes(nameOf(client)));
     return {
       kind: "failure",
       failure,
@@ -114,6 +114,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
       ...(verdict.hasOutage && outage && { outage }),
       risks: listRisks(setup, config, played),
       losses,
+      obstacles,
       isolatedClients,
       ...(baseline && { baseline }),
       ...(warning !== undefined && { warning }),

@@ -4,6 +4,7 @@ import { summarizeCell } from "./cellResult.ts";
 import { listCellTasks } from "./drillPlan.ts";
 import type { DrillCell, DrillColumn, DrillTable, FailureTask, FailureTrial, TrialRunner } from "./drillTypes.ts";
 import { runBatch } from "./runBatch.ts";
+import { withdrawAgreement } from "./warnedResults.ts";
 
 interface PlannedRun {
   readonly task: FailureTask;
@@ -71,7 +72,7 @@ export async function runDrill(
     (trial, position) => {
       assert(trial.kind === "failure", "a failure's task gave another kind of result");
       const { cell, run } = present(queue[position], "a planned run");
-      run.trial = trial;
+      run.trial = withdrawAgreement(trial, present(plan.columns[cell.column], "the cell's column"));
       table = recordRun(table, cell);
       onProgress?.(table);
       return "continue";

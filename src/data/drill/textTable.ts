@@ -2,12 +2,13 @@
  * The table as the terminal and Markdown print it. Unlike the page, they show every note, so writes and searches get a
  * row each instead of a column each.
  */
-import { listCellWarnings } from "../databases/cellWarnings.ts";
+import { concernsSearches } from "../databases/cellWarnings.ts";
 import { describeCell } from "./drillText.ts";
 import type { DrillCell, DrillColumn } from "./drillTypes.ts";
 import { FAILURE_IDS } from "./failures.ts";
 import { nameFailure } from "./failureTable.ts";
 import { describeSearches, formatSearches, listSearchCounts } from "./searches/searchText.ts";
+import { listCellWarnings } from "./warnedResults.ts";
 
 export interface Phrase {
   readonly text: string;
@@ -28,7 +29,7 @@ function listPhrases(side: Side, cell: DrillCell, column: DrillColumn): readonly
   if (!("result" in cell)) return side === "Writes" ? [{ text: main }] : [];
   const { id, result, status } = cell;
   const warnings = listCellWarnings(column, id)
-    .filter(({ error }) => (error === "searches") === (side === "Searches"))
+    .filter((warning) => concernsSearches(warning) === (side === "Searches"))
     .map(({ text }) => `Warning: ${text}`);
   const remarks = [
     ...(side === "Writes" ? notes : listSearchCounts(result)),

@@ -6,7 +6,7 @@ import type { Micros } from "../../base/units.ts";
 import { isDisconnectNoticed } from "../cluster/controllerFacts.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import type { OutagePhase, TimeSpan } from "../protocol/causes.ts";
+import type { OutagePhase, PhaseKind, TimeSpan } from "../protocol/causes.ts";
 import { silenceLimitOf } from "../protocol/effectiveConfig.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
@@ -39,6 +39,7 @@ export class ObstacleRecorder {
   readonly #state: ClusterState;
   readonly #access: WriteAccess;
   readonly #records: readonly ClientRecord[];
+  readonly #kinds = new Set<PhaseKind>();
 
   constructor(cluster: LocalCluster) {
     const { state } = cluster;
@@ -63,6 +64,12 @@ export class ObstacleRecorder {
     const { changes, endings } = this.#recordOf(client);
     const first = changes.findLastIndex(({ at }) => at <= wait.from);
     return splitWait(changes.slice(Math.max(0, first)), endings, wait);
+  }
+
+  /** The kinds of obstacle that any client has met so far. */
+  listKinds(): readonly PhaseKind[] {
+    this.#access.flush();
+    return [...this.#kinds];
   }
 
   #recordOf(client: ClientId): ClientRecord {
@@ -103,7 +110,8 @@ export class ObstacleRecorder {
       answering: connected.filter((one) => reached.includes(one) || (!one.alive && one.refuses)).map(({ id }) => id),
     };
     record.obstacles = serving.length > 0 ? [] : findClusterObstacles(state, access, reached);
-    for (const { replica } of record.obstacles) {
+    for (const { kind, replica } of record.obstacles) {
+      this.#kinds.add(kind);
       if (replica === undefined || record.absences.has(replica)) continue;
       record.absences.set(replica, { since: at, isAnnounced: isDisconnectNoticed(state, replica) });
     }

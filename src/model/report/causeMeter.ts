@@ -6,7 +6,7 @@ import { LossRecorder, mergeLosses } from "../observers/lossRecorder.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { ObstacleRecorder } from "../observers/obstacleRecorder.ts";
 import { findLongestWait, listCountedSpans, measureWait } from "../observers/requestAccount.ts";
-import type { LossGroup, OutagePhase } from "../protocol/causes.ts";
+import type { LossGroup, OutagePhase, PhaseKind } from "../protocol/causes.ts";
 
 /** The longest wait of one client for an acknowledgement from one shard. */
 export interface Outage {
@@ -22,6 +22,8 @@ export interface Causes {
   /** Undefined if none of the clients has written. */
   readonly outage: Outage | undefined;
   readonly losses: readonly LossGroup[];
+  /** What kept any shard from acknowledging writes at any time, even those of a client that does not count. */
+  readonly obstacles: readonly PhaseKind[];
 }
 
 /** Begins to follow a run that has had no event yet. The function explains the run so far, for the clients that count. */
@@ -47,6 +49,7 @@ export function measureCauses(run: Run): (isCounted: (client: ClientId) => boole
         phases: listCountedSpans(longest.wait).flatMap((span) => longest.obstacles.split(longest.client, span)),
       },
       losses: mergeLosses(shards.flatMap(({ losses }) => losses.explain())),
+      obstacles: [...new Set(shards.flatMap(({ obstacles }) => obstacles.listKinds()))],
     };
   };
 }

@@ -3,7 +3,6 @@ import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
 import { formatDrillSummary } from "../../../src/cli/drill/drillSummary.ts";
-import { listCellWarnings } from "../../../src/data/databases/cellWarnings.ts";
 import { DATABASES } from "../../../src/data/databases/databases.ts";
 import { formatDrillMarkdown } from "../../../src/data/drill/drillMarkdown.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
@@ -11,6 +10,7 @@ import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { findSuggestions } from "../../../src/data/drill/suggestions/findSuggestions.ts";
 import { describePrice } from "../../../src/data/drill/suggestions/suggestionText.ts";
+import { listCellWarnings } from "../../../src/data/drill/warnedResults.ts";
 import { drillSetup, inlineRunner } from "../../support/drills.ts";
 
 type Cluster = NonNullable<ClusterSetup["cluster"]>;

@@ -1,8 +1,9 @@
 // Applies the scoring rule to every cell of a recording.
 
 import { present } from "../../../src/base/assert.ts";
-import { listCellWarnings, type WarnedError } from "../../../src/data/databases/cellWarnings.ts";
+import type { WarnedError } from "../../../src/data/databases/cellWarnings.ts";
 import { DEFAULT_DRILL_SEEDS, planColumn, planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { listCellWarnings } from "../../../src/data/drill/warnedResults.ts";
 import { type CellFigures, summarizeReal } from "./cellFigures.ts";
 import { predictCell } from "./predictCell.ts";
 import type { RecordedCell, Recording } from "./recording.ts";

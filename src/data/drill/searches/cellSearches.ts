@@ -9,7 +9,8 @@ export type SearchFinding =
   | "failsUntilRepair"
   | "wrong"
   | "fails"
-  | "differs";
+  | "differs"
+  | "realDiffer";
 
 export interface RankedFinding {
   readonly finding: SearchFinding;
@@ -23,6 +24,8 @@ export interface RankedFinding {
 /** One scale for the findings on writes and on searches. Only a lost write is worse than all of these. */
 export const GRADES = {
   difference: 1,
+  /** Its warning is always shown, so it need not displace what the run itself found. */
+  realDiffer: 1.5,
   temporary: 2,
   mostMissing: 3,
   untilRepair: 4,
@@ -47,6 +50,7 @@ export function toRanges({
   outageSeconds,
   wrongSeconds,
   agreementSeconds,
+  onlyRealDiffer = false,
   recovery,
   onlyIsolated,
   worstAnswer: { missing, expected },
@@ -59,6 +63,7 @@ export function toRanges({
     outageSeconds: toRange(recovery === "never" ? null : outageSeconds),
     wrongSeconds: toRange(wrongSeconds),
     agreementSeconds: toRange(agreementSeconds),
+    onlyRealDiffer,
     recovery,
     onlyIsolated,
     missingShare: missing / Math.max(1, expected),
@@ -70,13 +75,14 @@ export function listFindings({
   outageSeconds,
   wrongSeconds,
   agreementSeconds,
+  onlyRealDiffer,
   recovery,
   missingShare,
   onlyIsolated,
 }: Figures): readonly RankedFinding[] {
   const rank = (
     seconds: number,
-    endless: "staysWrong" | "neverResumes" | "neverAgrees",
+    endless: "staysWrong" | "neverResumes" | "neverAgrees" | "realDiffer",
     finding: SearchFinding,
     grade: number,
   ): readonly RankedFinding[] => {
@@ -94,6 +100,6 @@ export function listFindings({
     ...(recovery === "afterRepair"
       ? rank(outageSeconds.max, "neverResumes", "failsUntilRepair", GRADES.untilRepair)
       : rank(outageSeconds.max, "neverResumes", "fails", GRADES.temporary)),
-    ...rank(agreementSeconds.max, "neverAgrees", "differs", GRADES.difference),
+    ...rank(agreementSeconds.max, onlyRealDiffer ? "realDiffer" : "neverAgrees", "differs", GRADES.difference),
   ].sort(compareFindings);
 }

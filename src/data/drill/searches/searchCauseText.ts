@@ -77,6 +77,9 @@ const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reaso
     options: ["cluster.leaderless.antiEntropy"],
   }),
   allCopiesGone: () => ({ clause: "no replica that takes searches has the right data any more" }),
+  manualRepair: () => ({
+    clause: "the simulated replicas repair themselves, but real ones may differ until you step in",
+  }),
   repairTooSlow: ({ cluster }) => {
     const clause = "the replicas still differed five minutes after the fault had ended";
     if (hasLeader(cluster)) return { clause };
@@ -104,6 +107,7 @@ function listReasons(trial: FailureTrial, config: RunConfig): readonly Reason[] 
   const finding = listFindings(toRanges(trial.searches))[0]?.finding;
   if (outage && (finding === "fails" || finding === "failsUntilRepair" || finding === "neverResumes"))
     return [OUTAGE_REASONS[outage](config)];
+  if (ending && finding === "realDiffer") return [ENDING_REASONS[ending](config)];
   return ending ? [{ clause: describeWrongAnswers(trial, config) }, ENDING_REASONS[ending](config)] : [];
 }
 

@@ -45,6 +45,8 @@ function describeFinding(finding: SearchFinding, { searches }: CellResult): stri
       return "Do not resume";
     case "neverAgrees":
       return Number.isFinite(agreementSeconds.min) ? "May never agree" : "Never agree";
+    case "realDiffer":
+      return "May never agree";
     case "failsUntilRepair":
       return `Fail ${FAILURES[searches.worst.failure].untilRepair.toLowerCase()}`;
     case "wrong":
@@ -78,6 +80,7 @@ export function formatSearches(result: CellResult): string {
   const texts = listFindings(result.searches).map(({ finding }) => {
     const text = describeFinding(finding, result).toLowerCase();
     if (finding === "neverAgrees") return `replicas ${text}`;
+    if (finding === "realDiffer") return `real replicas ${text}`;
     if (finding === "differs") return `replicas agree after ${formatSearchSeconds(result.searches.agreementSeconds)}`;
     const qualifier = qualifyFinding(finding, result);
     return qualifier ? `${text} (${qualifier})` : text;
@@ -122,7 +125,10 @@ function describeWrongAnswers({
   return { value, remark: Number.isFinite(wrongSeconds.min) ? "in some runs" : remark, tone: "loss" };
 }
 
-function describeAgreement({ searches: { agreementSeconds, wrongSeconds } }: CellResult): Omit<FindingText, "label"> {
+function describeAgreement({
+  searches: { agreementSeconds, wrongSeconds, onlyRealDiffer },
+}: CellResult): Omit<FindingText, "label"> {
+  if (onlyRealDiffer) return { value: "Possibly never", remark: "on real servers", tone: "outage" };
   const { min, max } = agreementSeconds;
   if (!Number.isFinite(max))
     return { value: "Never", tone: "loss", ...(Number.isFinite(min) && { remark: "in some runs" }) };
@@ -171,6 +177,7 @@ export function listSearchClauses({
   recovery,
   wrongSeconds,
   agreementSeconds,
+  onlyRealDiffer,
   onlyIsolated,
 }: TrialSearches): readonly string[] {
   const ending = {
@@ -184,6 +191,8 @@ export function listSearchClauses({
     ...(wrongSeconds === 0
       ? []
       : [`${whose} ${wrongSeconds === null ? "stay wrong" : `are wrong for ${formatNumber(wrongSeconds)} s`}`]),
-    ...(agreementSeconds === null && wrongSeconds !== null ? ["the replicas never agree again"] : []),
+    ...(agreementSeconds === null && wrongSeconds !== null && !onlyRealDiffer
+      ? ["the replicas never agree again"]
+      : []),
   ];
 }

@@ -29,7 +29,8 @@ export type SearchEnding =
   | "repairOff"
   | "hintsLost"
   | "allCopiesGone"
-  | "repairTooSlow";
+  | "repairTooSlow"
+  | "manualRepair";
 
 export interface SearchCauses {
   /** Absent if no search failed. */
@@ -73,6 +74,8 @@ export interface SearchVerdict {
   readonly wrongSeconds: number | null;
   /** The time from the repair until the replicas' answers stopped differing. Null if they never did. */
   readonly agreementSeconds: number | null;
+  /** True if the simulated replicas agreed again, so that `agreementSeconds` is null only because real ones may not. */
+  readonly onlyRealDiffer?: boolean;
   /** All zero if no answer was wrong. */
   readonly worstAnswer: AnswerFlaws;
   /** True if answers were wrong, but only isolated clients could get them. */

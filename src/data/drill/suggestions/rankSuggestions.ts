@@ -1,7 +1,8 @@
 /** Chooses the best of the changes that help: first by the losses and permanent damage that they add, and then by their gains. */
 import { groupBy } from "../../../base/groupBy.ts";
+import type { DrillColumn } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
-import { compareCells } from "./compareCells.ts";
+import { compareCells, findResult } from "./compareCells.ts";
 import { type Difference, isGain, scoreDifferences } from "./differences.ts";
 import type { Suggestion } from "./suggestionTypes.ts";
 
@@ -17,14 +18,22 @@ export function listGains({ original, judged, own }: Suggestion, failure: Failur
   );
 }
 
+/** Replicas that differ only on real servers have lost no acknowledged write, and the price says how to repair them. */
+function listGradedHarms(original: DrillColumn, changed: DrillColumn, failure: FailureId): readonly Difference[] {
+  const searches = findResult(changed, failure)?.searches;
+  const isRepairable = searches?.onlyRealDiffer && Number.isFinite(searches.wrongSeconds.max);
+  return compareCells(original, changed, failure).filter(
+    ({ aspect, gain }) => gain < 0 && !(aspect === "damage" && isRepairable),
+  );
+}
+
 const LOSS_GRADES = { none: 0, noGuarantee: 1, lossHere: 2, lossElsewhere: 3 };
 
 /** Higher is worse. Covers the failures that have run, at either fault length, so a price can only raise it. */
 export function gradeAddedLoss({ original, judged, own }: Suggestion, failure: FailureId): number {
   const grades = original.cells.flatMap(({ id }) =>
     [judged, own]
-      .flatMap((changed) => compareCells(original, changed, id))
-      .filter(({ gain }) => gain < 0)
+      .flatMap((changed) => listGradedHarms(original, changed, id))
       .map(({ aspect }) => {
         if (aspect === "loss" || aspect === "damage")
           return id === failure ? LOSS_GRADES.lossHere : LOSS_GRADES.lossElsewhere;

@@ -15,10 +15,12 @@ function nameAnswers({ searches }: CellResult): string {
 }
 
 function describeDamage(before: CellResult | undefined, after: CellResult): string {
-  const { wrongSeconds, agreementSeconds, worst } = after.searches;
+  const { wrongSeconds, agreementSeconds, onlyRealDiffer, worst } = after.searches;
   if (!Number.isFinite(wrongSeconds.max)) return "Answers stay wrong";
-  if (Number.isFinite(before?.searches.wrongSeconds.max ?? 0))
+  if (Number.isFinite(before?.searches.wrongSeconds.max ?? 0)) {
+    if (onlyRealDiffer) return "Real replicas may never agree again";
     return Number.isFinite(agreementSeconds.max) ? "The replicas agree again" : "The replicas never agree again";
+  }
   const luck = worst.searches.causes.ending === "antiEntropy" ? ", depending on the repair timer" : "";
   return wrongSeconds.max === 0
     ? "Answers stay correct"
@@ -61,8 +63,12 @@ export function describeRemainingHarm(
 ): readonly string[] {
   const { recovery, outageSeconds, wrongSeconds } = after.searches;
   const isOpen = (...aspects: readonly Aspect[]): boolean => !aspects.some((aspect) => mentioned.includes(aspect));
-  if (gradeDamage(after) > 0 && gradeDamage(before) >= gradeDamage(after))
-    return [Number.isFinite(wrongSeconds.max) ? "The replicas still never agree." : "Answers stay wrong, as before."];
+  if (gradeDamage(after) > 0 && gradeDamage(before) >= gradeDamage(after)) {
+    if (!Number.isFinite(wrongSeconds.max)) return ["Answers stay wrong, as before."];
+    return [
+      after.searches.onlyRealDiffer ? "Real replicas may still stay out of sync." : "The replicas still never agree.",
+    ];
+  }
   if (
     isOpen("damage", "wrongAnswers") &&
     gradeDamage(after) === 0 &&

@@ -22,6 +22,9 @@ export function MemberBars({ searches }: { readonly searches: TrialSearches }): 
         ))}
       </div>
       {others === undefined ? null : <p className="whole-row quiet">{others}</p>}
+      {searches.onlyRealDiffer ? (
+        <p className="whole-row quiet">The bars show the simulation. Real replicas may stay out of sync.</p>
+      ) : null}
     </figure>
   );
 }

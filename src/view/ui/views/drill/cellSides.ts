@@ -22,10 +22,11 @@ function nameWriteFold(result: CellResult): string {
   return result.risks.length > 0 ? "Why writes could be lost" : "What happened to writes";
 }
 
-function nameSearchFold({ searches: { wrongSeconds, outageSeconds } }: CellResult): string {
+function nameSearchFold({ searches: { wrongSeconds, outageSeconds, onlyRealDiffer } }: CellResult): string {
   if (wrongSeconds.max === Infinity) return "Why searches stay wrong";
   if (wrongSeconds.max > 0) return `Why searches ${outageSeconds.max > 0 ? "failed or " : ""}were wrong`;
-  return outageSeconds.max > 0 ? "Why searches failed" : "Why the replicas disagreed";
+  if (outageSeconds.max > 0) return "Why searches failed";
+  return onlyRealDiffer ? "Why real replicas may disagree" : "Why the replicas disagreed";
 }
 
 export function nameFold(result: CellResult, side: CellSide): string {

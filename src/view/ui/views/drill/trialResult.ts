@@ -12,6 +12,7 @@ import type { DrillColumn, FailureTrial, TrialSearches } from "../../../../data/
 import { listFindings, type SearchFinding, toRanges } from "../../../../data/drill/searches/cellSearches.ts";
 import { explainSearches } from "../../../../data/drill/searches/searchCauseText.ts";
 import { formatSearchSeconds } from "../../../../data/drill/searches/searchText.ts";
+import { listAgreementWarnings } from "../../../../data/drill/warnedResults.ts";
 import { parseDuration } from "../../../../data/scenarios/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { shardName } from "../../../../model/protocol/shards.ts";
@@ -70,7 +71,7 @@ export function createWriteResult(trial: FailureTrial, column: DrillColumn): Dri
   const { cause, phases } = explainTrial(trial, column);
   const endsAt = findEnd(scenario);
   return {
-    summary: describeTrial(trial),
+    summary: [describeTrial(trial), ...listAgreementWarnings(trial, column).map(({ text }) => text)].join(" "),
     cause,
     headline: describeFigures(trial),
     outage: findCellOutage(trial, phases),
@@ -88,6 +89,7 @@ const SEARCH_HEADLINES: Readonly<Record<SearchFinding, (length: string) => strin
   wrong: (length) => `Answers were wrong for ${length}.`,
   fails: (length) => `Searches failed for ${length}.`,
   differs: (length) => `The replicas took ${length} to agree.`,
+  realDiffer: () => "Real replicas may still disagree.",
 };
 
 function describeSearchFigures(searches: TrialSearches): string {
