@@ -138,6 +138,7 @@ export function renderPresets(first: Preset, others: readonly Preset[]): string 
     "## Assumptions",
     ...renderOptions(first, others),
     mergeSentences(presets, (preset) => [
+      ...(preset.keyAssumption === undefined ? [] : [preset.keyAssumption]),
       ...preset.derivation,
       ...describeRestart(preset),
       preset.clients.sticky ?? preset.clients.following,

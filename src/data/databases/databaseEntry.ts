@@ -111,6 +111,8 @@ export interface PresetEntry {
   readonly selectedBy?: SettingValues;
   /** The usual client, as a sentence: for each value of `controller.client` that the database's clients can have. */
   readonly clients: { readonly following: string; readonly sticky?: string };
+  /** What the results assume although the server has another default. One sentence, which is never folded away. */
+  readonly keyAssumption?: string;
   /** Where the values come from. */
   readonly derivation: readonly string[];
   /** How the simulation differs from the real database, most important first. */

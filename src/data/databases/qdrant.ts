@@ -84,10 +84,12 @@ export const QDRANT: Database = {
   controller: { name: "consensus", decider: "the cluster’s consensus on which replicas are active" },
   cellWarnings: CELL_WARNINGS,
   traps: [
-    "write_consistency_factor does not speed up writes, which always wait for every active replica. It only sets how many must succeed.",
+    "With write_consistency_factor=1, an isolated node acknowledges writes alone, and its recovery erases them. Three copies with a factor of 2 prevent that, and stay writable if one node fails.",
+    PARTIAL_WRITES.text,
+    "A low write_consistency_factor does not speed up writes, which wait for every active replica, and about 9 s for a silent one. It only sets how many must succeed.",
+    "An isolated node still reports that it is ready, and answers searches from stale data.",
     "Concurrent writes to the same point can leave replicas inconsistent. With ordering=strong, writes go through one leader; the default is weak.",
     "With consistency set to a number, quorum or all, a search returns only what every queried replica found. consistency=majority queries all replicas and keeps what most of them have.",
-    PARTIAL_WRITES.text,
   ],
   presets: [
     {
@@ -112,9 +114,10 @@ export const QDRANT: Database = {
           announcesDown: true,
         },
       },
+      keyAssumption: "The results assume writes with wait=true, which is not the server’s default.",
       clients: {
         following:
-          "Clients write with wait=true, through a load balancer that tries another node when one does not answer.",
+          "Clients reach the nodes through a load balancer, which tries another node when one does not answer.",
       },
       shards: { partialAnswers: false },
       derivation: [

@@ -6,7 +6,7 @@ import {
   type TemplatesByQuorum,
   toSourceList,
 } from "./databaseEntry.ts";
-import { WEAVIATE_SETTINGS } from "./settings/weaviate.ts";
+import { SHRINKING_QUORUMS, WEAVIATE_SETTINGS } from "./settings/weaviate.ts";
 
 /** Consistency levels for searches, as arguments of a GraphQL query. */
 const WEAVIATE_READS: TemplatesByQuorum = {
@@ -59,6 +59,10 @@ export const WEAVIATE: Database = {
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
   cellWarnings: CELL_WARNINGS,
   traps: [
+    "A node that returns reports that it is ready while it still lacks writes. In version 1.39.0, its answers stayed wrong for 31 to 55 s after the fault, and without repair they did not recover.",
+    SHRINKING_QUORUMS.text,
+    "Every write needs the Raft leader, even at ONE. In version 1.39.0, losing that node stopped all writes for 7 to 15 s. With the default of one voter, no other node can take over.",
+    "If a shard has no live replica, searches fail for a few seconds, and then leave that shard out without an error.",
     "The read level does not apply to the vector index: one replica picks the hits, even at ALL. With one shard, no level checks the hits. With several, a higher level repairs stale hits, but still returns them unchanged.",
     "With the deletionStrategy NoAutomatedResolution a deleted object may come back. TimeBasedResolution keeps it deleted unless an update is newer; DeleteOnConflict always does.",
   ],
@@ -76,6 +80,8 @@ export const WEAVIATE: Database = {
         leaderless: { hintedHandoff: false, antiEntropyInterval: "30s" },
       },
       shards: { partialAnswers: false },
+      keyAssumption:
+        "The results assume that every node votes in Raft, but RAFT_BOOTSTRAP_EXPECT defaults to one voter.",
       clients: {
         following:
           "Clients reach the nodes through a load balancer, which tries another node when one does not answer.",
@@ -86,12 +92,12 @@ export const WEAVIATE: Database = {
       ],
       differences: [
         "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",
-        "Real repair skips objects that are younger than 30 s, and sends at most 1,000 at a time, so wrong answers last longer.",
-        "If a shard has no live replica, real searches fail only briefly, and then silently leave that shard out.",
+        "Real repair sends at most 1,000 objects at a time, so a large collection gives wrong answers for longer.",
+        "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, and searches that need its shards fail while it starts.",
         "The real client knows one address, waits 30 s, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
         "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",
         "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",
-        "Weaviate keeps its metadata in Raft, which needs a majority of its voters. That is not simulated.",
+        "The Raft leader, the shrinking quorums and the delay of repair follow version 1.39.0, even with repair off. Older versions may differ.",
         "Before version 1.38, repair that is turned on also compares replicas when a node returns, so it can start sooner.",
         "Real writes are acknowledged up to a minute before they are on disk.",
       ],

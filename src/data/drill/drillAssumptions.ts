@@ -79,6 +79,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
       all.map((other) => other.setup),
     ),
     assumptions: [
+      ...(preset?.keyAssumption === undefined ? [] : [preset.keyAssumption]),
       ...describeConditions(column, config),
       ...describeTargets(config, preset),
       ...describeControllerPlacement(config, preset),

@@ -99,3 +99,11 @@ it.each<[Cluster, FailureId, string]>([
     expect(text).not.toMatch(/agreed? (again )?after|ended the difference|difference ended/);
   }
 });
+
+it.each([
+  [qdrant(2, 1), "wait=true, which is not the server’s default"],
+  [WEAVIATE, "RAFT_BOOTSTRAP_EXPECT defaults to one voter"],
+])("says in every output which default the results of %j depart from", async (setup, words) => {
+  const { cluster, texts } = render(await drillCell({ cluster: setup }, "none"));
+  for (const text of [...texts, cluster.assumptions[0]]) expect(text).toContain(words);
+});

@@ -21,7 +21,7 @@ const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
       caveats: [PARTIAL_WRITES],
     },
   },
-  note: "Send each write with wait=true. The write fails if it reaches fewer replicas.",
+  note: "Send each write with wait=true. A write that reaches fewer replicas fails, but is not undone.",
   read: ({ cluster }) => {
     if (usesRegionalQuorums(cluster)) return undefined;
     const count = countRequiredReplicas(cluster);
@@ -73,6 +73,8 @@ export const QDRANT_SETTINGS: SettingTable = {
   notSimulated: {
     wait: "With false, a write would be acknowledged before it is applied.",
     consistency: "Above 1, a search would ask several replicas and keep only the results that they share.",
+    update_rate_limit:
+      "It would limit the writes in progress on a node. The simulation behaves like a limit of 64, whereas the default depends on the number of cores.",
     flush_interval_sec: "It would set how many acknowledged writes a power failure can lose.",
   },
 };

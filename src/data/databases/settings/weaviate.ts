@@ -6,19 +6,26 @@ import { ON_OR_OFF, oneOfWords } from "./settingValues.ts";
 
 const LEVELS = ["ONE", "QUORUM", "ALL"] as const;
 
+export const SHRINKING_QUORUMS: SettingCaveat = {
+  text: "ALL does not keep the replicas equal. In version 1.39.0, ALL and QUORUM count only the nodes that are believed to be alive, so writes resume without a failed node.",
+  source: "https://github.com/weaviate/weaviate/blob/v1.39.0/cluster/router/router.go",
+  appliesTo: (value) => value !== "ONE",
+};
+
 const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
   label: "Write",
   form: "main",
   settings: {
     consistency_level: {
       otherNames: ["consistencyLevel", "consistency"],
-      about: "Replicas that a write waits for.",
+      about: "How many of the live replicas a write waits for.",
       format: oneOfWords(LEVELS),
       default: "QUORUM",
       options: ["cluster.writeQuorum"],
       caveats: [
+        SHRINKING_QUORUMS,
         {
-          text: "Even at ONE, Weaviate needs a Raft majority. If one of only two nodes fails, the other becomes unready.",
+          text: "Even at ONE, Weaviate needs a Raft majority. If one of only two nodes fails, the other cannot write.",
           source: "https://github.com/weaviate/weaviate/issues/6391",
           appliesTo: (value) => value === "ONE",
         },
@@ -80,6 +87,7 @@ export const WEAVIATE_SETTINGS: SettingTable = {
   ],
   notSimulated: {
     deletionStrategy: "It would decide whether a repair can bring a deleted object back.",
-    RAFT_BOOTSTRAP_EXPECT: "It would set how many nodes vote on metadata, such as the schema.",
+    RAFT_BOOTSTRAP_EXPECT:
+      "It would set how many nodes vote for the Raft leader, which every write needs. The default is one, but in the simulation every node votes.",
   },
 };

@@ -3,6 +3,7 @@ import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { describeColumn } from "../../../../data/drill/drillAssumptions.ts";
 import type { DrillColumn } from "../../../../data/drill/drillTypes.ts";
+import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 
@@ -37,6 +38,7 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
       <td className="drill-corner" />
       {columns.map((column, index) => {
         const { size, changes, warnings } = describeColumn(column, columns);
+        const assumption = presetOfSetup(column.setup)?.keyAssumption;
         const name = <span className="only-read"> {column.name}</span>;
         return (
           <td key={index}>
@@ -50,6 +52,7 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
               )}
             </p>
             {changes.length === 0 ? null : <p className="ink">{changes.join(" ")}</p>}
+            {assumption === undefined ? null : <p>{assumption}</p>}
             {warnings.map((warning) => (
               <p key={warning} className="warning">
                 Warning: {warning}
