@@ -4,6 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { ClusterConfig, ReadPolicy, Rules } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import type { LeaderlessConfig } from "../../model/protocol/leaderless.ts";
+import type { MetadataConfig } from "../../model/protocol/metadata.ts";
 import type { ClientLoadOptions } from "../../model/protocol/overload.ts";
 import type { Routing } from "../../model/protocol/shards.ts";
 import type { WarningRule } from "./cellWarnings.ts";
@@ -79,6 +80,7 @@ interface PresetCluster
   readonly rules?: Partial<Rules>;
   readonly controller?: AsOptions<Omit<ControllerConfig, "members" | "firstMember">> & { readonly members?: "shared" };
   readonly leaderless?: AsOptions<LeaderlessConfig>;
+  readonly metadata?: AsOptions<Omit<MetadataConfig, "firstMember">>;
 }
 
 /** Of all recorded cases, the number in which the drill agrees. A test checks it against the recordings. */

@@ -77,7 +77,8 @@ export const WEAVIATE: Database = {
         replicas: 3,
         mode: "leaderless",
         readQuorum: 1,
-        leaderless: { hintedHandoff: false, antiEntropyInterval: "30s" },
+        leaderless: { hintedHandoff: false, antiEntropyInterval: "30s", repairDelay: "30s" },
+        metadata: { leaderTimeout: "8s", electionTime: "2s", excludeAfter: "6s" },
       },
       shards: { partialAnswers: false },
       keyAssumption:
@@ -88,7 +89,8 @@ export const WEAVIATE: Database = {
       },
       derivation: [
         "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer.",
-        "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38.",
+        "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38. It skips objects that are younger than 30 s.",
+        "Every write fetches its schema from the Raft leader, and its level counts only the nodes that gossip believes to be alive. The three times in metadata are fitted to runs of version 1.39.0.",
       ],
       differences: [
         "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",

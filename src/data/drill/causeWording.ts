@@ -65,6 +65,22 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     label: "without a majority of the controller",
     ...describeNoController(context, "had no majority of its members left on the clients’ side"),
   }),
+  noMetadataMajority: ({ shards }) => ({
+    label: "without a majority for the metadata",
+    clause:
+      "every write needs the leader of the metadata, and too few nodes were left on the clients’ side to elect one",
+    options: [shards ? "shards.machines" : "cluster.replicas"],
+  }),
+  metadataElection: () => ({
+    label: "until another node leads the metadata",
+    clause: "every write needs the leader of the metadata, so all nodes refused writes until they had elected one",
+    options: ["cluster.metadata.leaderTimeout", "cluster.metadata.electionTime"],
+  }),
+  exclusion: ({ cluster }) => ({
+    label: "waiting for an unreachable replica",
+    clause: `every write waited for an unreachable replica, which quorums leave out only after ${formatSetTime(cluster.metadata?.excludeAfter)}`,
+    options: ["cluster.writeQuorum", "cluster.metadata.excludeAfter"],
+  }),
   noReplica: () => ({
     label: "without any replica",
     clause: "the clients could reach no running replica with the data",

@@ -1,4 +1,4 @@
-/** If the controller runs on data machines, a machine's fault is tried with and without the controller's leader on it. */
+/** If a data machine leads the controller or the metadata, a fault is tried on that machine and on another. */
 import { present } from "../../base/assert.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { listControllerMembers, listMemberMachines } from "../../model/protocol/controllerMembers.ts";
@@ -59,7 +59,8 @@ function placeFirstMember(task: FailureTask, role: VictimRole): ClusterSetup | u
       ...possible.slice(0, Math.max(0, possible.indexOf(victim))),
     ];
     const first = leadsController ? possible.find((name) => name === victim) : others.at(-1);
-    if (first !== undefined) return withOption(choice, "cluster.controller.firstMember", first);
+    const option = config.cluster.controller ? "cluster.controller.firstMember" : "cluster.metadata.firstMember";
+    if (first !== undefined) return withOption(choice, option, first);
     if (!leadsController && nameFirstMember(config) !== victim) return choice;
   }
   return undefined;

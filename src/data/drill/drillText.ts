@@ -75,7 +75,7 @@ function describeControllerCases(id: FailureId, { byController }: CellResult): r
   if (isAlike || describe(leading) === describe(other)) return [];
   const machine = FAILURES[id].victim === "both" ? "the leader’s machine" : "its machine";
   return [
-    `${describe(other)}, or ${describe(leading).replace(/^./, (first) => first.toLowerCase())} if ${machine} leads the controller`,
+    `${describe(other)}, or ${describe(leading).replace(/^./, (first) => first.toLowerCase())} if ${machine} leads the ${leading.worst.ledGroup}`,
   ];
 }
 

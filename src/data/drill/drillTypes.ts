@@ -78,6 +78,8 @@ export interface FailureTrial {
   readonly zone?: string;
   readonly absence?: Micros;
   readonly leadsController?: boolean;
+  /** What `leadsController` refers to. */
+  readonly ledGroup?: "controller" | "metadata" | undefined;
   /** The task's fault length, unless a slow restart or a slow recovery has extended it. */
   readonly faultLength: Micros;
   /** When the scenario repairs the fault. Absent if the failure ends by itself. */

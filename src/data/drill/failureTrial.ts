@@ -8,6 +8,7 @@ import type { Run } from "../../model/cluster/run.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { groupConfigOf } from "../../model/protocol/controllerMembers.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { measureCauses } from "../../model/report/causeMeter.ts";
@@ -90,8 +91,9 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   script.act(...repair);
   script.settle(faultLength);
   const view = chooseView(faultAt, isBaseline ? ZERO : downtime);
+  const ledGroup = groupConfigOf(config.cluster)?.runs;
   const note = leadsController
-    ? ` The ${victim === "both" ? "leader’s" : "same"} machine also leads the controller.`
+    ? ` The ${victim === "both" ? "leader’s" : "same"} machine also leads the ${ledGroup}.`
     : "";
   const { title } = nameFailure(failure, { hasLeader: hasLeader(config.cluster) });
   const presentation = { title, about: `${capitalize(about)}${note}`, view };
@@ -105,7 +107,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
       scenario: script.toScenario(presentation),
       ...(zone !== undefined && { zone }),
       ...(absence !== undefined && { absence }),
-      ...(leadsController !== undefined && { leadsController }),
+      ...(leadsController !== undefined && { leadsController, ledGroup }),
       faultLength,
       ...(repair.length > 0 && { repairAt }),
       isFinished: warning === undefined,

@@ -16,6 +16,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     wipedLeader = "rejoins",
     predecessorTimeout,
     fetchGrace,
+    metadata,
     ...given
   } = clusterCodec.read(file.cluster ?? {});
   const { visitTime = defaultVisitTime(given.scanTime) } = given;
@@ -26,6 +27,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     ...given,
     ...(Boolean(predecessorTimeout) && { predecessorTimeout }),
     ...(Boolean(fetchGrace) && { fetchGrace }),
+    ...(metadata && { metadata }),
     quorumCheck: quorumCheck === "silence" ? undefined : quorumCheck,
     copying: copying === "repeated" ? undefined : copying,
     recovery: recovery === "waitForLeader" ? undefined : recovery,

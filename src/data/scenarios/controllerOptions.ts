@@ -34,7 +34,7 @@ const members = defineCodec(
   (sites) => (typeof sites === "string" ? sites : sites.map(writeSite)),
 );
 
-const machine = defineCodec(
+export const machine = defineCodec(
   z.string().check(z.regex(MACHINE_NAME, 'must be a replica such as "r2", or a machine such as "m2"')),
   parseReplicaName,
   nameOf,

@@ -76,16 +76,20 @@ function listPlaceNames({ cluster, shards }: ScenarioFile): readonly string[] {
   return (places ?? []).map(({ name }) => name);
 }
 
-function checkMembers(file: ScenarioFile, { members = "separate", firstMember, region }: ControllerFile): Problem {
-  if (members === "separate") return undefined;
-  if (region !== undefined)
-    return problemAt([...PATH, "region"], `places a separate controller. Remove it, or list "${region}" in "members".`);
+function describeMachines(file: ScenarioFile): { isMachine(name: string): boolean; machines: string; place: string } {
   const { shards } = file;
   const count = shards === undefined ? replicaCountOf(file) : buildShardsConfig(shards).machines;
   const [prefix, noun, place] = shards === undefined ? ["r", "replicas", "regions"] : ["m", "machines", "zones"];
   const isMachine = (name: string): boolean =>
     MACHINE_NAME.test(name) && name.startsWith(prefix) && Number(name.slice(1)) <= count;
-  const machines = `one of the ${noun} ${prefix}1 to ${prefix}${count}`;
+  return { isMachine, machines: `one of the ${noun} ${prefix}1 to ${prefix}${count}`, place };
+}
+
+function checkMembers(file: ScenarioFile, { members = "separate", firstMember, region }: ControllerFile): Problem {
+  if (members === "separate") return undefined;
+  if (region !== undefined)
+    return problemAt([...PATH, "region"], `places a separate controller. Remove it, or list "${region}" in "members".`);
+  const { isMachine, machines, place } = describeMachines(file);
   if (firstMember !== undefined && !isMachine(firstMember))
     return problemAt([...PATH, "firstMember"], `must be ${machines}`, firstMember);
   if (members === "shared") return undefined;
@@ -136,6 +140,21 @@ export function validateController(file: ScenarioFile): Problem {
     checkCounts(file, given) ??
     checkRegion(file, given) ??
     checkMembers(file, given)
+  );
+}
+
+export function validateMetadata(file: ScenarioFile): Problem {
+  const { firstMember, ...times } = file.cluster?.metadata ?? {};
+  const path = ["cluster", "metadata"];
+  if (firstMember !== undefined && !file.inclusive) {
+    const { isMachine, machines } = describeMachines(file);
+    if (!isMachine(firstMember)) return problemAt([...path, "firstMember"], `must be ${machines}`, firstMember);
+  }
+  const { max } = LIMITS.delay;
+  return findFirstProblem(["leaderTimeout", "electionTime", "excludeAfter"] as const, (option) =>
+    parseDuration(times[option] ?? "0s") > max
+      ? problemAt([...path, option], `must be at most ${serializeDuration(max)}`, times[option])
+      : undefined,
   );
 }
 

@@ -63,7 +63,9 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
 }
 
 /** With shards, the controller's members run on machines, which the codec names like replicas. */
-function withMachineNames(cluster: ReturnType<typeof clusterFile>): ReturnType<typeof clusterFile> {
+function withMachineNames(file: ReturnType<typeof clusterFile>): ReturnType<typeof clusterFile> {
+  const first = file.metadata?.firstMember;
+  const cluster = first ? { ...file, metadata: { ...file.metadata, firstMember: toMachineName(first) } } : file;
   const { members, firstMember } = cluster.controller ?? {};
   if (members === undefined && firstMember === undefined) return cluster;
   const rename = (name: string): string => (MACHINE_NAME.test(name) ? toMachineName(name) : name);

@@ -33,13 +33,14 @@ function mergeController(base: ControllerFile, given: ControllerFile | undefined
 }
 
 function mergeCluster({ cluster }: Preset, given: ClusterFile): ClusterFile {
-  const { writeQuorum, controller, leaderless, rules }: ClusterFile = cluster;
+  const { writeQuorum, controller, leaderless, metadata, rules }: ClusterFile = cluster;
   const { replicas = cluster.replicas } = given;
   return {
     ...override<ClusterFile>(cluster, given),
     ...(writeQuorum && { writeQuorum: given.writeQuorum ?? Math.min(writeQuorum, replicas) }),
     ...(controller && { controller: mergeController(controller, given.controller) }),
     ...(leaderless && { leaderless: override(leaderless, given.leaderless) }),
+    ...(metadata && { metadata: override(metadata, given.metadata) }),
     ...(rules && { rules: override(rules, given.rules) }),
   };
 }

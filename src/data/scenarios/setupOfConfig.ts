@@ -4,6 +4,7 @@ import { deepEqual } from "../../base/equality.ts";
 import { replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { configAfterCommand } from "../../model/cluster/configAfterCommand.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { spreadOverZones } from "../../model/protocol/shards.ts";
@@ -62,8 +63,13 @@ export function encodeEveryOption(config: RunConfig, preset: PresetName | undefi
       ? { lease: "0s", ...NEUTRAL_CONTROLLER_OPTIONS, ...copyPlain(all.controller) }
       : all.controller;
   const waits = preset && { predecessorTimeout: "0s", fetchGrace: "0s" };
+  const leaderless = preset &&
+    !hasLeader(config.cluster) && {
+      leaderless: { repairDelay: "0s", ...copyPlain(all.leaderless ?? {}) },
+      metadata: all.metadata ? { excludeAfter: "0s", ...copyPlain(all.metadata) } : { enabled: false },
+    };
   return copyPlain({
-    cluster: { preset, ...waits, ...copyPlain(all), rules: config.cluster.rules, controller },
+    cluster: { preset, ...waits, ...copyPlain(all), ...leaderless, rules: config.cluster.rules, controller },
     shards: hasEvenZones ? { ...shards, zones: zones.length } : shards,
   });
 }

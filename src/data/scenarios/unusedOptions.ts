@@ -60,7 +60,7 @@ function unlessLegacy(option: string, { isUsed, why }: OptionCondition): readonl
 }
 
 const controllerMembers: OptionCondition = {
-  isUsed: ({ cluster }) => cluster.controller?.members !== undefined,
+  isUsed: ({ cluster }) => cluster.controller?.members !== undefined || cluster.metadata !== undefined,
   why: 'It applies only to a controller with "members"',
 };
 const followersInSync: OptionCondition = {
@@ -164,6 +164,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     "leaderless",
     { isUsed: (config) => supports("leaderlessSettings", config), why: 'It applies only in mode "leaderless"' },
   ],
+  ["metadata", { isUsed: ({ cluster }) => !hasLeader(cluster), why: 'It applies only in mode "leaderless"' }],
   [
     "quorumOf",
     {

@@ -2,9 +2,11 @@
  * Derives a leaderless cluster's guarantees. Timestamps, and therefore clocks, decide which write wins, unless the
  * coordinator reads before it writes.
  */
+
 import { after, type Micros, micros, seconds } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../protocol/effectiveConfig.ts";
+import { findSmallestQuorum } from "../protocol/quorumRules.ts";
 import type { VerdictName } from "../protocol/verdict.ts";
 
 /** Why past faults have withdrawn guarantees, by kind of fault; empty if there was no such fault. */
@@ -24,8 +26,11 @@ function joinReasons(...reasons: readonly string[]): string {
 }
 
 /** The reason why a read may miss an acknowledged write if quorums are of `replicas` replicas; empty if it may not. */
-function explainQuorumGap({ writeQuorum, readQuorum }: ClusterConfig, replicas: number): string {
-  if (writeQuorum + readQuorum > replicas) return "";
+function explainQuorumGap(cluster: ClusterConfig, replicas: number): string {
+  const { writeQuorum, readQuorum } = cluster;
+  if (findSmallestQuorum(cluster, writeQuorum) + findSmallestQuorum(cluster, readQuorum) > replicas) return "";
+  if (writeQuorum + readQuorum > replicas)
+    return "quorums shrink while replicas are unreachable, so they need not overlap";
   if (writeQuorum < 1) return "earlier writes may be missing from the replicas that now form a quorum";
   return `a read quorum of R=${readQuorum} need not overlap a write quorum of W=${writeQuorum}`;
 }

@@ -1,6 +1,6 @@
 /**
- * Decides which member runs the controller. The members exchange no messages and have no state of their own: there is
- * one state machine, and this module computes where it is and whether it works. All shards share one group.
+ * Decides which member runs the controller, or leads the metadata of a leaderless cluster. The members exchange no
+ * messages and have no state of their own. All shards share one group.
  */
 
 import { deepEqual } from "../../base/equality.ts";
@@ -10,15 +10,15 @@ import { type Disconnections, groupOf, linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
 import { memberCount, type RunConfig } from "../protocol/config.ts";
 import type {
-  ControllerConfig,
   ControllerEvent,
   ControllerGroupView,
   ControllerMember,
   ControllerStatus,
   MemberView,
 } from "../protocol/controller.ts";
-import { electionTimeOf, leaderTimeoutOf, listControllerMembers, listPlaces } from "../protocol/controllerMembers.ts";
-import { countVotesToElect } from "../protocol/quorumRules.ts";
+import { type GroupConfig, groupConfigOf, listControllerMembers, listPlaces } from "../protocol/controllerMembers.ts";
+import type { CommandSource } from "../protocol/events.ts";
+import { countVotesToElect, type Threshold } from "../protocol/quorumRules.ts";
 
 interface Vacancy {
   readonly since: Micros;
@@ -31,6 +31,7 @@ interface Vacancy {
 }
 
 export interface ControllerGroup {
+  readonly config: GroupConfig;
   members: readonly ControllerMember[];
   /** The data machines from which `members` was derived. */
   machines: readonly ReplicaId[];
@@ -40,6 +41,8 @@ export interface ControllerGroup {
   /** The faults of members on their own machines. The entry for `CONTROLLER` applies to all members. */
   readonly faults: Map<Address, ControllerStatus>;
   wiped: readonly Address[];
+  /** With `excludeAfter`: the unreachable machines, and the time from which each is excluded. */
+  exclusions: ReadonlyMap<ReplicaId, Micros>;
   /** When the group must be reviewed, even if no command comes. */
   nextAt: Micros;
 }
@@ -55,23 +58,32 @@ export interface Machines {
   readonly changesAt: Micros;
 }
 
+/** The data machine of a replica; undefined for a replica that has left its shard. */
+export type MachineOf = (id: ReplicaId) => ReplicaId | undefined;
+
+type GroupEvent = Extract<ControllerEvent, { readonly kind: "controllerStopped" | "controllerResumed" }>;
+
 export interface GroupReview {
   readonly view: ControllerGroupView;
-  readonly event: ControllerEvent | undefined;
+  readonly event: GroupEvent | undefined;
 }
 
-/** Undefined if the controller is separate. */
+/** Undefined if the cluster has neither a controller with members nor metadata. */
 export function createControllerGroup(config: RunConfig): ControllerGroup | undefined {
   const members = listControllerMembers(config);
   const [first] = members;
+  const options = groupConfigOf(config.cluster);
   return (
-    first && {
+    first &&
+    options && {
+      config: options,
       members,
       machines: replicaIds(memberCount(config)),
       leader: first.address,
       vacancy: undefined,
       faults: new Map(),
       wiped: [],
+      exclusions: new Map(),
       nextAt: NEVER,
     }
   );
@@ -113,7 +125,7 @@ function readStatus(group: ControllerGroup, machines: Machines, address: Address
   return group.wiped.includes(address) ? "wiped" : "up";
 }
 
-function areConnected(machines: Machines, one: Address, other: Address): boolean {
+export function areConnected(machines: Machines, one: Address, other: Address): boolean {
   return reachesMember(machines, one, other) && reachesMember(machines, other, one);
 }
 
@@ -124,36 +136,45 @@ function listCandidates(group: ControllerGroup, machines: Machines): readonly Ad
   return voting.filter((one) => voting.filter((other) => areConnected(machines, one, other)).length >= needed);
 }
 
-function openVacancy(group: ControllerGroup, config: ControllerConfig, now: Micros): Vacancy {
-  group.vacancy ??= { since: now, noticedAt: after(now, leaderTimeoutOf(config)), canResume: true, endsAt: NEVER };
+function openVacancy(group: ControllerGroup, now: Micros): Vacancy {
+  group.vacancy ??= { since: now, noticedAt: after(now, group.config.leaderTimeout), canResume: true, endsAt: NEVER };
   return group.vacancy;
 }
 
-function endProcess(group: ControllerGroup, config: ControllerConfig, now: Micros, isKilled: boolean): void {
-  const vacancy = openVacancy(group, config, now);
+function endProcess(group: ControllerGroup, now: Micros, isKilled: boolean): void {
+  const vacancy = openVacancy(group, now);
   vacancy.canResume = false;
-  if (isKilled && config.detectsDisconnect) vacancy.noticedAt = earlier(vacancy.noticedAt, now);
+  if (isKilled && group.config.detectsDisconnect) vacancy.noticedAt = earlier(vacancy.noticedAt, now);
+}
+
+/** The metadata's leader hands over before it stops, so that no election is needed. */
+function stopAsPlanned(group: ControllerGroup, now: Micros): void {
+  if (group.config.runs === "metadata") group.vacancy ??= { since: now, noticedAt: now, canResume: false, endsAt: now };
+  endProcess(group, now, true);
 }
 
 /** Records what a valid command does to the members, beyond the status of their machines. A review must follow. */
 export function recordMemberFault(
   group: ControllerGroup,
-  config: ControllerConfig,
   command: Command,
   now: Micros,
+  by: CommandSource | undefined,
 ): void {
   const target = "member" in command && command.member !== undefined ? controllerMemberId(command.member) : CONTROLLER;
   switch (command.kind) {
     case "crash":
-      if (command.replicaId === group.leader) endProcess(group, config, now, command.silent === false);
+      if (command.replicaId !== group.leader) break;
+      if (by === "order" && command.silent === false) stopAsPlanned(group, now);
+      else endProcess(group, now, command.silent === false);
       break;
     case "wipe":
-      if (command.replicaId === group.leader) endProcess(group, config, now, false);
-      if (group.members.some(({ address }) => address === command.replicaId))
+      if (command.replicaId === group.leader) endProcess(group, now, false);
+      // A voter of the metadata returns under its old name, and votes at once.
+      if (group.config.runs === "controller" && group.members.some(({ address }) => address === command.replicaId))
         group.wiped = [...group.wiped, command.replicaId];
       break;
     case "crashController":
-      if (target === CONTROLLER || target === group.leader) endProcess(group, config, now, target === CONTROLLER);
+      if (target === CONTROLLER || target === group.leader) endProcess(group, now, target === CONTROLLER);
       group.faults.set(target, "down");
       break;
     case "pauseController":
@@ -179,13 +200,9 @@ export function recordMemberFault(
  * Members join and leave with their machines, which takes a working controller. A listed member moves to a machine of
  * its own instead, where it stays down if it was down. `before` is the view from the last review.
  */
-function followMachines(
-  group: ControllerGroup,
-  config: ControllerConfig,
-  machines: Machines,
-  before: ControllerGroupView | undefined,
-): void {
+function followMachines(group: ControllerGroup, machines: Machines, before: ControllerGroupView | undefined): void {
   if (group.vacancy !== undefined || deepEqual(group.machines, machines.ids)) return;
+  const { config } = group;
   const members = listControllerMembers(machines.config, machines.ids, config.oddMembers ? group.leader : undefined);
   const hasShrunk = group.machines.some((id) => !machines.ids.includes(id));
   // A newcomer that is down or cut off must not cost the leading member its majority.
@@ -196,7 +213,7 @@ function followMachines(
       group.faults.set(controllerMemberId(at + 1), "down");
   }
   Object.assign(group, { members, machines: machines.ids });
-  if (!members.some(({ address }) => address === group.leader)) endProcess(group, config, machines.now, true);
+  if (!members.some(({ address }) => address === group.leader)) stopAsPlanned(group, machines.now);
 }
 
 function readmitWiped(group: ControllerGroup, machines: Machines): void {
@@ -205,17 +222,12 @@ function readmitWiped(group: ControllerGroup, machines: Machines): void {
   group.wiped = group.wiped.filter((address) => !isBack(address));
 }
 
-function advanceVacancy(
-  group: ControllerGroup,
-  config: ControllerConfig,
-  now: Micros,
-  candidates: readonly Address[],
-): ControllerEvent | undefined {
-  const vacancy = openVacancy(group, config, now);
+function advanceVacancy(group: ControllerGroup, now: Micros, candidates: readonly Address[]): GroupEvent | undefined {
+  const vacancy = openVacancy(group, now);
   const [successor] = candidates;
   const resumes = vacancy.canResume && now < vacancy.noticedAt && candidates.includes(group.leader);
   if (successor !== undefined && vacancy.endsAt === NEVER)
-    vacancy.endsAt = after(later(now, vacancy.noticedAt), electionTimeOf(config));
+    vacancy.endsAt = after(later(now, vacancy.noticedAt), group.config.electionTime);
   if (successor === undefined) vacancy.endsAt = NEVER;
   if (successor === undefined || !(resumes || vacancy.endsAt <= now)) return undefined;
   if (!resumes) group.leader = successor;
@@ -223,21 +235,51 @@ function advanceVacancy(
   return { kind: "controllerResumed", member: group.leader, isElected: !resumes };
 }
 
+/** A machine is unreachable if it does not run, or is cut off from the member that leads or is about to. */
+function trackExclusions(group: ControllerGroup, machines: Machines, leader: Address | undefined): void {
+  const { excludeAfter } = group.config;
+  if (excludeAfter === undefined) return;
+  const isUnreachable = (id: ReplicaId): boolean =>
+    machines.statusOf(id) !== "up" ||
+    (leader === undefined ? group.exclusions.has(id) : !areConnected(machines, leader, id));
+  group.exclusions = new Map(
+    group.machines
+      .filter(isUnreachable)
+      .map((id) => [id, group.exclusions.get(id) ?? after(machines.now, excludeAfter)]),
+  );
+}
+
+/** How many of one shard's replicas `ids` the group needs, if its members on other machines keep running. */
+export function findLocalMajority(
+  view: ControllerGroupView,
+  ids: readonly ReplicaId[],
+  machineOf: MachineOf,
+): Threshold {
+  const voting = view.members.filter(({ status }) => status !== "wiped");
+  const among = ids.filter((id) => voting.some(({ address }) => address === machineOf(id)));
+  const elsewhere = voting.filter(
+    ({ address, status }) => status === "up" && !among.some((id) => machineOf(id) === address),
+  );
+  return { among, needed: Math.max(0, view.needed - elsewhere.length) };
+}
+
 /** Brings the group up to date with its machines. `before` is the view from the last review. */
 export function reviewGroup(
   group: ControllerGroup,
-  config: ControllerConfig,
   machines: Machines,
   before: ControllerGroupView | undefined,
 ): GroupReview {
-  followMachines(group, config, machines, before);
+  followMachines(group, machines, before);
   const candidates = listCandidates(group, machines);
   const works = group.vacancy === undefined && candidates.includes(group.leader);
-  const resumed = works ? undefined : advanceVacancy(group, config, machines.now, candidates);
+  const resumed = works ? undefined : advanceVacancy(group, machines.now, candidates);
   if (group.vacancy === undefined) readmitWiped(group, machines);
   const { vacancy, leader, members } = group;
   const [successor] = candidates;
-  group.nextAt = earlier(vacancy?.endsAt ?? NEVER, machines.changesAt);
+  trackExclusions(group, machines, vacancy === undefined ? leader : successor);
+  const excluded = [...group.exclusions].flatMap(([id, at]) => (at <= machines.now ? [id] : []));
+  const deadlines = [...group.exclusions.values()].filter((at) => at > machines.now);
+  group.nextAt = [vacancy?.endsAt ?? NEVER, ...deadlines].reduce(earlier, machines.changesAt);
   const view: ControllerGroupView = {
     members: members.map((member) => ({
       ...member,
@@ -247,6 +289,7 @@ export function reviewGroup(
     })),
     needed: countVotesToElect(members.length),
     leader: vacancy === undefined ? leader : undefined,
+    ...(group.exclusions.size > 0 && { unreachable: [...group.exclusions.keys()], excluded }),
     ...(vacancy &&
       successor !== undefined && { election: { successor, since: vacancy.since, endsAt: vacancy.endsAt } }),
   };

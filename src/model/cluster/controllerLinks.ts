@@ -1,4 +1,5 @@
 /** Gives a cluster or shard the links of the member that runs its controller. */
+
 import { present } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../base/ids.ts";
@@ -13,14 +14,20 @@ import {
 import { linkQualityOverride } from "../protocol/config.ts";
 import type { ControllerStatus } from "../protocol/controller.ts";
 import { dropPartitionedMessages, sendMessage } from "./applyEffects.ts";
-import { type GroupReview, listNeighbours, type Machines, reachesMember, reviewGroup } from "./controllerGroup.ts";
+import {
+  findLocalMajority,
+  type GroupReview,
+  listNeighbours,
+  type MachineOf,
+  type Machines,
+  reachesMember,
+  reviewGroup,
+} from "./controllerGroup.ts";
 import { committedMembers } from "./membership.ts";
+import { followMetadata } from "./metadataLinks.ts";
 import { reportWorldEvent } from "./reportEvents.ts";
 import type { ClusterState } from "./state.ts";
 import type { LifecycleRequest } from "./world.ts";
-
-/** The data machine of a replica; undefined for a replica that has left its shard. */
-type MachineOf = (id: ReplicaId) => ReplicaId | undefined;
 
 /** True if a fault that names the controller itself cuts this link, wherever the members are. */
 function isCutByName({ divisions, linkCuts }: Disconnections, from: Address, to: Address): boolean {
@@ -80,8 +87,7 @@ function resumeWork(state: ClusterState, isElected: boolean): void {
     if (!alive && refuses) sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);
 }
 
-/** Applies the group's latest review to one cluster or shard. */
-export function followGroup(
+function followController(
   state: ClusterState,
   machines: Machines,
   { view, event }: GroupReview,
@@ -90,17 +96,12 @@ export function followGroup(
   const controller = present(state.controller, "a controller");
   const { network } = state;
   const ids = state.members.map(({ id }) => id);
-  const voting = view.members.filter(({ status }) => status !== "wiped");
-  const among = ids.filter((id) => voting.some(({ address }) => address === machineOf(id)));
-  const elsewhere = voting.filter(
-    ({ address, status }) => status === "up" && !among.some((id) => machineOf(id) === address),
-  );
   const { successor } = view.election ?? {};
   // Like a command, the event is reported before it takes effect, so that observers can settle the time up to now.
   if (event !== undefined) reportWorldEvent(state, state.now, event);
   controller.placement = {
     group: view,
-    majority: { among, needed: Math.max(0, view.needed - elsewhere.length) },
+    majority: findLocalMajority(view, ids, machineOf),
     connectedAfterElection: successor && ids.filter((id) => reachesController(machines, successor, machineOf(id))),
   };
   const links = borrowAllLinks(machines, view.leader, ids, machineOf);
@@ -113,7 +114,13 @@ export function followGroup(
   if (event?.kind === "controllerResumed") resumeWork(state, event.isElected);
 }
 
-/** Reviews the members of an unsharded cluster's controller. The replicas in `orders` count as started or stopped. */
+/** Applies the group's latest review to one cluster or shard. */
+export function followGroup(state: ClusterState, machines: Machines, review: GroupReview, machineOf: MachineOf): void {
+  const follow = state.controller === undefined ? followMetadata : followController;
+  follow(state, machines, review, machineOf);
+}
+
+/** Reviews the group of an unsharded cluster. The replicas in `orders` count as started or stopped. */
 export function reviewOwnGroup(state: ClusterState, orders: readonly LifecycleRequest[] = []): void {
   const { controllerGroup: group, config, now, network, members } = state;
   if (group === undefined) return;
@@ -123,6 +130,6 @@ export function reviewOwnGroup(state: ClusterState, orders: readonly LifecycleRe
     return runs ? (member?.conditions.paused ? "paused" : "up") : "down";
   };
   const machines = { config, now, network, ids: committedMembers(state).voters, statusOf, changesAt: NEVER };
-  const options = present(config.cluster.controller, "the controller's options");
-  followGroup(state, machines, reviewGroup(group, options, machines, state.controller?.placement?.group), (id) => id);
+  const before = (state.controller?.placement ?? state.metadata)?.group;
+  followGroup(state, machines, reviewGroup(group, machines, before), (id) => id);
 }

@@ -19,8 +19,8 @@ import { listVoterReach } from "./quorumHealth.ts";
 import { problem } from "./valueChecks.ts";
 
 /** A sharded cluster asks this question itself, about its machines. */
-function wouldStopController({ config, controller }: ClusterView, stopped: readonly ReplicaId[]): boolean {
-  return config.cluster.shard === undefined && wouldLoseMajority(controller?.placement?.group, stopped);
+function wouldStopController({ config, controller, metadata }: ClusterView, stopped: readonly ReplicaId[]): boolean {
+  return config.cluster.shard === undefined && wouldLoseMajority((controller?.placement ?? metadata)?.group, stopped);
 }
 
 /**
@@ -32,7 +32,10 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
   const { voters } = committedMembers(cluster);
   const controller = readControllerFacts(cluster);
   const unable = config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
-  const rules = restartRulesAmong(config, voters, { controller: controller && { ...controller, majority: undefined } });
+  const rules = restartRulesAmong(config, voters, {
+    controller: controller && { ...controller, majority: undefined },
+    metadata: cluster.metadata,
+  });
   const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
   const others = voters.length - stopped.length;
   if (stopped.length === 0 || others <= 0) return false;

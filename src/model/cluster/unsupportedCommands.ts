@@ -155,7 +155,7 @@ function validateFeature(config: RunConfig, command: Command): Problem {
 
 function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKind<"setLeaderless">): Problem {
   const { cluster } = config;
-  const { antiEntropyInterval, tombstoneGrace } = settings;
+  const { antiEntropyInterval, tombstoneGrace, repairDelay = micros(0) } = settings;
   const limits = limitsOf(config);
   return (
     validateRegionalQuorums({ ...cluster, leaderless: settings }) ??
@@ -165,6 +165,7 @@ function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKi
       antiEntropyInterval,
       limits.antiEntropyInterval,
     ) ??
+    checkDurationRange("repairDelay", "The repair delay", repairDelay, LIMITS.delay) ??
     checkDurationRange("tombstoneGrace", "The tombstone grace period", tombstoneGrace, limits.tombstoneGrace)
   );
 }

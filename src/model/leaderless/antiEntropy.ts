@@ -5,7 +5,7 @@ import { after } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
 import { compareVersions } from "../protocol/item.ts";
 import type { CompareTrees, HeldVersion, SendVersions, StoredVersion, TreesDiffer } from "../protocol/leaderless.ts";
-import { ownDuration } from "../replica/state.ts";
+import { localClock, ownDuration } from "../replica/state.ts";
 import { dropOldHints } from "./hintedHandoff.ts";
 import { differingLeaves, leafOf } from "./merkleTree.ts";
 import { otherReplicas } from "./quorums.ts";
@@ -124,8 +124,17 @@ export function handleSendVersions(context: StepContext, from: ReplicaId, { ids 
   );
 }
 
+/** Conflicting versions must travel together, and a tombstone must not expire while it waits. */
+function isHeldBack({ state, at }: StepContext, id: string): boolean {
+  const { repairDelay } = leaderlessConfigOf(state.config);
+  if (!repairDelay) return false;
+  const held = getVersions(state, id);
+  const stamp = held.at(-1)?.version.stamp;
+  return stamp !== undefined && stamp.at + repairDelay > localClock(state, at) && held.every(({ item }) => item);
+}
+
 function sendVersions(context: StepContext, to: ReplicaId, versions: readonly StoredVersion[]): void {
-  if (versions.length === 0) return;
-  const sent = versions.slice(0, MAX_VERSIONS_PER_ROUND);
+  const sent = versions.filter(({ id }) => !isHeldBack(context, id)).slice(0, MAX_VERSIONS_PER_ROUND);
+  if (sent.length === 0) return;
   send(context, to, { kind: "store", operation: 0, reason: "antiEntropy", versions: sent });
 }

@@ -1,13 +1,16 @@
 /** Read and write quorums of a leaderless cluster, based on the membership that the operator has announced. */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import { allMembersOf, initialMembers, type Members } from "../protocol/membership.ts";
 import { leaderlessThreshold, leaderlessWriteQuorum, meetsQuorum } from "../protocol/quorumRules.ts";
+import type { FaultConditions } from "../protocol/step.ts";
 
 /** A replica as the coordinator of an operation. */
 interface Coordinator {
   readonly id: ReplicaId;
   readonly config: ClusterConfig;
+  readonly conditions: Pick<FaultConditions, "excluded">;
 }
 
 export function announcedMembers({ peers, replicaCount }: ClusterConfig): Members {
@@ -32,23 +35,27 @@ export function otherReplicas({ id, config }: Coordinator, ids = writeReplicas(c
 
 /** The replicas among `ids` that count towards a quorum of `voters`. */
 export function countedAmong(
-  { id, config }: Coordinator,
+  { id, config, conditions }: Coordinator,
   voters: readonly ReplicaId[],
   ids: readonly ReplicaId[],
 ): readonly ReplicaId[] {
-  const { among } = leaderlessThreshold(config, id, voters, "readQuorum");
+  const { among } = leaderlessThreshold(config, id, voters, "readQuorum", conditions.excluded);
   return ids.filter((other) => among.includes(other));
 }
 
 /** True if `ids` includes at least R of the replicas in `asked`. */
 export function hasReadQuorum(
-  { id, config }: Coordinator,
+  { id, config, conditions }: Coordinator,
   asked: readonly ReplicaId[],
   ids: readonly ReplicaId[],
 ): boolean {
-  return meetsQuorum([leaderlessThreshold(config, id, asked, "readQuorum")], ids);
+  return meetsQuorum([leaderlessThreshold(config, id, asked, "readQuorum", conditions.excluded)], ids);
 }
 
-export function hasWriteQuorum({ id, config }: Coordinator, ids: readonly ReplicaId[]): boolean {
-  return meetsQuorum(leaderlessWriteQuorum(config, announcedMembers(config), id), ids);
+export function hasWriteQuorum(
+  { id, config, conditions }: Coordinator,
+  ids: readonly ReplicaId[],
+  excluded = conditions.excluded,
+): boolean {
+  return meetsQuorum(leaderlessWriteQuorum(config, announcedMembers(config), id, excluded), ids);
 }

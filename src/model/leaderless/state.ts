@@ -52,6 +52,8 @@ export interface OpenWrite extends CoordinatedOperation {
   readonly stored: StoredVersion;
   /** The replicas that have confirmed that the write is on their disk. */
   readonly copies: ReplicaId[];
+  /** The peers to which the write was not sent. They stay out of its quorum even if they return. */
+  readonly skipped: readonly ReplicaId[] | undefined;
   isAnswered: boolean;
 }
 

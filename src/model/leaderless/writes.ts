@@ -41,6 +41,10 @@ export function coordinateWrite(context: StepContext, client: Address, request: 
   // A request that is written a second time would replace newer writes of others.
   if (mayHaveBeenWritten(context, request)) return;
   const { requestId, operation: write } = request;
+  if (state.conditions.lacksMetadata) {
+    send(context, client, { kind: "clientReply", requestId, answer: { kind: "noMetadataLeader" } });
+    return;
+  }
   const operation = nextOperationNumber(state);
   const own = getVersions(state, write.id);
   const deadline = after(at, COORDINATION_TIMEOUT);
@@ -106,6 +110,7 @@ function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = Z
   const open: OpenWrite = {
     ...{ kind: "write", operation, client, requestId, deadline, stored },
     copies: [],
+    skipped: state.conditions.excluded,
     isAnswered: false,
   };
   state.open.set(operation, open);
@@ -115,7 +120,7 @@ function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = Z
   // Conflicting versions are sent along, so that a later author who has read one of them has read all.
   const versions = refusesWrites ? [stored] : versionsIncluding(state, stored);
   for (const other of otherReplicas(state))
-    send(context, other, { kind: "store", operation, reason: "write", versions });
+    if (!open.skipped?.includes(other)) send(context, other, { kind: "store", operation, reason: "write", versions });
   if (refusesWrites) return;
   // The coordinator counts itself once the write is on its disk.
   if (hasSlowSync(state)) state.written.push(operation);
@@ -140,7 +145,7 @@ export function handleWriteAck(context: StepContext, operation: number, from: Re
 function checkWriteQuorum(context: StepContext, write: OpenWrite): void {
   const { state } = context;
   const { operation, copies } = write;
-  if (!write.isAnswered && hasWriteQuorum(state, copies)) {
+  if (!write.isAnswered && hasWriteQuorum(state, copies, write.skipped)) {
     write.isAnswered = true;
     reply(context, write, { kind: "acknowledged", version: write.stored.version });
   }

@@ -1,4 +1,5 @@
 /** Checks a leaderless cluster's guarantees: read consistency, deleted items staying deleted, and convergence. */
+
 import { hashText } from "../../base/hash.ts";
 import { type ClientId, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, later, type Micros, ZERO } from "../../base/units.ts";
@@ -13,6 +14,7 @@ import { leaderlessConfigOf, usesRegionalQuorums } from "../protocol/effectiveCo
 import type { StoredVersion } from "../protocol/leaderless.ts";
 import type { RequestId } from "../protocol/log.ts";
 import type { ClientReply } from "../protocol/messages.ts";
+import { countGuaranteedCopies } from "../protocol/quorumRules.ts";
 import type { Effect } from "../protocol/step.ts";
 import { localClock } from "../replica/state.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
@@ -68,7 +70,7 @@ export function createLeaderlessChecks(cluster: ClusterConfig): LeaderlessChecks
     regions: isRegional ? createRegionSessions(cluster) : [],
     isRegional,
     highestStamp: ZERO,
-    leastCopies: cluster.writeQuorum,
+    leastCopies: countGuaranteedCopies(cluster),
     hasBlindWrites: writesBlindly(cluster),
     awaySince: new Map(),
     cameBack: new Set(),
@@ -83,7 +85,7 @@ export function recordQuorums(judging: LeaderlessChecks, cluster: ClusterConfig)
   const isRegional = usesRegionalQuorums(cluster);
   if (isRegional && judging.regions.length === 0) judging.regions = createRegionSessions(cluster);
   // A write under a global quorum may be on no replica of a given region.
-  const copies = isRegional && !judging.isRegional ? 0 : cluster.writeQuorum;
+  const copies = isRegional && !judging.isRegional ? 0 : countGuaranteedCopies(cluster);
   judging.leastCopies = Math.min(judging.leastCopies, copies);
   judging.isRegional = isRegional;
   judging.hasBlindWrites ||= writesBlindly(cluster);
@@ -96,7 +98,7 @@ function writesBlindly(cluster: ClusterConfig): boolean {
 /** Notes that all replicas have everything, so that earlier settings matter no more. Returns true if any did. */
 export function recordSettled(judging: LeaderlessChecks, cluster: ClusterConfig): boolean {
   const { leastCopies, hasBlindWrites } = judging;
-  judging.leastCopies = cluster.writeQuorum;
+  judging.leastCopies = countGuaranteedCopies(cluster);
   judging.hasBlindWrites = writesBlindly(cluster);
   return leastCopies !== judging.leastCopies || hasBlindWrites !== judging.hasBlindWrites;
 }
@@ -110,7 +112,7 @@ export function explainBlindDeletes({ hasBlindWrites }: LeaderlessChecks, cluste
 
 /** The configuration with W lowered to `leastCopies`, which is all that reads can rely on. */
 export function withFewestCopies(cluster: ClusterConfig, { leastCopies }: LeaderlessChecks): ClusterConfig {
-  return leastCopies >= cluster.writeQuorum ? cluster : { ...cluster, writeQuorum: leastCopies };
+  return leastCopies >= countGuaranteedCopies(cluster) ? cluster : { ...cluster, writeQuorum: leastCopies };
 }
 
 /** At this message loss rate or above, anti-entropy cannot rely on a link. */
@@ -170,14 +172,17 @@ export function recordGivenStamps(
   if (isBusy) judging.highestStamp = later(judging.highestStamp, localClock({ conditions }, at));
 }
 
+function hasWrongClock({ conditions }: Member): boolean {
+  return conditions.clockOffset !== 0 || conditions.clockDrift !== 0;
+}
+
 /** Reason why stamps may be wrong now; empty if they are right. `before` is the reason at the last check. */
 export function explainClockSkew(
   { highestStamp }: LeaderlessChecks,
   { members, now }: ClusterView,
   before: string,
 ): string {
-  const wrong = members.filter(({ conditions }) => conditions.clockOffset !== 0 || conditions.clockDrift !== 0);
-  const [first] = wrong;
+  const first = members.find(hasWrongClock);
   if (first !== undefined) return `${nameOf(first.id)}'s clock is wrong`;
   return before !== "" && highestStamp > now ? "timestamps from a wrong clock are still in the future" : "";
 }
@@ -245,12 +250,17 @@ function isFaultFree({ members, network, config }: ClusterView): boolean {
   });
 }
 
+/** `repairDelay` compares a write's stamp with a replica's clock, so an error in either can postpone the repair. */
+function mayMisjudgeAges({ highestStamp }: LeaderlessChecks, { config, members }: ClusterView, at: Micros): boolean {
+  return Boolean(leaderlessConfigOf(config.cluster).repairDelay) && (highestStamp > at || members.some(hasWrongClock));
+}
+
 /** Time within which undisturbed replicas become equal. One exchange carries a limited number of items. */
 export function convergenceBound(cluster: Pick<ClusterView, "config" | "group" | "workload">): Micros {
-  return antiEntropyBound(
-    currentClusterConfig(cluster),
-    Math.ceil(cluster.workload.catalogue.length / MAX_VERSIONS_PER_ROUND),
-  );
+  const config = currentClusterConfig(cluster);
+  const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
+  const exchanges = Math.ceil(cluster.workload.catalogue.length / MAX_VERSIONS_PER_ROUND);
+  return after(antiEntropyBound(config, exchanges), antiEntropy ? repairDelay : ZERO);
 }
 
 /** A clause that says how the replicas differ; undefined if they agree. */
@@ -272,7 +282,7 @@ export function checkConvergence(
   cluster: ClusterView,
   at: Micros,
 ): string | undefined {
-  if (!isFaultFree(cluster)) endCalmPeriod(judging, at);
+  if (!isFaultFree(cluster) || mayMisjudgeAges(judging, cluster, at)) endCalmPeriod(judging, at);
   const difference = describeDivergence(peers, cluster);
   if (difference === undefined) judging.unrepaired = undefined;
   if (difference === undefined || judging.isTold || at < after(judging.calmSince, convergenceBound(cluster)))

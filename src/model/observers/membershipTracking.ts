@@ -1,11 +1,13 @@
 /**
  * Updates the checkers after membership changes: which disks count, which majorities decide and which guarantees apply.
  */
+
 import { slotOf } from "../../base/ids.ts";
 import { committedMembers, currentClusterConfig, remainingReplicas } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
 import type { DiskChange } from "../protocol/log.ts";
+import { countGuaranteedCopies } from "../protocol/quorumRules.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { updateGuarantees, type Verdicts, withdrawGuarantees } from "./activeGuarantees.ts";
 import type { GroundTruth } from "./groundTruth.ts";
@@ -53,7 +55,7 @@ function updateAfterAnnouncement(
   if (peers === undefined) return;
   endCalmPeriod(peers, cluster.now);
   if (unheard !== undefined) {
-    const { writeQuorum } = currentClusterConfig(cluster);
+    const writeQuorum = countGuaranteedCopies(currentClusterConfig(cluster));
     const isWhole = unheard < peers.leastCopies;
     // After a removal, every running replica has streamed every write that any of them had.
     const copies = hasGrown ? peers.leastCopies + Number(isWhole) : isWhole ? writeQuorum : 0;

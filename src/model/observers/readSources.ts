@@ -150,6 +150,7 @@ export class ReadSources {
     const rules = quorumRulesOf(
       { ...this.#cluster.config.cluster, readPolicy: "quorum" },
       committedMembers(this.#cluster),
+      { excluded: this.#cluster.members.find((member) => member.id === id)?.conditions.excluded },
     );
     const counted = rules
       .readQuorum(id)

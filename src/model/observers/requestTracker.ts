@@ -88,11 +88,16 @@ function end(tracking: TrackingStep, step: RequestStep, requestId: RequestId): v
   tracking.open.delete(requestId);
 }
 
+const REFUSALS: ReadonlySet<ClientReply["answer"]["kind"]> = new Set([
+  "notLeader",
+  "refused",
+  "logFull",
+  "tooFewFollowers",
+  "noMetadataLeader",
+]);
+
 function trackReply(open: OpenRequests, { requestId, answer: { kind } }: ClientReply): void {
-  const request =
-    kind === "notLeader" || kind === "refused" || kind === "logFull" || kind === "tooFewFollowers"
-      ? open.get(requestId)
-      : undefined;
+  const request = REFUSALS.has(kind) ? open.get(requestId) : undefined;
   if (request !== undefined) request.isRefused = true;
 }
 

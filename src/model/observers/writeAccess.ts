@@ -187,9 +187,17 @@ export class WriteAccess {
 
   #canCoordinate(coordinator: Member): boolean {
     const { cluster } = this.#state.config;
+    // The replica's conditions already say what the metadata allows, so the rules have nothing to predict.
+    const { lacksMetadata, excluded } = coordinator.conditions;
+    const known = cluster.metadata ? { ...cluster, metadata: undefined } : cluster;
+    const rules = quorumRulesOf(known, announcedMembers(cluster), { excluded });
+    return !lacksMetadata && this.hasQuorums(coordinator, rules);
+  }
+
+  /** True if the replicas that a leaderless `coordinator` reaches satisfy these rules. */
+  hasQuorums(coordinator: Member, rules: QuorumRules): boolean {
     const reachable = this.#reachableFrom(coordinator);
     const storing = reachable.filter(({ conditions }) => !conditions.refusesWrites);
-    const rules = quorumRulesOf(cluster, announcedMembers(cluster));
     return rules.canAcknowledge(coordinator.id, idsOf(reachable), idsOf(storing));
   }
 }

@@ -64,9 +64,20 @@ function awaitFollower(reached: readonly Member[], replica: ReplicaId): Obstacle
 }
 
 function findLeaderlessObstacles({ cluster, access, reached }: Situation): readonly Obstacle[] {
-  const rules = quorumRulesOf(cluster.config.cluster, committedMembers(cluster));
+  const { metadata } = cluster;
+  const connected = metadata?.connectedAfterElection ?? metadata?.connected;
+  const coordinators = reached.filter(({ id }) => connected?.includes(id) ?? true);
+  if (coordinators.length === 0) return [{ kind: "noMetadataMajority" }];
+  const election = listIf(metadata?.group.election !== undefined, "metadataElection");
+  const findRules = (excluded?: readonly ReplicaId[]): QuorumRules =>
+    quorumRulesOf(cluster.config.cluster, committedMembers(cluster), { metadata, excluded });
+  const canWrite = (rules: QuorumRules): boolean => coordinators.some((one) => access.hasQuorums(one, rules));
+  const rules = findRules(metadata?.excluded);
+  if (election.length > 0 && canWrite(rules)) return election;
+  const awaited = metadata?.unreachable ?? [];
+  if (awaited.length > 0 && canWrite(findRules(awaited))) return [...election, { kind: "exclusion" }];
   const canStore = (one: Member): boolean => meetsQuorum(rules.writeQuorum(one.id, []), access.listStoring(one));
-  return [{ kind: reached.some(canStore) ? "readQuorum" : "writeQuorum" }];
+  return [...election, { kind: coordinators.some(canStore) ? "readQuorum" : "writeQuorum" }];
 }
 
 function findElectionObstacles(situation: Situation): readonly Obstacle[] {

@@ -10,6 +10,7 @@ export interface TimeSpan {
 const LASTING_OBSTACLES = [
   "controllerDown",
   "noControllerMajority",
+  "noMetadataMajority",
   "noReplica",
   "noMajority",
   "notInSync",
@@ -26,6 +27,8 @@ export type PhaseKind =
   | (typeof LASTING_OBSTACLES)[number]
   | "controllerTimeout"
   | "controllerElection"
+  | "metadataElection"
+  | "exclusion"
   | "leaderTimeout"
   | "followerTimeout"
   | "followerLag"

@@ -1,4 +1,5 @@
-/** Where the members of a controller run, and which faults take their majority. */
+/** Where the members of a controller or the voters of the metadata run, and which faults take their majority. */
+
 import {
   type Address,
   CONTROLLER,
@@ -10,7 +11,7 @@ import {
   replicaIds,
 } from "../../base/ids.ts";
 import { after, type Micros, ZERO } from "../../base/units.ts";
-import { memberCount, type RunConfig } from "./config.ts";
+import { type ClusterConfig, memberCount, type RunConfig } from "./config.ts";
 import type {
   ControllerConfig,
   ControllerFrame,
@@ -20,8 +21,25 @@ import type {
   MemberSite,
   MemberView,
 } from "./controller.ts";
+import { metadataOf } from "./effectiveConfig.ts";
+import type { MetadataConfig } from "./metadata.ts";
 
 type Layout = Pick<RunConfig, "cluster" | "shards">;
+
+/** The options of a group whose members elect a leader. */
+export type GroupConfig = MetadataConfig &
+  Partial<Pick<ControllerConfig, "members" | "oddMembers" | "minMembers" | "detectsDisconnect">> & {
+    readonly runs: "controller" | "metadata";
+  };
+
+/** Undefined if the cluster has neither a controller with members nor metadata. */
+export function groupConfigOf(cluster: ClusterConfig): GroupConfig | undefined {
+  const [metadata, { controller }] = [metadataOf(cluster), cluster];
+  if (metadata !== undefined) return { ...metadata, runs: "metadata", members: "shared" };
+  if (controller?.members === undefined) return undefined;
+  const [leaderTimeout, electionTime] = [leaderTimeoutOf(controller), electionTimeOf(controller)];
+  return { ...controller, runs: "controller", leaderTimeout, electionTime };
+}
 
 function startWith(members: readonly ControllerMember[], first: Address | undefined): readonly ControllerMember[] {
   const start = Math.max(
@@ -38,9 +56,9 @@ function startWith(members: readonly ControllerMember[], first: Address | undefi
 export function listControllerMembers(
   config: Layout,
   machines: readonly ReplicaId[] = replicaIds(memberCount(config)),
-  first: Address | undefined = config.cluster.controller?.firstMember,
+  first: Address | undefined = groupConfigOf(config.cluster)?.firstMember,
 ): readonly ControllerMember[] {
-  const { members, oddMembers, minMembers = 0 } = config.cluster.controller ?? {};
+  const { members, oddMembers, minMembers = 0 } = groupConfigOf(config.cluster) ?? {};
   if (members === undefined) return [];
   const toMember = (site: MemberSite, at: number): ControllerMember => {
     if ("zone" in site) return { address: controllerMemberId(at + 1), zone: site.zone };

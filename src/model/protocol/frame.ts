@@ -14,6 +14,7 @@ import type { Version } from "./item.ts";
 import type { RequestId } from "./log.ts";
 import type { Members, Membership, OperatorRequest } from "./membership.ts";
 import type { MessageShape } from "./messages.ts";
+import type { MetadataFrame } from "./metadata.ts";
 import type { ModeCounts } from "./modeCounts.ts";
 import type { Receipt, UserSearch } from "./receipt.ts";
 import type { RequestsFrame } from "./requests.ts";
@@ -346,6 +347,7 @@ export interface Frame {
   /** The membership; undefined before the first operator request, when all `replicas` are voters. */
   readonly group?: MembershipFrame;
   readonly controller?: ControllerFrame;
+  readonly metadata?: MetadataFrame;
   readonly clients: readonly ClientFrame[];
   /** Log indexes at which every replica's log is drawn, in rising order: the newest, and a few at which logs differ. */
   readonly stripIndices: readonly LogIndex[];
@@ -437,6 +439,7 @@ export interface ShardFrame {
   /** What each replica is called on the page: the name of the machine that has it, or that had it last. */
   readonly names: readonly string[];
   readonly controller?: ControllerFrame;
+  readonly metadata?: MetadataFrame;
   readonly strength: QuorumHealth;
   /** When a controller last changed the leader or the in-sync set. */
   readonly reassignedAt?: Micros | undefined;

@@ -37,6 +37,8 @@ export interface LeaderlessConfig {
   readonly hintWindow?: Micros;
   /** The most hints on one replica, which drops the oldest first. Defaults to {@link DEFAULT_MAX_HINTS}. */
   readonly maxHints?: number;
+  /** Anti-entropy skips items that were written more recently than this. It does not delay deletes. */
+  readonly repairDelay?: Micros;
 }
 
 export const DEFAULT_LEADERLESS: LeaderlessConfig = {

@@ -7,21 +7,24 @@
  */
 
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
-import { electsLeader, hasController, hasLeader, type Protocol, protocolOf } from "./clusterTraits.ts";
+import { electsLeader, hasController, type Protocol, protocolOf } from "./clusterTraits.ts";
 import type { ClusterConfig, Region } from "./config.ts";
 import type { ControllerFacts } from "./controller.ts";
 import {
   allowsUncleanElection,
   asksBeforeWriting,
   leaderlessConfigOf,
+  metadataOf,
   minFollowersOf,
   minimumInSync,
   onlyLeaderAnswers,
   replicasToAcknowledge,
+  resizeQuorum,
   scaleQuorum,
   usesRegionalQuorums,
 } from "./effectiveConfig.ts";
 import { allMembersOf, initialMembers, type Members, voterSetsOf } from "./membership.ts";
+import type { MetadataFacts } from "./metadata.ts";
 
 type Replicas = readonly ReplicaId[];
 
@@ -65,6 +68,10 @@ export interface LeaderState {
   readonly awaited?: Replicas | undefined;
   /** If omitted, the rules assume that the controller reaches every replica and can appoint any that the mode allows. */
   readonly controller?: ControllerFacts | undefined;
+  /** If omitted, the rules assume that the voters are the only machines. An election only delays what they predict. */
+  readonly metadata?: Omit<MetadataFacts, "excluded"> | undefined;
+  /** The replicas that a coordinator leaves out now. If omitted, the rules predict which ones it will leave out. */
+  readonly excluded?: Replicas | undefined;
 }
 
 /** The `coordinator` of a request is the leader or, in a leaderless cluster, the replica that the client asks. */
@@ -246,33 +253,55 @@ export function leaderlessThreshold(
   coordinator: ReplicaId,
   voters: Replicas,
   size: "writeQuorum" | "readQuorum",
+  excluded?: Replicas,
 ): Threshold {
   const region = findQuorumRegion(config, coordinator);
-  return {
-    among: region === undefined ? voters : voters.filter((id) => region.replicas.includes(id)),
-    needed: scaleQuorum(config, config[size], voters.length),
-  };
+  const among = region === undefined ? voters : voters.filter((id) => region.replicas.includes(id));
+  const needed = scaleQuorum(config, config[size], voters.length);
+  if (excluded === undefined || countAmong(among, excluded) === 0) return { among, needed };
+  const remaining = among.filter((id) => !excluded.includes(id));
+  return { among: remaining, needed: Math.max(1, resizeQuorum(config, needed, among.length, remaining.length)) };
 }
 
 /**
  * A joining replica must confirm in addition to W, or the next joining replica could miss the write. During a removal,
  * both the old and the new voters need a quorum.
  */
-export function leaderlessWriteQuorum(config: ClusterConfig, members: Members, coordinator: ReplicaId): Quorum {
+export function leaderlessWriteQuorum(
+  config: ClusterConfig,
+  members: Members,
+  coordinator: ReplicaId,
+  excluded?: Replicas,
+): Quorum {
   const { learners } = members;
-  const quorum = voterSetsOf(members).map((voters) => leaderlessThreshold(config, coordinator, voters, "writeQuorum"));
+  const quorum = voterSetsOf(members).map((voters) =>
+    leaderlessThreshold(config, coordinator, voters, "writeQuorum", excluded),
+  );
   return learners.length === 0 ? quorum : [...quorum, { among: learners, needed: learners.length }];
 }
 
-function leaderlessRules(config: ClusterConfig, members: Members): QuorumRules {
-  const writeQuorum = (coordinator: ReplicaId): Quorum => leaderlessWriteQuorum(config, members, coordinator);
-  const readQuorum = (coordinator: ReplicaId): Quorum => [
-    leaderlessThreshold(config, coordinator, members.outgoing ?? members.voters, "readQuorum"),
+function leaderlessRules(config: ClusterConfig, members: Members, { metadata, excluded }: LeaderState): QuorumRules {
+  const options = metadataOf(config);
+  const connected = metadata?.connectedAfterElection ?? metadata?.connected;
+  const hasMetadata = (coordinator: ReplicaId, reachable: Replicas): boolean =>
+    options === undefined ||
+    (connected?.includes(coordinator) !== false &&
+      meetsQuorum(metadata ? [metadata.majority] : majorityQuorumOf(members), reachable));
+  const listExcluded = (coordinator: ReplicaId, reachable: Replicas): Replicas | undefined =>
+    excluded === undefined && options?.excludeAfter !== undefined && hasMetadata(coordinator, reachable)
+      ? allMembersOf(members).filter((id) => !reachable.includes(id))
+      : excluded;
+  const writeQuorum = (coordinator: ReplicaId, reachable: Replicas): Quorum =>
+    leaderlessWriteQuorum(config, members, coordinator, listExcluded(coordinator, reachable));
+  const readQuorum = (coordinator: ReplicaId, without = excluded): Quorum => [
+    leaderlessThreshold(config, coordinator, members.outgoing ?? members.voters, "readQuorum", without),
   ];
   const canRead = (coordinator: ReplicaId, reachable: Replicas): boolean =>
-    meetsQuorum(readQuorum(coordinator), reachable);
+    meetsQuorum(readQuorum(coordinator, listExcluded(coordinator, reachable)), reachable);
   const canAcknowledge = (coordinator: ReplicaId, reachable: Replicas, storing = reachable): boolean =>
-    meetsQuorum(writeQuorum(coordinator), storing) && (!asksBeforeWriting(config) || canRead(coordinator, reachable));
+    hasMetadata(coordinator, reachable) &&
+    meetsQuorum(writeQuorum(coordinator, reachable), storing) &&
+    (!asksBeforeWriting(config) || canRead(coordinator, reachable));
   return {
     writeQuorum,
     readQuorum,
@@ -322,10 +351,17 @@ export function countVotesToElect(voters: number): number {
   return majorityOf(voters);
 }
 
+/** The size to which `excludeAfter` can shrink W or R. A majority of the machines remains, but a shard or region may have few of them. */
+export function findSmallestQuorum(config: ClusterConfig, size: number, voters = config.replicaCount): number {
+  if (metadataOf(config)?.excludeAfter === undefined) return size;
+  const remaining = config.shard !== undefined || usesRegionalQuorums(config) ? 1 : majorityOf(voters);
+  return resizeQuorum(config, size, voters, remaining);
+}
+
 /** The fewest replicas that an acknowledged write may be stored on. */
 export function countGuaranteedCopies(config: ClusterConfig, voters = config.replicaCount): number {
   if (hasController(config)) return minimumInSync(config, voters);
-  return mayDegrade(config) ? 1 : replicasToAcknowledge(config, voters);
+  return mayDegrade(config) ? 1 : findSmallestQuorum(config, replicasToAcknowledge(config, voters), voters);
 }
 
 /** True if every acknowledged write is on every possible new leader: on a majority, or on the whole in-sync set. */
@@ -342,9 +378,9 @@ export function countRequiredReplicas(config: ClusterConfig, voters = config.rep
   const copies = countGuaranteedCopies(config, voters);
   if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
   if (hasController(config)) return Math.max(copies, minFollowersOf(config) + 1);
-  return !hasLeader(config) && asksBeforeWriting(config)
-    ? Math.max(copies, scaleQuorum(config, config.readQuorum, voters))
-    : copies;
+  const reads = asksBeforeWriting(config) ? scaleQuorum(config, config.readQuorum, voters) : 0;
+  const votes = metadataOf(config) !== undefined && config.shard === undefined ? majorityOf(voters) : 0;
+  return Math.max(copies, findSmallestQuorum(config, reads, voters), votes);
 }
 
 /** The legacy rule: as if a leaderless write needed any W replicas, in whichever region, and no read before it. */

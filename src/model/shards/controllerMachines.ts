@@ -1,5 +1,3 @@
-/** Runs the controller's members on the machines of a sharded cluster. Every shard follows the same leading member. */
-import { present } from "../../base/assert.ts";
 import { CONTROLLER, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { earlier, NEVER } from "../../base/units.ts";
 import { type Machines, reviewGroup } from "../cluster/controllerGroup.ts";
@@ -25,11 +23,10 @@ function readMachines(state: ShardedState): Machines {
 
 /** Call this after every change to the machines, their network or the placement of replicas. */
 export function reviewSharedGroup({ state, clusters }: ShardedWorld): void {
-  const { controllerGroup: group, config } = state;
+  const { controllerGroup: group } = state;
   if (group === undefined) return;
   const machines = readMachines(state);
-  const options = present(config.cluster.controller, "the controller's options");
-  const review = reviewGroup(group, options, machines, state.controllerView);
+  const review = reviewGroup(group, machines, state.controllerView);
   state.controllerView = review.view;
   for (const [shard, cluster] of clusters.entries())
     followGroup(cluster, machines, review, (id) => machinesOfShard(state.table, shard)[slotOf(id)]);
@@ -38,7 +35,7 @@ export function reviewSharedGroup({ state, clusters }: ShardedWorld): void {
 /** The machines' network, in which the controller has the links of its leading member. */
 export function withControllerLinks(state: ShardedState): Network {
   const { network, controllerView: view, machines } = state;
-  if (view === undefined) return network;
+  if (view === undefined || !hasController(state.config.cluster)) return network;
   const ids = machines.map(({ id }) => id);
   return { ...network, controllerLinks: borrowAllLinks(readMachines(state), view.leader, ids, (id) => id) };
 }
@@ -53,7 +50,7 @@ export function isCutOffFromController(state: ShardedState, id: ReplicaId): bool
 /** The sides of the partition for the page, with the controller where its leading member is or will be. */
 export function listMachineGroups(state: ShardedState): PartitionGroups {
   const { network, controllerView: view } = state;
-  if (view === undefined) return network.groups;
+  if (view === undefined || !hasController(state.config.cluster)) return network.groups;
   const machines = readMachines(state);
   const member = view.leader ?? view.election?.successor;
   return placeControllerBeside(

@@ -26,7 +26,7 @@ export function runInternalCommand(
     if (only !== undefined) return shard === only ? command : undefined;
     return endsCut && !hasDisconnection(network, ends) ? undefined : commandForShard(sharded, command, shard);
   });
-  const moved = only === undefined ? applyToMachines(sharded, command, { starts, ends }) : [];
+  const moved = only === undefined ? applyToMachines(sharded, command, { starts, ends }, by) : [];
   // The machines keep track of their own overlapping faults, so a shard is only told the result.
   const origin = { by, starts, ends: endsCut || only !== undefined ? ends : undefined };
   const orders = sharded.clusters.flatMap((cluster, shard) => {

@@ -9,6 +9,7 @@ import { recordMemberFault } from "../cluster/controllerGroup.ts";
 import { nextEventAt } from "../cluster/lookaheadWindow.ts";
 import { nextScheduledFaultAt } from "../cluster/randomFaults.ts";
 import type { Command, FaultIds } from "../protocol/commands.ts";
+import type { CommandSource } from "../protocol/events.ts";
 import { computeTargetPlacement, machinesOfShard } from "../protocol/placement.ts";
 import type { MachineId, ReplicaMove } from "../protocol/shards.ts";
 import { reviewSharedGroup } from "./controllerMachines.ts";
@@ -24,7 +25,12 @@ const REACHABILITY_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
 ]);
 
 /** Applies a command to the machines. Returns instructions to restart replicas whose move was cancelled. */
-export function applyToMachines(sharded: ShardedWorld, command: Command, numbers: FaultIds): readonly ShardLifecycle[] {
+export function applyToMachines(
+  sharded: ShardedWorld,
+  command: Command,
+  numbers: FaultIds,
+  by?: CommandSource,
+): readonly ShardLifecycle[] {
   const { state } = sharded;
   if (command.kind === "addMachine") {
     admitMachine(state);
@@ -36,9 +42,7 @@ export function applyToMachines(sharded: ShardedWorld, command: Command, numbers
     return planRebalancing(sharded);
   }
   recordOnMachines(state, command, numbers);
-  const { controllerGroup, config, now } = state;
-  if (controllerGroup && config.cluster.controller)
-    recordMemberFault(controllerGroup, config.cluster.controller, command, now);
+  if (state.controllerGroup) recordMemberFault(state.controllerGroup, command, state.now, by);
   if (!REACHABILITY_COMMANDS.has(command.kind)) return [];
   // Poll now, so that a removed replica shuts down before it can send anything over a healed link.
   if (state.healing.nextAt < NEVER) state.healing.nextAt = state.now;

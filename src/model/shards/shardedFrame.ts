@@ -98,6 +98,7 @@ function shardFrame(
     })),
     names,
     ...buildControllerPart(cluster),
+    ...(cluster.metadata && { metadata: cluster.metadata }),
     ...(cluster.controller && { reassignedAt: cluster.controller.reassignedAt }),
     strength: measureQuorumHealth(cluster),
     leader: liveLeader(cluster)?.id,

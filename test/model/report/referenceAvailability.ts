@@ -27,9 +27,9 @@ export function couldAcknowledgeWrite({ state, replicas }: LocalCluster): boolea
     const isEmpty = (other: AnyReplica) => hasLog(other) && other.lastApplied < 0;
     const storing = idsOf(reached.filter((other) => !other.conditions.refusesWrites && !isEmpty(other)));
     if (!hasLog(one)) {
-      const coordinator = { id: one.id, config };
+      const coordinator = { id: one.id, config, conditions: one.conditions };
       const canRead = !asksBeforeWriting(config) || hasReadQuorum(coordinator, readReplicas(config), idsOf(reached));
-      return canRead && hasWriteQuorum(coordinator, storing);
+      return !one.conditions.lacksMetadata && canRead && hasWriteQuorum(coordinator, storing);
     }
     if (one.role !== "leader" || one.handover !== undefined) return false;
     if (one.controller !== undefined) {

@@ -1,0 +1,62 @@
+/** Tells the replicas of a leaderless cluster or shard whether they reach the metadata's leader, and whom to leave out. */
+import { deepEqual } from "../../base/equality.ts";
+import { type Address, type ReplicaId, replicaId } from "../../base/ids.ts";
+import type { ControllerGroupView } from "../protocol/controller.ts";
+import type { MetadataEvent, MetadataFacts } from "../protocol/metadata.ts";
+import { areConnected, findLocalMajority, type GroupReview, type MachineOf, type Machines } from "./controllerGroup.ts";
+import { setConditions } from "./faults.ts";
+import { reportWorldEvent } from "./reportEvents.ts";
+import type { ClusterState } from "./state.ts";
+import type { Member } from "./world.ts";
+
+function translateEvent(event: NonNullable<GroupReview["event"]>): MetadataEvent {
+  const member = replicaId(event.member);
+  return event.kind === "controllerStopped"
+    ? { kind: "metadataStopped", member, canElect: event.canElect }
+    : { kind: "metadataResumed", member, isElected: event.isElected };
+}
+
+function listEvents({ view, event }: GroupReview, before: ControllerGroupView | undefined): readonly MetadataEvent[] {
+  const [earlier, now] = [before?.excluded ?? [], view.excluded ?? []];
+  const returned = earlier.filter((id) => !now.includes(id) && view.members.some(({ address }) => address === id));
+  return [
+    ...(event === undefined ? [] : [translateEvent(event)]),
+    ...now.filter((id) => !earlier.includes(id)).map((member): MetadataEvent => ({ kind: "memberExcluded", member })),
+    ...returned.map((member): MetadataEvent => ({ kind: "memberReadmitted", member })),
+  ];
+}
+
+function informReplica(state: ClusterState, member: Member, { connected, excluded }: MetadataFacts): void {
+  const { lacksMetadata: _, excluded: __, ...faults } = member.conditions;
+  const peers = excluded.filter((id) => id !== member.id);
+  const known = connected.includes(member.id) ? peers.length > 0 && { excluded: peers } : { lacksMetadata: true };
+  const conditions = { ...faults, ...known };
+  if (!deepEqual(conditions, member.conditions)) setConditions(state, member, conditions);
+}
+
+/** Applies the group's latest review to one cluster or shard. */
+export function followMetadata(
+  state: ClusterState,
+  machines: Machines,
+  review: GroupReview,
+  machineOf: MachineOf,
+): void {
+  const { view } = review;
+  const ids = state.members.map(({ id }) => id);
+  const listConnected = (leader: Address | undefined): readonly ReplicaId[] =>
+    ids.filter((id) => {
+      const machine = machineOf(id);
+      return leader !== undefined && machine !== undefined && areConnected(machines, leader, machine);
+    });
+  // Like a command, an event is reported before it takes effect, so that observers can settle the time up to now.
+  for (const event of listEvents(review, state.metadata?.group)) reportWorldEvent(state, state.now, event);
+  state.metadata = {
+    group: view,
+    connected: listConnected(view.leader),
+    connectedAfterElection: view.election && listConnected(view.election.successor),
+    excluded: ids.filter((id) => view.excluded?.some((machine) => machine === machineOf(id))),
+    unreachable: ids.filter((id) => view.unreachable?.some((machine) => machine === machineOf(id))),
+    majority: findLocalMajority(view, ids, machineOf),
+  };
+  for (const member of state.members) informReplica(state, member, state.metadata);
+}
