@@ -56,7 +56,9 @@ export function createRandomSetup(seed: number): ClusterSetup {
     ];
     const checked = checkSetup({
       cluster: { replicas, ...pickCluster(pick, replicas), ...(layout === "zones" && { regions }) },
-      ...(layout === "shards" && { shards: { count: 2, machines: replicas + pick(0, 1) } }),
+      ...(layout === "shards" && {
+        shards: { count: 2, machines: replicas + pick(0, 1), ...(seed % 2 === 0 && { omitAfter: "3s" }) },
+      }),
     });
     if (checked.ok) return checked.value;
   }

@@ -214,6 +214,7 @@ export function anyScenario(world: Topology): fc.Arbitrary<object> {
       by: fc.constantFrom("hash", "nearness"),
       placement: fc.constantFrom("emptiest", "ring", "modulo"),
       partialAnswers: fc.boolean(),
+      omitAfter: time(0, 500),
     }),
   );
   return merged(

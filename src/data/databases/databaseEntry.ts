@@ -106,7 +106,12 @@ export interface PresetEntry {
   readonly measuredRestartTime?: Micros;
   readonly cluster: PresetCluster;
   /** Applies only if the scenario has shards. */
-  readonly shards?: { readonly healAfter?: string; readonly partialAnswers?: boolean; readonly routing?: Routing };
+  readonly shards?: {
+    readonly healAfter?: string;
+    readonly omitAfter?: string;
+    readonly partialAnswers?: boolean;
+    readonly routing?: Routing;
+  };
   /** Applies only if the scenario has no shards. */
   readonly workload?: Pick<ClientLoadOptions, "retries" | "loadBalancing">;
   /** The settings that tell this preset from the other presets of its database. */

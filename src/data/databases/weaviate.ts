@@ -80,7 +80,7 @@ export const WEAVIATE: Database = {
         leaderless: { hintedHandoff: false, antiEntropyInterval: "30s", repairDelay: "30s" },
         metadata: { leaderTimeout: "8s", electionTime: "2s", excludeAfter: "6s" },
       },
-      shards: { partialAnswers: false },
+      shards: { partialAnswers: false, omitAfter: "6s" },
       keyAssumption:
         "The results assume that every node votes in Raft, but RAFT_BOOTSTRAP_EXPECT defaults to one voter.",
       clients: {
@@ -88,7 +88,7 @@ export const WEAVIATE: Database = {
           "Clients reach the nodes through a load balancer, which tries another node when one does not answer.",
       },
       derivation: [
-        "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer.",
+        "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer, but silently leaves out a shard that has had no live replica for 6 s. That time is fitted to version 1.39.0.",
         "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38. It skips objects that are younger than 30 s.",
         "Every write fetches its schema from the Raft leader, and its level counts only the nodes that gossip believes to be alive. The three times in metadata are fitted to runs of version 1.39.0.",
       ],

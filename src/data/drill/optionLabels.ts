@@ -42,6 +42,7 @@ const ALL_LABELS: Readonly<Record<string, string>> = {
   loss: "Message loss",
   by: "Sharding by",
   k: "Results per search",
+  omitAfter: "Omitting a shard after",
   nprobe: "Shards per search",
   regions: "Latency between zones",
   antiEntropy: "Anti-entropy",

@@ -27,6 +27,15 @@ function buildPresetCluster({ name }: Preset, replicas?: number): ClusterConfig 
     .cluster;
 }
 
+function readShardSearches({ shards }: Preset): Pick<ShardsConfig, "partialAnswers" | "routing" | "omitAfter"> {
+  const { partialAnswers, routing } = { ...DEFAULT_SHARDS, ...shards };
+  return {
+    partialAnswers,
+    routing,
+    omitAfter: shards?.omitAfter === undefined ? undefined : parseDuration(shards.omitAfter),
+  };
+}
+
 /** Makes room for the preset's replicas, and replaces the options that a preset can have. */
 function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): ShardsConfig {
   const { replicas } = preset.cluster;
@@ -37,8 +46,7 @@ function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): Sh
     machines,
     ...(zones && machines > shards.machines && { zones: spreadOverZones(replicaIds(machines), zones.length) }),
     ...(room && { room: Math.max(room, Math.ceil((count * replicas) / machines)) }),
-    partialAnswers: preset.shards?.partialAnswers ?? DEFAULT_SHARDS.partialAnswers,
-    routing: preset.shards?.routing ?? DEFAULT_SHARDS.routing,
+    ...readShardSearches(preset),
     ...(preset.shards?.healAfter && { healAfter: parseDuration(preset.shards.healAfter) }),
   };
 }
@@ -150,6 +158,5 @@ export function followPresetRouting(config: RunConfig): RunConfig {
   const preset = findMatchingPreset(config);
   if (preset === undefined) return config;
   if (config.shards === undefined) return { ...config, workload: { ...config.workload, ...preset.workload } };
-  const { routing, partialAnswers } = { ...DEFAULT_SHARDS, ...preset.shards };
-  return { ...config, shards: { ...config.shards, routing, partialAnswers } };
+  return { ...config, shards: { ...config.shards, ...readShardSearches(preset) } };
 }

@@ -53,6 +53,8 @@ export const shardsCodec = objectCodec({
   routing: z.optional(oneOf(ROUTINGS)),
   /** False: a search fails when one of its shards does not answer. True: it returns what the others found. */
   partialAnswers: z.optional(flag),
+  /** How long a shard can be unreachable before searches silently leave it out. By default they never do. */
+  omitAfter: optionalField(durationCodec),
   /** How long a leader waits before it replaces an unresponsive replica. By default it never does. */
   healAfter: optionalField(durationCodec),
   /** Whether a machine that joins rebuilds missing replicas at once, or waits until `healAfter` has expired. */

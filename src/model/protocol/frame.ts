@@ -508,6 +508,8 @@ export interface ShardedClusterFrame {
   readonly commands: readonly (TimedCommand & { readonly isRandom?: true })[];
   /** Searches that have ended, the newest last. */
   readonly answers: readonly MergedAnswer[];
+  /** For each shard, the clients whose searches silently leave it out now. */
+  readonly omittedFor?: readonly (readonly ClientId[])[];
   /** The last search that lacked a shard, however long ago; undefined if none has. */
   readonly lastLacking: MergedAnswer | undefined;
   /** The newest ended search that a command sent, however long ago. */

@@ -212,6 +212,7 @@ export interface Report {
     readonly lacked: {
       readonly silent: number;
       readonly notAsked: number;
+      readonly omitted: number;
       readonly unsearchable: number;
       readonly missing: number;
       readonly skipped: number;

@@ -35,10 +35,14 @@ export interface ReplicaProbe {
   readonly versions: readonly (string | null)[];
 }
 
+export type Respondent = Pick<ReplicaProbe, "member" | "cutOffFrom">;
+
 export interface ShardProbe<Replica = ReplicaProbe> {
   /** Positions among the shard's items. An item may be left out if all answers show its newest acknowledged write. */
   readonly items: readonly number[];
   readonly replicas: readonly Replica[];
+  /** The machines that answer searches without this shard, and the clients that do not get those answers. */
+  readonly omittedBy?: readonly Respondent[];
 }
 
 export interface Probe<Replica = ReplicaProbe> {

@@ -46,6 +46,8 @@ export interface ShardsConfig {
   readonly onJoin?: "rebuild" | undefined;
   /** False: a search has no answer if one of the shards that it asks has no answer. */
   readonly partialAnswers: boolean;
+  /** A search silently leaves out a shard once its client has reached no replica for this long. Undefined: never. */
+  readonly omitAfter?: Micros | undefined;
   /** A replica is replaced after its leader has not heard from it for this long. Undefined disables healing. */
   readonly healAfter?: Micros | undefined;
   /** A machine's capacity in replicas; unlimited if undefined. */
@@ -221,7 +223,7 @@ export interface JudgedInShard extends FoundInShard {
 export interface MissedNeighbour {
   readonly id: string;
   readonly shard: number;
-  readonly why: "silent" | "notAsked" | "missing" | "unsearchable" | "skipped";
+  readonly why: "silent" | "omitted" | "notAsked" | "missing" | "unsearchable" | "skipped";
 }
 
 /** An item, and the shard to which it belongs. */
@@ -257,7 +259,8 @@ export interface MergedAnswer {
   /** The answer of each asked shard, in the order of the shards. */
   readonly parts: readonly {
     readonly shard: number;
-    readonly outcome: "answered" | "silent" | "skipped";
+    /** The client is not told of an "omitted" shard, so the answer still counts as whole. */
+    readonly outcome: "answered" | "silent" | "skipped" | "omitted";
     readonly endedAt: Micros;
     /** The shard's replicas that were queried, including hedged reads. */
     readonly asked: readonly { readonly copy: ReplicaId; readonly at: Micros }[];
@@ -273,7 +276,7 @@ export interface ProbeCoverage {
 /** Share of the store's items in the shards that a search asked, from 0 to 1; always 1 if items are divided by hash. */
 export function shareOfItemsSearched({ near = [], parts }: Pick<MergedAnswer, "near" | "parts">): number {
   const all = near.reduce((sum, { items }) => sum + items, 0);
-  const asked = near.filter(({ shard }) => parts.some((part) => part.shard === shard));
+  const asked = near.filter(({ shard }) => parts.some((part) => part.shard === shard && part.outcome !== "omitted"));
   return all === 0 ? 1 : asked.reduce((sum, { items }) => sum + items, 0) / all;
 }
 

@@ -1,6 +1,7 @@
 /** Records a run's searches, and probes its replicas. It only reads, so the run's history stays the same. */
+
 import { present } from "../../base/assert.ts";
-import { nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
+import { clientIds, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import { addObserver } from "../observers/combineObservers.ts";
@@ -9,6 +10,7 @@ import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
 import { machinesOfShard } from "../protocol/placement.ts";
 import type { Probe, SearchRecord, SearchRecords } from "../protocol/searchRecords.ts";
 import { machineName } from "../protocol/shards.ts";
+import { listOmittingClients } from "../shards/omittedShards.ts";
 import { ShardedRun } from "../shards/shardedRun.ts";
 import { ShardProber, type SimulatedProbe } from "./shardProber.ts";
 
@@ -64,6 +66,31 @@ function recordDataEvents({ clusters }: Run): readonly DataEvent[] {
   return events;
 }
 
+type ShardProbes = Probe<SimulatedProbe>["shards"];
+
+/** An omission counts against the machines that still answer the client, where a real cluster's probes would see it. */
+function withOmissions(shards: ShardProbes, { sharded: { state } }: ShardedRun): ShardProbes {
+  const omitting = listOmittingClients(state).map((clients) => clients.map(nameOf));
+  if (omitting.every(({ length }) => length === 0)) return shards;
+  const clients = clientIds(state.config.workload.clients).map(nameOf);
+  const answering = shards.map(({ replicas }) => replicas.filter((one) => one.state === "answered"));
+  // A search that fails in another shard gives no wrong answer.
+  const served = clients.filter((client) =>
+    answering.every(
+      (replicas, shard) =>
+        omitting[shard]?.includes(client) || replicas.some((one) => !one.cutOffFrom.includes(client)),
+    ),
+  );
+  const machines = [...new Map(answering.flat().map((one) => [one.member, one])).values()];
+  return shards.map((probe, shard) => {
+    const omittedBy = machines.flatMap(({ member, cutOffFrom }) => {
+      const misled = served.filter((client) => omitting[shard]?.includes(client) && !cutOffFrom.includes(client));
+      return misled.length === 0 ? [] : { member, cutOffFrom: clients.filter((client) => !misled.includes(client)) };
+    });
+    return omittedBy.length === 0 ? probe : { ...probe, omittedBy };
+  });
+}
+
 export class SearchMeter {
   readonly #run: Run;
   readonly #probers: readonly ShardProber[];
@@ -90,7 +117,8 @@ export class SearchMeter {
       run instanceof ShardedRun
         ? machineName(present(machinesOfShard(run.sharded.state.table, shard)[slotOf(id)], "a replica's machine"))
         : nameOf(id);
-    return { at: run.at, shards: this.#probers.map((one, shard) => one.probe(run.at, (id) => nameMember(shard, id))) };
+    const shards = this.#probers.map((one, shard) => one.probe(run.at, (id) => nameMember(shard, id)));
+    return { at: run.at, shards: run instanceof ShardedRun ? withOmissions(shards, run) : shards };
   }
 
   probe(): void {

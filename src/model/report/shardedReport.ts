@@ -32,7 +32,7 @@ export class ShardedCounts {
   readonly answers = { whole: 0, partial: 0, none: 0, skipped: 0 };
   readonly partialByClient: Record<string, number> = {};
   /** Number of true nearest items that answers lacked, by the reason. */
-  readonly lacked = { silent: 0, notAsked: 0, missing: 0, unsearchable: 0, skipped: 0 };
+  readonly lacked = { silent: 0, omitted: 0, notAsked: 0, missing: 0, unsearchable: 0, skipped: 0 };
   readonly moves = { begun: 0, arrived: 0, calledOff: 0, bytes: 0 };
   readonly healing = { begun: 0, rebuilt: 0, calledOff: 0, bytes: 0, longestSeconds: 0 };
   /** The latencies of whole searches, as clients saw them. */

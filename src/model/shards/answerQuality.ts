@@ -59,6 +59,7 @@ export interface UnaskedShard {
 
 /** One shard's part in a search, with the comparison of its answer. */
 interface JudgedPart {
+  readonly outcome: "open" | MergedAnswer["parts"][number]["outcome"];
   readonly shard: number;
   readonly judged: ShardAnswerCheck;
 }
@@ -100,7 +101,8 @@ export function checkMergedAnswer(
   const absent = best.filter(({ id }) => !has(neighbours, id));
   const missing = absent.flatMap(({ id, shard }): readonly MissedNeighbour[] => {
     const isUnasked = unasked.some((one) => one.shard === shard);
-    const why = isUnasked ? "notAsked" : reasonOf(answerOf(shard), id);
+    const isOmitted = parts.some((part) => part.shard === shard && part.outcome === "omitted");
+    const why = isUnasked ? "notAsked" : isOmitted ? "omitted" : reasonOf(answerOf(shard), id);
     return why === undefined ? [] : [{ id, shard, why }];
   });
   const old = shown.filter(({ id, fault }) => fault !== undefined && has(best, id)).length;

@@ -15,6 +15,7 @@ import type { MachineId, ReplicaMove } from "../protocol/shards.ts";
 import { reviewSharedGroup } from "./controllerMachines.ts";
 import { placementRulesOf, placementStateOf } from "./failureDetection.ts";
 import { admitMachine, hasCapacity, hostsReplicas, machineOf, reaches, recordOnMachines } from "./machines.ts";
+import { reviewAbsences } from "./omittedShards.ts";
 import { beginMove, continueMove, reportMove, startMovedReplica } from "./replicaMove.ts";
 import type { Move, ShardedState, ShardedWorld, ShardLifecycle } from "./state.ts";
 
@@ -100,6 +101,7 @@ export function settleMachines(sharded: ShardedWorld): void {
     state.machines = state.machines.filter(({ id, isLeaving }) => !isLeaving || isUsed(id));
   }
   reviewSharedGroup(sharded);
+  reviewAbsences(state);
   if (state.wanted === state.table) return;
   for (const way of listUnstartedMoves(state)) {
     const { shard, from, to } = way;

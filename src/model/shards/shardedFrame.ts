@@ -28,6 +28,7 @@ import { listMachineGroups, withControllerLinks } from "./controllerMachines.ts"
 import { findMissingReplicas } from "./failureDetection.ts";
 import { getRecentUtilization, loadTotalsAt, queueLengthAt } from "./machineLoad.ts";
 import { isPaused } from "./machines.ts";
+import { listOmittingClients } from "./omittedShards.ts";
 import { listPendingMoves } from "./rebalancing.ts";
 import { summarizeLastRestart } from "./restartOutcome.ts";
 import type { ShardedCluster } from "./shardedCluster.ts";
@@ -215,6 +216,7 @@ export function buildShardedFrame(
       groups: listMachineGroups(sharded.state),
       commands: listMarkedCommands(sharded, inputs),
       answers: answers.slice(-MAX_ANSWERS_PER_FRAME),
+      ...(sharded.state.absences && { omittedFor: listOmittingClients(sharded.state) }),
       lastLacking: sharded.state.lastLacking,
       lastCommanded: sharded.state.lastCommanded,
       served,

@@ -33,7 +33,8 @@ import { networkForShard } from "./commandTranslation.ts";
 import { MIN_ITEMS_PER_SHARD } from "./evenLoad.ts";
 import { createShardingScheme, type ShardingScheme, shardOfItem, splitDataset } from "./itemSharding.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
-import { createMachine, type MachinesState } from "./machines.ts";
+import { createMachine } from "./machines.ts";
+import type { OmissionState } from "./omittedShards.ts";
 import { createRouting, type RoutingState } from "./replicaSelection.ts";
 import { createRouter, type RouterState } from "./scatterGather.ts";
 
@@ -135,7 +136,7 @@ interface RandomFaultsState {
 }
 
 /** The state that a sharded cluster has besides its shards, as plain data. */
-export interface ShardedState extends MachinesState {
+export interface ShardedState extends OmissionState {
   config: ShardedConfig;
   now: Micros;
   /** The current machine of each replica. */

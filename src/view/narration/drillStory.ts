@@ -1,4 +1,5 @@
 /** The story of an unchanged run from the failover drill: it names the cell's cause, and follows the experiment. */
+import { shardName } from "../../model/protocol/shards.ts";
 import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../store/drillResult.ts";
 import { isPreviewShown } from "../store/searchPanel.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -18,9 +19,14 @@ const AGREEMENT_STORY: Story = {
 
 /** Undefined once the user searches for something else. */
 function narrateWrongAnswer(
-  { member, replicaId, itemId, flaw, onlyIsolated }: WrongAnswer,
+  { member, replicaId, itemId, flaw, onlyIsolated, isOmitted, shard }: WrongAnswer,
   { comparison }: ViewState,
 ): Story | undefined {
+  if (isOmitted)
+    return {
+      sentence: `Searches silently leave out shard ${shardName(shard)}.`,
+      reason: `${onlyIsolated ? "Isolated clients" : "Clients"} reach none of its replicas, but get no error.`,
+    };
   const returned = comparison?.answers.find((answer) => answer.replicaId === replicaId)?.neighbours ?? [];
   const name = [...returned, ...(comparison?.truth ?? [])].find(({ id }) => id === itemId)?.item.payload.name;
   if (comparison !== undefined && name === undefined) return undefined;

@@ -23,7 +23,8 @@ export function describeShardReplies({ client, parts, outcome }: MergedAnswer): 
   const name = shownName(client);
   if (outcome === "skipped") return `${name} had too many requests waiting.`;
   const heard = parts.filter((part) => part.outcome === "answered").length;
-  return `${name} heard from ${heard} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : ""}.`;
+  const untold = outcome === "whole" && heard < parts.length ? ", but got no error" : "";
+  return `${name} heard from ${heard} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : untold}.`;
 }
 
 export interface AnswerVerdict {

@@ -73,7 +73,8 @@ export function describeNeighbourResult({ fault }: NearItem, { isReal }: ShardMa
 }
 
 /** Words that say if the search asks the shard: "queried", "not queried", "would be queried". */
-export function describeShardProbe(shard: number, { asked, isReal }: ShardMapSearch): string {
+export function describeShardProbe(shard: number, { asked, isReal, answer }: ShardMapSearch): string {
+  if (isReal && answer.parts.some((part) => part.shard === shard && part.outcome === "omitted")) return "left out";
   const not = asked.includes(shard) ? "" : "not ";
   return isReal ? `${not}queried` : `would ${not}be queried`;
 }
@@ -94,6 +95,8 @@ function stateOf(items: readonly NearItem[]): string {
   switch (items[0]?.fault) {
     case "silent":
       return `${isOne ? "is" : "are"} in ${homes}, which did not respond`;
+    case "omitted":
+      return `${isOne ? "is" : "are"} in ${homes}, which the search left out`;
     case "missing":
       return `${were} not replicated yet`;
     case "unsearchable":

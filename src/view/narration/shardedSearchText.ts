@@ -21,15 +21,25 @@ export function describeShardingBenchmark(
   return `${size}: ${savesPerSecond} writes per second, and a search takes ${Math.round(searchTime)} ms.`;
 }
 
+function nameShards(parts: MergedAnswer["parts"], outcome: "silent" | "omitted"): readonly string[] {
+  return parts.filter((part) => part.outcome === outcome).map(({ shard }) => shardName(shard));
+}
+
+export function omitsShards({ parts }: MergedAnswer): boolean {
+  return parts.some(({ outcome }) => outcome === "omitted");
+}
+
 /** The shards that answered, and the time: "27 ms: set by the slowest shard", "5 of 6 shards, no reply from D". */
 export function describeShardResponses({ parts, near, askedAt, endedAt, outcome }: MergedAnswer): string {
-  const silent = parts.filter((part) => part.outcome !== "answered").map(({ shard }) => shardName(shard));
+  const [silent, omitted] = [nameShards(parts, "silent"), nameShards(parts, "omitted")];
+  const share = `${parts.length - silent.length - omitted.length} of ${parts.length} shards`;
   const time = describeDuration(between(askedAt, endedAt));
   if (outcome === "skipped") return "skipped: the client was overloaded";
+  if (silent.length === 0 && omitted.length > 0) return `${share}, ${formatList(omitted)} silently left out`;
   if (silent.length === 0 && near !== undefined && parts.length < near.length)
     return `${time}: ${parts.length} of ${near.length} shards queried`;
   if (silent.length === 0) return parts.length === 1 ? time : `${time}: set by the slowest shard`;
-  const heard = `${parts.length - silent.length} of ${parts.length} shards, no reply from ${formatList(silent)}`;
+  const heard = `${share}, no reply from ${formatList(silent)}`;
   return outcome === "none" ? `failed: no reply from ${formatList(silent)}` : heard;
 }
 
@@ -38,6 +48,7 @@ export const RESULT_FAULT_TEXT = {
   outdated: "a stale version",
   ghost: "already deleted",
   silent: "its shard did not respond",
+  omitted: "its shard was silently left out",
   notAsked: "its shard was not queried",
   missing: "the replica did not have it yet",
   unsearchable: "stored, but not yet searchable",
@@ -46,6 +57,7 @@ export const RESULT_FAULT_TEXT = {
 
 const MISSING_REASONS: Readonly<Record<MissedNeighbour["why"], string>> = {
   silent: " did not reply",
+  omitted: " was silently left out",
   notAsked: " was not queried",
   missing: "’s replica lacked the write",
   unsearchable: " awaited a refresh",
@@ -59,9 +71,11 @@ export function describeMissingResults({ outcome }: MergedAnswer, { shard, why }
 
 /** The headline for a search that some shards did not answer; undefined for any other search. */
 export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAnswer): Story | undefined {
-  const silent = parts.filter((part) => part.outcome === "silent").map(({ shard }) => shardName(shard));
+  const isUntold = outcome === "whole";
+  const silent = nameShards(parts, isUntold ? "omitted" : "silent");
   if (silent.length === 0 || missing === undefined || truth === undefined) return undefined;
-  const sentence = `${silent.length === 1 ? "Shard" : "Shards"} ${formatList(silent)} did not reply.`;
+  const fate = isUntold ? `${silent.length === 1 ? "was" : "were"} silently left out` : "did not reply";
+  const sentence = `${silent.length === 1 ? "Shard" : "Shards"} ${formatList(silent)} ${fate}.`;
   if (outcome === "none") return { sentence, reason: "The search failed." };
   const count = missing.length === 0 ? "None" : capitalize(spellNumber(missing.length));
   const verb = missing.length > 1 ? "are" : "is";
@@ -70,7 +84,7 @@ export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAn
 
 /** The quality of an answer for the customer: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */
 export function describeMergedAnswerQuality(answer: MergedAnswer): string {
-  if (answer.outcome !== "whole") return describeShardResponses(answer);
+  if (answer.outcome !== "whole" || omitsShards(answer)) return describeShardResponses(answer);
   const [wrong] = answer.neighbours.flatMap(({ fault, shard }) => (fault === undefined ? [] : [{ why: fault, shard }]));
   const fault = wrong ?? answer.missing?.[0];
   return fault === undefined ? "correct" : `${SHORT_FAULT_TEXT[fault.why]} in ${shardName(fault.shard)}`;
@@ -80,6 +94,7 @@ const SHORT_FAULT_TEXT = {
   outdated: "a stale version",
   ghost: "a deleted item",
   silent: "a missing item",
+  omitted: "a missing item",
   notAsked: "a missed item",
   missing: "a missing item",
   unsearchable: "a pending refresh",

@@ -287,8 +287,26 @@ export function narrateShardOverview(facts: ShardedStoryState): Story | undefine
   return (
     narrateOutagePreview(context) ??
     narrateRebalancePreview(context) ??
-    withNextTimeout(putShardedClientsFirst(narrateMachines(context), context, config), context)
+    withNextTimeout(
+      withOmittedShards(putShardedClientsFirst(narrateMachines(context), context, config), context),
+      context,
+    )
   );
+}
+
+/** An omission comes first, because nothing else on the screen would give it away. */
+function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, facts }: ShardedStoryContext): Story {
+  const names = omittedFor.flatMap((clients, shard) => (clients.length > 0 ? shardName(shard) : []));
+  if (names.length === 0 || story.warnsOfLoss) return story;
+  const isForAll = omittedFor.every(({ length }) => length === 0 || length === facts.clients.length);
+  const sentence = isForAll
+    ? `Searches silently leave out ${names.length === 1 ? `shard ${names[0]}` : spellQuantity(names.length, "shard")}.`
+    : "Searches silently leave out unreachable shards.";
+  return {
+    ...story,
+    sentence,
+    reason: `${story.sentence} A search skips a shard that stays out of reach, and reports no error.`,
+  };
 }
 
 function narrateMachines(context: ShardedStoryContext): Story {

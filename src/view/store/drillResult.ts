@@ -35,6 +35,8 @@ export interface WrongAnswer {
   readonly itemId: string;
   readonly flaw: "missing" | "deleted" | "outdated";
   readonly replicaId: ReplicaId;
+  /** True if the answer leaves out the whole shard. */
+  readonly isOmitted?: true;
   readonly onlyIsolated: boolean;
 }
 

@@ -37,6 +37,30 @@ function combineWorstReplicas(answers: readonly WrongAnswer[]): readonly WrongAn
   return groupBy(answers, ({ shard }) => String(shard)).flatMap((copies) => pickWorst(copies) ?? []);
 }
 
+/** The sides of a partition omit different shards, so only the omissions of one client add up. */
+function splitByClient(
+  answers: readonly WrongAnswer[],
+  clients: readonly string[],
+): readonly (readonly WrongAnswer[])[] {
+  if (!answers.some(({ isOmitted }) => isOmitted)) return [answers];
+  return clients.map((client) =>
+    answers.filter(({ isOmitted, from }) => !isOmitted || !from.cutOffFrom.includes(client)),
+  );
+}
+
+/** An omission lacks many items, but must not hide damage that remains, or that reaches more than isolated clients. */
+function findWorstAnswer(
+  wrong: readonly (readonly WrongAnswer[])[],
+  { clients, isolatedClients }: SearchConditions,
+  reachesOthers: boolean,
+): readonly WrongAnswer[] {
+  const counted = reachesOthers ? clients.filter((client) => !isolatedClients.includes(client)) : clients;
+  const candidates = wrong.at(-1)?.some(({ isOmitted }) => !isOmitted)
+    ? wrong.map((answers) => answers.filter(({ isOmitted }) => !isOmitted))
+    : wrong.flatMap((answers) => splitByClient(answers, counted));
+  return pickLargest(candidates.map(combineWorstReplicas), countWrongItems) ?? [];
+}
+
 function pickWorst(answers: readonly WrongAnswer[]): WrongAnswer | undefined {
   return pickLargest(answers, (answer) => countWrongItems([answer]));
 }
@@ -51,12 +75,16 @@ export function judgeSearches(records: SearchRecords, conditions: SearchConditio
   const isWrong = keepLasting(found.map(({ length }) => length > 0));
   const wrong = found.map((answers, index) => (isWrong[index] ? answers : []));
   const reachesOthers = keepLasting(wrong.map((answers) => answers.some(({ from }) => servesOthers(from, conditions))));
-  const worst = pickLargest(wrong.map(combineWorstReplicas), countWrongItems) ?? [];
+  const worst = findWorstAnswer(wrong, conditions, reachesOthers.includes(true));
   const onlyIsolated = worst.length > 0 && !reachesOthers.includes(true);
   // The worst moment can come just after the repair, when it no longer shows the isolation.
   const worstPart = pickWorst(
     onlyIsolated ? wrong.flat().filter(({ from }) => !servesOthers(from, conditions)) : worst,
   );
+  // No single replica shows an omission, so its example is from its end, by when the clients have got such answers.
+  const shown = worstPart?.isOmitted
+    ? wrong.flat().findLast(({ isOmitted, shard }) => isOmitted && shard === worstPart.shard)
+    : worstPart;
   const differs = keepLasting(probes.map((probe) => probe.at > repairAt && doReplicasDiffer(records, probe, grace)));
   const lastDiffering = probes[differs.lastIndexOf(true)];
   const agreedAt = lastDiffering === undefined ? repairAt : lastDiffering.at + probeInterval / 2;
@@ -68,6 +96,6 @@ export function judgeSearches(records: SearchRecords, conditions: SearchConditio
     onlyIsolated,
     graceSeconds: toSeconds(grace),
     spans: listMemberSpans(records, wrong, conditions),
-    ...(worstPart && { example: pickExample(worstPart, grace) }),
+    ...(shown && { example: pickExample(shown, grace) }),
   };
 }

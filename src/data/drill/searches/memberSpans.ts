@@ -1,6 +1,6 @@
 /** Says which replica, or which machine, was down, right or wrong at which time. */
 import { type Micros, micros } from "../../../base/units.ts";
-import type { Probe, ReplicaProbe, SearchRecords } from "../../../model/protocol/searchRecords.ts";
+import type { Probe, Respondent, SearchRecords } from "../../../model/protocol/searchRecords.ts";
 import type { MemberSpan, SearchConditions } from "./searchTypes.ts";
 import { countWrongItems, sumFlaws, type WrongAnswer } from "./wrongAnswers.ts";
 
@@ -16,7 +16,7 @@ interface OpenSpan {
 }
 
 /** True if some client that the fault has not isolated can reach the replica. */
-export function servesOthers({ cutOffFrom }: ReplicaProbe, { clients, isolatedClients }: SearchConditions): boolean {
+export function servesOthers({ cutOffFrom }: Respondent, { clients, isolatedClients }: SearchConditions): boolean {
   return clients.some((client) => !isolatedClients.includes(client) && !cutOffFrom.includes(client));
 }
 
@@ -56,8 +56,11 @@ export function listMemberSpans(
       if (countWrongItems(answers) > countWrongItems(span.worst?.answers ?? [])) span.worst = { answers, probe };
     }
     return spans.map(({ state, from, worst }, index) => {
-      const served = items.filter((_, shard) =>
-        worst?.probe.shards[shard]?.replicas.some((one) => one.member === member && one.state === "answered"),
+      const isOfAllShards = worst?.answers.some(({ isOmitted }) => isOmitted);
+      const served = items.filter(
+        (_, shard) =>
+          isOfAllShards ||
+          worst?.probe.shards[shard]?.replicas.some((one) => one.member === member && one.state === "answered"),
       );
       const to = spans[index + 1]?.from ?? null;
       return {

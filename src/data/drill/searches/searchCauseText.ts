@@ -1,10 +1,11 @@
 /** Says why a run's searches failed or were wrong, with the names of the database's own settings. */
 
 import { capitalize } from "../../../base/formatText.ts";
-import { toSeconds } from "../../../base/units.ts";
+import { toSeconds, ZERO } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
+import { shardName } from "../../../model/protocol/shards.ts";
 import { stateReason, type TrialExplanation } from "../causeText.ts";
 import type { Reason } from "../causeWording.ts";
 import { configOfSetup } from "../clusterSetup.ts";
@@ -46,7 +47,7 @@ const OUTAGE_REASONS: Readonly<Record<SearchOutageCause, (config: RunConfig) => 
 };
 
 /** Each follows the name of a replica or a machine. */
-const WRONG_ANSWER_CLAUSES: Readonly<Record<WrongAnswerCause, string>> = {
+const WRONG_ANSWER_CLAUSES: Readonly<Record<Exclude<WrongAnswerCause, "omittedShard">, string>> = {
   cutOff: "was cut off from new writes, but kept answering searches",
   missedWrites: "missed some writes, and answered searches without them",
   emptyDisk: "returned with an empty disk, and answered searches without its data",
@@ -67,6 +68,10 @@ const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reaso
   }),
   overwritten: () => ({
     clause: "the difference ended only because later requests happened to concern the same items",
+  }),
+  shardReturned: () => ({
+    clause: "the answers were complete again once a replica of the shard was back",
+    options: ["cluster.replicas"],
   }),
   repairOff: () => ({
     clause: "nothing copies the missing data, because background repair is off",
@@ -97,6 +102,10 @@ function describeWrongAnswers(
 ): string {
   if (causes.wrong === undefined || example === undefined)
     return "the replicas gave different answers, because only some had writes that were unacknowledged or later lost";
+  if (causes.wrong === "omittedShard") {
+    const rest = causes.ending === "shardReturned" ? "" : "; afterwards, some replicas lacked writes";
+    return `after ${toSeconds(shards?.omitAfter ?? ZERO)} s without a reachable replica of shard ${shardName(example.shard)}, searches left that shard out and reported no error${rest}`;
+  }
   const hasLostData = initialItems.lost > 0 && causes.wrong !== "emptyDisk";
   const clause = hasLostData ? "lost its data, and answered searches without it" : WRONG_ANSWER_CLAUSES[causes.wrong];
   return `the ${shards ? "machine" : "replica"} ${example.member} ${clause}`;

@@ -67,7 +67,8 @@ function explainWrongAnswer(
   { records, conditions, verdict }: JudgedRun,
   example: WrongAnswerExample,
 ): WrongAnswerCause {
-  const { at, shard, replica, member } = example;
+  const { at, shard, replica, member, isOmitted } = example;
+  if (isOmitted) return "omittedShard";
   const own = records.events.filter((event) => event.shard === shard && event.replica === replica && event.at <= at);
   if (own.some(({ kind }) => kind === "emptyDisk")) return "emptyDisk";
   // The worst answer often comes just after the repair, when the cause has gone.
@@ -91,6 +92,7 @@ function explainEnding(run: JudgedRun, wrong: WrongAnswerCause | undefined): Sea
   const { wrongSeconds, agreementSeconds, spans } = verdict;
   if (wrongSeconds === null || agreementSeconds === null) return explainLastingDamage(run, wrong);
   if (wrongSeconds + agreementSeconds === 0) return undefined;
+  if (wrong === "omittedShard" && agreementSeconds === 0) return "shardReturned";
   const end = Math.max(
     agreementSeconds > 0 ? conditions.repairAt + seconds(agreementSeconds) : 0,
     ...spans.map(({ state, to }) => (state === "wrong" ? (to ?? 0) : 0)),

@@ -18,14 +18,21 @@ export type SearchOutageCause =
   | "silentReplica"
   | "stuckConnection"
   | "slowAnswers";
-export type WrongAnswerCause = "cutOff" | "missedWrites" | "emptyDisk" | "awaitsLeader" | "formerLeader";
-/** The first five end a difference, and the others say why it remains. */
+export type WrongAnswerCause =
+  | "cutOff"
+  | "missedWrites"
+  | "emptyDisk"
+  | "awaitsLeader"
+  | "formerLeader"
+  | "omittedShard";
+/** The first six end a difference, and the others say why it remains. */
 export type SearchEnding =
   | "log"
   | "hints"
   | "antiEntropy"
   | "demotion"
   | "overwritten"
+  | "shardReturned"
   | "repairOff"
   | "hintsLost"
   | "allCopiesGone"
@@ -64,6 +71,8 @@ export interface WrongAnswerExample {
   readonly member: string;
   readonly itemId: string;
   readonly flaw: Flaw;
+  /** True if `member` left out the whole shard, of which it has no replica. */
+  readonly isOmitted?: true;
 }
 
 export interface SearchVerdict {

@@ -1,14 +1,22 @@
 /** Finds the wrong answers of one probe, and how bad they are. */
 import { present } from "../../../base/assert.ts";
 import type { Micros } from "../../../base/units.ts";
-import type { ItemRecord, Probe, ReplicaProbe, SearchRecords } from "../../../model/protocol/searchRecords.ts";
+import type {
+  ItemRecord,
+  Probe,
+  ReplicaProbe,
+  Respondent,
+  SearchRecords,
+} from "../../../model/protocol/searchRecords.ts";
 import { doAnswersDiffer, isBeingWritten, isExpected, judgeItem } from "./judgeItems.ts";
 import type { AnswerFlaws, Flaw, WrongAnswerExample } from "./searchTypes.ts";
 
 export interface WrongAnswer extends Readonly<Record<Flaw, readonly ItemRecord[]>> {
   readonly at: Micros;
   readonly shard: number;
-  readonly from: ReplicaProbe;
+  readonly from: Respondent & Pick<ReplicaProbe, "replica">;
+  /** True if the answer leaves out the whole shard. */
+  readonly isOmitted?: true;
 }
 
 /** The flaw that is easiest to see in an answer comes first. */
@@ -25,7 +33,7 @@ export function listWrongAnswers(
   grace: Micros,
 ): readonly WrongAnswer[] {
   const answers: WrongAnswer[] = [];
-  for (const [shard, probe] of shards.entries())
+  for (const [shard, probe] of shards.entries()) {
     for (const from of probe.replicas) {
       let flaws: Record<Flaw, ItemRecord[]> | undefined;
       from.versions.forEach((shown, column) => {
@@ -37,6 +45,13 @@ export function listWrongAnswers(
       });
       if (flaws !== undefined) answers.push({ at, shard, from, ...flaws });
     }
+    if (probe.omittedBy === undefined) continue;
+    const missing = present(items[shard], "a shard").filter((item) => judgeItem(item, null, at, at - grace));
+    if (missing.length === 0) continue;
+    const { replica } = present(probe.replicas[0], "a replica of an omitted shard");
+    for (const from of probe.omittedBy)
+      answers.push({ at, shard, from: { ...from, replica }, missing, deleted: [], outdated: [], isOmitted: true });
+  }
   return answers;
 }
 
@@ -61,11 +76,19 @@ export function sumFlaws(answers: readonly WrongAnswer[], items: readonly ItemRe
 
 /** Prefers an item whose right state is beyond doubt: none of its writes is recent, lost or unacknowledged. */
 export function pickExample(answer: WrongAnswer, grace: Micros): WrongAnswerExample {
-  const { at, shard, from } = answer;
+  const { at, shard, from, isOmitted } = answer;
   const candidates = FLAWS.flatMap((flaw) => answer[flaw].map((item) => ({ item, flaw })));
   const isPlain = (item: ItemRecord): boolean =>
     !isBeingWritten(item, at, at - grace) &&
     item.writes.every((write) => write.acknowledgedAt !== null && !write.isLost);
   const { item, flaw } = present(candidates.find((one) => isPlain(one.item)) ?? candidates[0], "a wrong item");
-  return { at, shard, replica: from.replica, member: from.member, itemId: item.id, flaw };
+  return {
+    at,
+    shard,
+    replica: from.replica,
+    member: from.member,
+    itemId: item.id,
+    flaw,
+    ...(isOmitted && { isOmitted }),
+  };
 }

@@ -88,8 +88,8 @@ function followHealDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpos
 
 /** The database decides which replica of a shard gets a search, and whether a search may leave out a shard. */
 function followShardSearches(config: RunConfig, draft: ClusterDraft): RunConfig {
-  const { partialAnswers, routing } = buildSystemDefaults(draft).shards ?? DEFAULT_SHARDS;
-  return { ...config, shards: config.shards && { ...config.shards, partialAnswers, routing } };
+  const { partialAnswers, omitAfter, routing } = buildSystemDefaults(draft).shards ?? DEFAULT_SHARDS;
+  return { ...config, shards: config.shards && { ...config.shards, partialAnswers, omitAfter, routing } };
 }
 
 /** The workload stays as it was written, so that its hedge delay still follows the latency. */

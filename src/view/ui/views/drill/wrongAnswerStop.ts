@@ -26,6 +26,16 @@ function markAsExample(query: SearchQuery): SearchQuery {
 
 async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Promise<void> {
   const { store, session } = services;
+  if (wrong.isOmitted) {
+    store.getState().showShard(undefined);
+    store.setState(({ question }) => ({
+      question: markAsExample(question),
+      panel: "search",
+      sheetOpen: true,
+      showsRanks: false,
+    }));
+    return;
+  }
   if (store.getState().sharded !== undefined) {
     store.getState().showShard(wrong.shard);
     await session.showShard(wrong.shard);

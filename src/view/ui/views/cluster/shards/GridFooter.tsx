@@ -63,11 +63,11 @@ function WhatIfButtons({ sharded, supposed }: Pick<GridFooterProps, "sharded" | 
 }
 
 function hasWaited({ parts }: MergedAnswer): boolean {
-  return parts.some(({ outcome, asked }) => outcome !== "answered" || asked.length > 1);
+  return parts.some(({ outcome, asked }) => outcome === "silent" || outcome === "skipped" || asked.length > 1);
 }
 
 function hasMissed({ missing = [] }: MergedAnswer): boolean {
-  return missing.some(({ why }) => why === "notAsked");
+  return missing.some(({ why }) => why === "notAsked" || why === "omitted");
 }
 
 export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNewCopies, hasMoved }: GridFooterProps) {

@@ -6,7 +6,7 @@ import { between } from "../../../../../base/units.ts";
 import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
 import { type MergedAnswer, machineAt, machineName } from "../../../../../model/protocol/shards.ts";
 import { describeNprobe } from "../../../../narration/commandText.ts";
-import { describeShardResponses } from "../../../../narration/shardedSearchText.ts";
+import { describeShardResponses, omitsShards } from "../../../../narration/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { hasOpenQuestion } from "../../../../store/lessonProgress.ts";
@@ -31,7 +31,7 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
           Search<span>{` by ${formatClientName(answer.client)}`}</span>
         </strong>
       )}{" "}
-      <span className={answer.outcome === "whole" ? "quiet" : "warning strong"}>
+      <span className={answer.outcome === "whole" && !omitsShards(answer) ? "quiet" : "warning strong"}>
         {first}
         {isPartial ? <span className="shards-wide"> replied</span> : null}
         <span className="only-read">{mark}</span>
@@ -93,13 +93,21 @@ interface ShardLatencyBarProps extends Pick<ShardFrame, "copies"> {
  * A shard that was not queried. Each ring is a true neighbour missed there. The rings are hidden during a lesson
  * question.
  */
-function SkippedShard({ shard, answer }: { readonly shard: number; readonly answer: MergedAnswer }) {
+function SkippedShard({
+  shard,
+  answer,
+  why,
+}: Pick<ShardLatencyBarProps, "shard" | "answer"> & { readonly why: "notAsked" | "omitted" }) {
   const isHidden = useView(hasOpenQuestion);
-  const lacked = answer.missing?.filter((one) => one.shard === shard && one.why === "notAsked") ?? [];
+  const lacked = answer.missing?.filter((one) => one.shard === shard && one.why === why) ?? [];
   const missed = isHidden ? 0 : lacked.length;
   return (
     <div className="row">
-      <span className="grow">not queried</span>
+      {why === "omitted" ? (
+        <span className="grow warning strong">left out</span>
+      ) : (
+        <span className="grow">not queried</span>
+      )}
       <Dots count={missed} sign="◎" words="missed here" />
     </div>
   );
@@ -112,7 +120,8 @@ function SkippedShard({ shard, answer }: { readonly shard: number; readonly answ
 export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatencyBarProps) {
   const arrived = useView(({ sharded }) => sharded?.arrived);
   const part = answer.parts.find((one) => one.shard === shard);
-  if (part === undefined) return <SkippedShard shard={shard} answer={answer} />;
+  if (part === undefined || part.outcome === "omitted")
+    return <SkippedShard shard={shard} answer={answer} why={part ? "omitted" : "notAsked"} />;
   const { askedAt, endedAt } = answer;
   const whole = Math.max(1, between(askedAt, endedAt));
   const took = between(askedAt, part.endedAt);

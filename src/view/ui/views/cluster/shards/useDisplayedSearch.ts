@@ -1,6 +1,9 @@
 /** Chooses the search to show in the shard grid and map: the user's own, or else the latest by any client. */
+
 import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import { omitsShards } from "../../../../narration/shardedSearchText.ts";
+import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
 import { isLessonOpen } from "../../../../store/lessonProgress.ts";
 import type { ShardedSearchState } from "../../../../store/uiState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
@@ -24,6 +27,7 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
   const held = useView((state) => state.heldAnswer);
   const now = useView((state) => state.virtualNow);
   const commanded = useView((state) => state.sharded?.lastCommanded);
+  const showsOmission = useView((state) => selectShownWrongAnswer(state)?.isOmitted);
   const found =
     own && [commanded, ...(answers ?? [])].find((one) => one?.client === own.client && one.askedAt === own.at);
   // Frames carry only the last few searches, so save the result of the user's own.
@@ -40,6 +44,8 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
     const answer = own.answer ?? found;
     return answer !== undefined && answer.endedAt <= now ? answer : undefined;
   }
+  const omission = showsOmission && answers?.findLast(omitsShards);
+  if (omission) return omission;
   return held !== undefined && held.endedAt <= now ? held : findLatestSearch(answers);
 }
 

@@ -1,0 +1,66 @@
+/** Decides which shards a search silently leaves out, because its client has reached no replica for `omitAfter`. */
+import { type ClientId, clientIds, clientSlotOf } from "../../base/ids.ts";
+import { between, earlier, type Micros, NEVER } from "../../base/units.ts";
+import { isDisconnected } from "../network/network.ts";
+import type { MachineId } from "../protocol/shards.ts";
+import { isPaused, type MachinesState, machineOf } from "./machines.ts";
+
+/** A time in which a client reaches no running replica of a shard. A timed pause ends it without any command. */
+interface Absence {
+  readonly since: Micros;
+  readonly until: Micros;
+}
+
+export interface OmissionState extends MachinesState {
+  /** By the client's slot, and then by shard. Absent without `omitAfter`. */
+  absences?: readonly (readonly (Absence | undefined)[])[];
+}
+
+const NONE: readonly never[] = [];
+
+function findReturnTime(state: MachinesState, client: ClientId, id: MachineId | undefined): Micros {
+  const { network, now } = state;
+  const machine = id && machineOf(state, id);
+  if (!machine?.isUp || isDisconnected(network, client, machine.id) || isDisconnected(network, machine.id, client))
+    return NEVER;
+  return isPaused(machine, now) ? machine.pausedUntil : now;
+}
+
+/** Call this after every change to the machines, their links or the placement. */
+export function reviewAbsences(state: OmissionState): void {
+  const { config, table, now, absences } = state;
+  if (config.shards.omitAfter === undefined) return;
+  state.absences = clientIds(config.workload.clients).map((client, slot) =>
+    table.map((machines, shard) => {
+      const until = machines.map((id) => findReturnTime(state, client, id)).reduce(earlier, NEVER);
+      const known = absences?.[slot]?.[shard];
+      return until > now ? { since: known && known.until >= now ? known.since : now, until } : undefined;
+    }),
+  );
+}
+
+/** Those of `shards` that a search at `at` leaves out. If no shard would remain, the search asks them all and fails. */
+export function listOmittedShards(
+  { config, absences, table }: OmissionState,
+  client: ClientId,
+  at: Micros,
+  shards?: readonly number[],
+): readonly number[] {
+  const own = absences?.[clientSlotOf(client)];
+  const { omitAfter } = config.shards;
+  if (own === undefined || omitAfter === undefined) return NONE;
+  const wanted = shards ?? [...table.keys()];
+  const omitted = wanted.filter((shard) => {
+    const absence = own[shard];
+    return absence !== undefined && at < absence.until && between(absence.since, at) >= omitAfter;
+  });
+  return omitted.length < wanted.length ? omitted : NONE;
+}
+
+/** For each shard, the clients whose searches leave it out now. Empty without `omitAfter`. */
+export function listOmittingClients(state: OmissionState): readonly (readonly ClientId[])[] {
+  if (state.absences === undefined) return NONE;
+  const clients = clientIds(state.config.workload.clients);
+  const omitted = clients.map((client) => new Set(listOmittedShards(state, client, state.now)));
+  return state.table.map((_, shard) => clients.filter((_client, slot) => omitted[slot]?.has(shard)));
+}
