@@ -21,7 +21,7 @@ export interface DrillOptions {
   readonly findLoss?: boolean | undefined;
   /** Lets that search wipe disks. It implies `findLoss`. */
   readonly diskLoss?: boolean | undefined;
-  /** Also tries single changes for each failure that does harm, and reports those that help. It takes many times as long. */
+  /** Also tries changes for each failure that does harm, and reports those that help. It takes many times as long. */
   readonly suggest?: boolean | undefined;
 }
 

@@ -52,7 +52,7 @@ export const DRILL_OPTIONS = {
     default: `${DEFAULT_DRILL_SEEDS}, or 1 above ${MAX_SHARDS_FOR_DEFAULT_SEEDS} shards`,
   },
   suggest: {
-    about: "also try single changes for each failure that does harm, and list those that help, with their price",
+    about: "also try changes for each failure that does harm, and list those that help, with their price",
   },
   "find-loss": { about: "also search for the shortest sequence of faults that loses an acknowledged write" },
   "disk-loss": { about: "let that search wipe disks; implies --find-loss" },

@@ -10,7 +10,7 @@ import { nameFailure } from "./failureTable.ts";
 import { describeRecordedRuns } from "./recordedRuns.ts";
 import { explainSearches } from "./searches/searchCauseText.ts";
 import { describeFlaws } from "./searches/searchText.ts";
-import { gradeAddedLoss } from "./suggestions/rankSuggestions.ts";
+import { gradeAddedLoss, listGains } from "./suggestions/rankSuggestions.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -76,7 +76,11 @@ function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly
   const all = [...searches].flatMap(([failure, { suggestions }]) => suggestions.map((one) => ({ failure, one })));
   const grade = (same: Readonly<typeof all>): number =>
     Math.max(...same.map(({ one, failure }) => gradeAddedLoss(one, failure)));
-  const groups = groupBy(all, ({ one }) => one.change.title).toSorted((a, b) => grade(a) - grade(b));
+  const preventsLoss = (same: Readonly<typeof all>): number =>
+    Number(same.some(({ one, failure }) => listGains(one, failure).some(({ aspect }) => aspect === "loss")));
+  const groups = groupBy(all, ({ one }) => one.change.title).toSorted(
+    (a, b) => grade(a) - grade(b) || preventsLoss(b) - preventsLoss(a),
+  );
   const changes = groups.map((same): TextItem => {
     const [{ one: first }] = same;
     const gains = same.map(

@@ -44,6 +44,11 @@ export function gradeDamage(result: CellResult | undefined): number {
   return Number(result?.searches.agreementSeconds.max === Number.POSITIVE_INFINITY);
 }
 
+/** True if the only lasting damage is a warning that real replicas may differ. */
+export function isOnlyRealDamage(result: CellResult | undefined): boolean {
+  return gradeDamage(result) === 1 && result?.searches.onlyRealDiffer === true;
+}
+
 function compareDurations({ before, after }: CellPair, figure: Duration, noiseSeconds: number): number {
   const from: Range = before?.searches[figure] ?? { min: 0, max: 0 };
   const to = after.searches[figure];

@@ -36,15 +36,23 @@ function spellReplicas(setup: ClusterSetup, count: number): SweptSetting | undef
 }
 
 /** Each new replica goes to the region that has the fewest. */
-function addReplicas(setup: ClusterSetup, { cluster, shards }: RunConfig, count: number): readonly ProposedChange[] {
+export function addReplicas(
+  setup: ClusterSetup,
+  { cluster, shards }: RunConfig,
+  count: number,
+): readonly ProposedChange[] {
   const total = cluster.replicaCount + count;
   if (total > MAX_REPLICAS) return [];
   const regions = cluster.regions.map(({ name, replicas }) => ({ name, replicas: [...replicas] }));
   for (const id of replicaIds(total).slice(-count))
     regions.toSorted((a, b) => a.replicas.length - b.replicas.length)[0]?.replicas.push(id);
-  const machines = shards === undefined ? count : Math.max(0, total - shards.machines);
+  // A node that so far only votes in the controller can take a replica.
+  const voters = cluster.controller?.members === "shared" ? (cluster.controller.minMembers ?? 0) : 0;
+  const machines = Math.max(0, total - (shards?.machines ?? Math.max(voters, cluster.replicaCount)));
   const costs = [
-    ...(shards === undefined ? [] : [`Every shard is stored ${total} times instead of ${cluster.replicaCount}.`]),
+    ...(shards === undefined && machines > 0
+      ? []
+      : [`Every ${shards ? "shard" : "item"} is stored ${total} times instead of ${cluster.replicaCount}.`]),
     ...(machines === 0 ? [] : [`It takes ${machines === 1 ? "one more machine" : "two more machines"}.`]),
   ];
   return [

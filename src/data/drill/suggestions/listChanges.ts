@@ -1,30 +1,19 @@
-/** The single changes that are worth trying for a cluster: those that are valid, and make a difference. */
+/** The changes that are worth trying for a cluster: those that are valid, and make a difference. */
 import { deepEqual } from "../../../base/equality.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
-import { applySettings } from "../../scenarios/applySettings.ts";
-import { withWorkloadSection } from "../../scenarios/defaults.ts";
 import { compileScenario } from "../../scenarios/scenario.ts";
-import { checkSetup, scenarioOfSetup } from "../clusterSetup.ts";
+import { scenarioOfSetup } from "../clusterSetup.ts";
 import { planColumn } from "../drillPlan.ts";
 import type { ClusterSetup, DrillColumn } from "../drillTypes.ts";
 import { configWithoutVectors, presetOfSetup, readEnteredSettings } from "../setupChanges.ts";
 import { nameSetup } from "../setupText.ts";
+import { applyChange } from "./applyChange.ts";
 import { listCaveats } from "./changeCaveats.ts";
 import { listLayoutChanges } from "./layoutChanges.ts";
 import { describeRoutingCost, listSearchChanges } from "./searchChanges.ts";
 import { listClientChanges, listDatabaseChanges, listOptionChanges } from "./settingChanges.ts";
+import { pairWithSpareReplica } from "./spareReplica.ts";
 import type { Change, ProposedChange } from "./suggestionTypes.ts";
-
-/** Undefined if the result is not a valid cluster. */
-function applyChange(setup: ClusterSetup, { settings }: ProposedChange): ClusterSetup | undefined {
-  const file = scenarioOfSetup(setup);
-  const changed = applySettings(
-    settings.some(({ key }) => key.startsWith("workload.")) ? withWorkloadSection(file) : file,
-    settings,
-  );
-  const checked = changed.ok ? checkSetup(changed.value) : changed;
-  return checked.ok ? checked.value : undefined;
-}
 
 /** Every option of a setup, and each database setting by its name. */
 function listKeys(section: unknown, path = ""): readonly string[] {
@@ -66,6 +55,7 @@ export function listChanges(column: DrillColumn): readonly Change[] {
     ...settings.toSorted((a, b) => Number(isApproximate(a)) - Number(isApproximate(b))),
     ...listSearchChanges(config, preset),
     ...listLayoutChanges(setup, config, preset),
+    ...pairWithSpareReplica(setup, config, settings),
   ].flatMap((proposed) => {
     const changed = applyChange(setup, proposed);
     if (changed === undefined) return [];

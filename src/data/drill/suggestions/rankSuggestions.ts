@@ -3,6 +3,7 @@ import { groupBy } from "../../../base/groupBy.ts";
 import type { DrillColumn } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { compareCells, findResult } from "./compareCells.ts";
+import { isOnlyRealDamage } from "./compareSearches.ts";
 import { type Difference, isGain, scoreDifferences } from "./differences.ts";
 import type { Suggestion } from "./suggestionTypes.ts";
 
@@ -20,8 +21,7 @@ export function listGains({ original, judged, own }: Suggestion, failure: Failur
 
 /** Replicas that differ only on real servers have lost no acknowledged write, and the price says how to repair them. */
 function listGradedHarms(original: DrillColumn, changed: DrillColumn, failure: FailureId): readonly Difference[] {
-  const searches = findResult(changed, failure)?.searches;
-  const isRepairable = searches?.onlyRealDiffer && Number.isFinite(searches.wrongSeconds.max);
+  const isRepairable = isOnlyRealDamage(findResult(changed, failure));
   return compareCells(original, changed, failure).filter(
     ({ aspect, gain }) => gain < 0 && !(aspect === "damage" && isRepairable),
   );

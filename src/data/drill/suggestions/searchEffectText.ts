@@ -3,7 +3,7 @@
 import { areSearchesWorse } from "../cellResult.ts";
 import type { CellResult, Range } from "../drillTypes.ts";
 import { formatSearchSeconds } from "../searches/searchText.ts";
-import { gradeDamage, losesLateAnswers } from "./compareSearches.ts";
+import { gradeDamage, isOnlyRealDamage, losesLateAnswers } from "./compareSearches.ts";
 import { type Aspect, isSearchAspect, type SearchAspect } from "./differences.ts";
 
 function formatInstead(after: Range, before?: Range): string {
@@ -63,18 +63,10 @@ export function describeRemainingHarm(
 ): readonly string[] {
   const { recovery, outageSeconds, wrongSeconds } = after.searches;
   const isOpen = (...aspects: readonly Aspect[]): boolean => !aspects.some((aspect) => mentioned.includes(aspect));
-  if (gradeDamage(after) > 0 && gradeDamage(before) >= gradeDamage(after)) {
-    if (!Number.isFinite(wrongSeconds.max)) return ["Answers stay wrong, as before."];
-    return [
-      after.searches.onlyRealDiffer ? "Real replicas may still stay out of sync." : "The replicas still never agree.",
-    ];
-  }
-  if (
-    isOpen("damage", "wrongAnswers") &&
-    gradeDamage(after) === 0 &&
-    wrongSeconds.max > 0 &&
-    before?.searches.wrongSeconds.max
-  )
+  const isDamaged = gradeDamage(after) > 0 && !isOnlyRealDamage(after);
+  if (isDamaged && gradeDamage(before) >= gradeDamage(after))
+    return [Number.isFinite(wrongSeconds.max) ? "The replicas still never agree." : "Answers stay wrong, as before."];
+  if (isOpen("damage", "wrongAnswers") && !isDamaged && wrongSeconds.max > 0 && before?.searches.wrongSeconds.max)
     return [`${nameAnswers(after)} are still wrong for ${formatSearchSeconds(wrongSeconds)}.`];
   // Beside a write outage of the same length, failed searches are no news.
   const isNews = mentioned.some(isSearchAspect) || areSearchesWorse(after);

@@ -124,6 +124,9 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
     .map((aspect) => describeEffect(aspect, before, after).replace(/^./, (first) => first.toLowerCase()));
   const isDoubtful =
     gains.includes("guarantee") && listCellWarnings(own, failure).some(({ error }) => error === "loss");
+  const mayStayWrong =
+    gains.some((aspect) => aspect === "damage" || aspect === "wrongAnswers" || aspect === "agreement") &&
+    listCellWarnings(own, failure).some(({ error }) => error === "answers");
   const atOriginal = findResult(judged, failure);
   const dependsOnLength =
     gains.includes("loss") && atOriginal && compareCells(judged, own, failure).some(({ aspect }) => aspect === "loss");
@@ -137,6 +140,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
       : []),
     ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
     ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
+    ...(mayStayWrong ? ["Real searches may still miss items."] : []),
     ...(isSameOutage
       ? [
           after.recovery === "alone"
@@ -146,6 +150,9 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
       : []),
     ...(after.lostWrites.max > 0 && !changed.includes("loss") ? ["Writes are still lost."] : []),
     ...describeRemainingHarm(before, after, [...gains, ...worse]),
+    ...(after.searches.onlyRealDiffer && !worse.includes("damage")
+      ? ["Real replicas may still stay out of sync."]
+      : []),
   ];
 }
 
@@ -234,5 +241,5 @@ export function describePrice(suggestion: Suggestion): readonly string[] | undef
 /** For a finished search without a suggestion. */
 export function describeNoSuggestion({ tried }: SuggestionSearch): string {
   if (tried.length === 0) return "The drill knows no change to try for this cluster.";
-  return `No further change helps: ${plural(tried.length, "single change was", "single changes were")} tried. Several changes together may still help.`;
+  return `No further change helps: ${plural(tried.length, "change was", "changes were")} tried. Several changes together may still help.`;
 }

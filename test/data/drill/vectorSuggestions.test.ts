@@ -1,0 +1,37 @@
+// A stricter write setting comes with a spare replica, and no advice promises what real vector databases do not deliver.
+import { describe, expect, it } from "vitest";
+import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
+import { listChanges } from "../../../src/data/drill/suggestions/listChanges.ts";
+import { listSetArguments } from "../../../src/data/drill/suggestions/suggestionText.ts";
+import { suggest } from "../../support/suggestions.ts";
+
+const plan = (setup: ClusterSetup) => planColumn({ name: "Ours", setup });
+
+it.each<[ClusterSetup, readonly string[]]>([
+  [
+    { cluster: { preset: "qdrant", settings: { replication_factor: 2 } } },
+    ["replication_factor=3 write_consistency_factor=2"],
+  ],
+  [
+    { cluster: { preset: "qdrant" }, shards: { count: 2, machines: 2 } },
+    ["cluster.replicas=3 shards.machines=3 write_consistency_factor=2"],
+  ],
+  [{ cluster: { preset: "patroni-sync" } }, ["cluster.replicas=3 synchronous_mode_strict=true"]],
+  [{ cluster: { replicas: 2, mode: "sync", controller: {} } }, ["cluster.replicas=3 cluster.controller.minInSync=2"]],
+  [{ cluster: { preset: "qdrant", replicas: 3 } }, []],
+  [{ cluster: { preset: "weaviate" } }, []],
+])("pairs a setting with a replica for %j as %j", (setup, sets) => {
+  const pairs = listChanges(plan(setup)).filter(({ title }) => title.endsWith("and add a replica"));
+  expect(pairs.map((pair) => listSetArguments(pair).join(" "))).toEqual(sets);
+});
+
+describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (shards) => {
+  it("first suggests three copies and a factor of 2 for Qdrant's lost writes", async () => {
+    const [best] = (await suggest({ cluster: { preset: "qdrant" }, shards }, "leader-isolated")).texts;
+    expect(best?.set).toBe("cluster.replicas=3 write_consistency_factor=2");
+    expect(best?.gain).toMatch(/^No writes are lost/);
+    expect(best?.price).toContain("replicas can differ until you repeat the failed writes");
+    expect(best?.price).not.toContain("more machine");
+  });
+});
