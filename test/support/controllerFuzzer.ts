@@ -62,6 +62,7 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
           { uncleanElection: true, maxFailoverLag: 10 },
         ),
         ...pick({}, { lease: "400ms" }, { demoteAfter: "1s" }),
+        ...(seed % 3 === 0 && { dropFollowerAfter: createPicker(seed, 902)("150ms", "500ms", "800ms") }),
       },
     },
     ...(isSharded && { shards: { count: 2, machines: 4, healAfter: "700ms", by: "nearness" } }),
@@ -125,6 +126,7 @@ function withMembers(seed: number) {
     failsafe: pick(false, true),
     client: pick("following", "following", "sticky"),
     announcesDown: seed % 2 === 0,
+    keepsTimers: seed % 5 < 2,
   };
   const regions = zones.map(({ name, machines }) => ({ name, replicas: machines }));
   const placed = isSharded

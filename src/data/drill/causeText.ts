@@ -5,6 +5,7 @@ import { groupBy } from "../../base/groupBy.ts";
 import { between, toSeconds } from "../../base/units.ts";
 import type { LossGroup, OutagePhase, PhaseKind } from "../../model/protocol/causes.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { mayDropAllFollowers } from "../../model/protocol/quorumRules.ts";
 import type { Preset } from "../databases/presets.ts";
 import { listRows, type OptionPath } from "../databases/settings/settingTable.ts";
 import { type CauseContext, explainUnsafeWrites, LOSS_WORDING, PHASE_WORDING, type Reason } from "./causeWording.ts";
@@ -138,8 +139,11 @@ export function explainRisk(
   column: DrillColumn,
 ): Pick<TrialExplanation, "cause" | "blamed"> | undefined {
   const context = createContext(worst.failure, column);
-  const needsCopy = risks.includes("failover") || risks.includes("diskLoss");
-  if (!needsCopy || replicasToAcknowledge(context.cluster) > 1) return undefined;
+  const needsCopy = risks.includes("failover") || risks.includes("isolation") || risks.includes("diskLoss");
+  const writesAlone =
+    replicasToAcknowledge(context.cluster) === 1 ||
+    (risks.includes("isolation") && mayDropAllFollowers(context.cluster));
+  if (!needsCopy || !writesAlone) return undefined;
   const { text, blamed } = stateReason("loss", explainUnsafeWrites(context), presetOfSetup(column.setup));
   return { cause: `No write was lost in these runs, but the newest ones can be, because ${text}.`, blamed };
 }

@@ -47,10 +47,11 @@ function measure(
   };
 }
 
-function listRisks(setup: ClusterSetup, { cluster }: RunConfig, { hazards, repair }: PlayedFailure): readonly Hazard[] {
-  // An isolated leader is fenced in the simulation, but not in a database in which any replica takes writes.
+function listRisks(setup: ClusterSetup, { cluster }: RunConfig, { hazards }: PlayedFailure): readonly Hazard[] {
+  // Without `dropFollowerAfter`, an isolated leader is fenced, unlike in a database in which any replica takes writes.
   const isUnfenced =
-    repair.some((action) => action.do === "heal") &&
+    hazards.includes("isolation") &&
+    cluster.controller?.dropFollowerAfter === undefined &&
     hasLeader(cluster) &&
     cluster.replicaCount > 1 &&
     presetOfSetup(setup)?.database.whoWrites === "anybody";

@@ -1,6 +1,7 @@
 /** Checks that the options in `cluster.controller` are in range, and fit each other and the cluster. */
 import { controllerMemberId, MAX_LISTED_MEMBERS, nameOf } from "../../base/ids.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
 import { LIMITS } from "../../model/protocol/limits.ts";
 import { controller as controllerCodec, MACHINE_NAME } from "./controllerOptions.ts";
 import { replicaCountOf } from "./defaults.ts";
@@ -57,6 +58,16 @@ function checkTimeouts(given: ControllerFile): Problem {
       `${value} is not longer than "pingInterval" (${serializeDuration(config.pingInterval)}), so ${consequence}. Raise "${option}" or lower "pingInterval".`,
     );
   });
+}
+
+function checkDropTimeout({ cluster }: ScenarioFile, given: ControllerFile): Problem {
+  const { dropFollowerAfter } = controllerCodec.read(given);
+  const heartbeat = cluster?.heartbeatInterval ?? serializeDuration(DEFAULT_CLUSTER.heartbeatInterval);
+  if (dropFollowerAfter === undefined || dropFollowerAfter > parseDuration(heartbeat)) return undefined;
+  return problemAt(
+    [...PATH, "dropFollowerAfter"],
+    `must be longer than "heartbeatInterval" (${heartbeat}), or healthy followers would be dropped. To turn it off, use "0s".`,
+  );
 }
 
 function checkCounts(file: ScenarioFile, { minInSync = 1, minFollowers = 0 }: ControllerFile): Problem {
@@ -137,6 +148,7 @@ export function validateController(file: ScenarioFile): Problem {
   return (
     checkRanges(given) ??
     checkTimeouts(given) ??
+    checkDropTimeout(file, given) ??
     checkCounts(file, given) ??
     checkRegion(file, given) ??
     checkMembers(file, given)

@@ -212,6 +212,22 @@ function leaseReasons(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaI
   return [statementStep({ kind: "leaseNotRenewed", who, lease }, orEarlier(past, because))];
 }
 
+/** Empty unless, as of `event`, the leader `who` leaves out `follower` without the controller's consent. */
+export function explainDropping(
+  past: ChronicleIndex,
+  event: ChronicleEvent,
+  who: ReplicaId,
+  follower: ReplicaId,
+): Steps {
+  const silence = controllerConfigOf(past).dropFollowerAfter;
+  if (silence === undefined) return [];
+  const isChange = (other: ChronicleEvent): boolean => factOf(other, "waitsFor") !== undefined;
+  const changed = isChange(event) ? event : past.last(who, event, isChange);
+  if (changed === undefined || !factOf(changed, "waitsFor")?.dropped?.includes(follower)) return [];
+  const because = orEarlier(past, explainLag(past, who, follower, spanBefore(changed, silence)));
+  return [statementStep({ kind: "droppedFollower", who, follower, silence }, because, changed)];
+}
+
 /** Why the leader `who` no longer waits for `follower` in `event`. A follower that was only joining needs no removal. */
 export function explainGivingUp(
   past: ChronicleIndex,
@@ -219,6 +235,8 @@ export function explainGivingUp(
   who: ReplicaId,
   follower: ReplicaId,
 ): Steps {
+  const dropping = explainDropping(past, event, who, follower);
+  if (dropping.length > 0) return dropping;
   const notAwaited = past.last(who, event, ({ standing }) => standing?.awaited?.includes(follower) === false);
   const removal = removalSteps(past, event, follower).filter(
     (step) => notAwaited === undefined || (step.event !== undefined && past.isBefore(notAwaited, step.event)),
@@ -237,9 +255,13 @@ function awaitedReasons(
   const before = past.standingBefore(changed)?.awaited;
   if (factOf(event, "becameLeader") !== undefined || before === undefined)
     return [factStep(past, event, "becameLeader")];
+  const previous = past.last(who, event, (other) => other !== event && factOf(other, "waitsFor") !== undefined);
+  const { dropped = [] } = factOf(previous, "waitsFor") ?? {};
   return [
     ...before.filter((id) => !replicas.includes(id)).flatMap((id) => explainGivingUp(past, changed, who, id)),
-    ...replicas.filter((id) => !before.includes(id)).map((id) => statementStep({ kind: "joining", who: id })),
+    ...replicas
+      .filter((id) => !before.includes(id))
+      .map((id) => statementStep({ kind: dropped.includes(id) ? "stillListed" : "joining", who: id })),
   ];
 }
 

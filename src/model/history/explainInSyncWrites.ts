@@ -4,7 +4,13 @@ import { between } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
 import { type ChronicleIndex, contentOf, factOf } from "./directCauses.ts";
-import { controllerConfigOf, explainGivingUp, removalSteps, statementStep } from "./explainController.ts";
+import {
+  controllerConfigOf,
+  explainDropping,
+  explainGivingUp,
+  removalSteps,
+  statementStep,
+} from "./explainController.ts";
 import { explainLag, explainUnansweredPings, orEarlier } from "./explainLostContact.ts";
 import { type ExplanationStep, factStep } from "./explainSilence.ts";
 import { confirmingEvent } from "./explanationSteps.ts";
@@ -23,8 +29,14 @@ export function explainNotAwaited(past: ChronicleIndex, event: ChronicleEvent, l
   const changed = factOf(event, "waitsFor")
     ? event
     : past.last(leader, event, (other) => factOf(other, "waitsFor") !== undefined);
-  const because = changed === undefined ? [] : followers.flatMap((id) => removalSteps(past, changed, id));
-  return [statementStep({ kind: "notAwaited", who: leader, followers }, orEarlier(past, because))];
+  const dropping = followers.flatMap((id) => explainDropping(past, event, leader, id));
+  const outside = followers.filter((id) => !factOf(changed, "waitsFor")?.dropped?.includes(id));
+  if (outside.length === 0) return dropping;
+  const because = changed === undefined ? [] : outside.flatMap((id) => removalSteps(past, changed, id));
+  return [
+    ...dropping,
+    statementStep({ kind: "notAwaited", who: leader, followers: outside }, orEarlier(past, because)),
+  ];
 }
 
 /** The followers whose faults delayed a write that `leader` committed in the event `committed`. */

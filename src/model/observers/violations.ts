@@ -22,7 +22,13 @@ import type { Effect } from "../protocol/step.ts";
 import { VERDICT_NAMES, type Verdict, type VerdictName } from "../protocol/verdict.ts";
 import { entryAt } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
-import { checkClocks, updateAfterAssignment, updateGuarantees, type Verdicts } from "./activeGuarantees.ts";
+import {
+  checkClocks,
+  updateAfterAssignment,
+  updateGuarantees,
+  type Verdicts,
+  withdrawGuarantees,
+} from "./activeGuarantees.ts";
 import { describeLostWrites } from "./describeLosses.ts";
 import { compareToTruth, type GroundTruth } from "./groundTruth.ts";
 import { reasonAt, reasonSince, whyNotDurable } from "./guaranteeStatus.ts";
@@ -224,6 +230,9 @@ export function checkControllerEvent(judging: CheckContext, cluster: ClusterView
   const { fact, at } = event;
   if (fact.kind === "leaderAppointed" || fact.kind === "inSyncChanged")
     updateAfterAssignment(judging.verdicts, cluster, fact);
+  // The follower may still lack writes after the mode or the members have become safe again.
+  if (fact.kind === "waitsFor" && fact.dropped !== undefined)
+    withdrawGuarantees(judging.verdicts, cluster, ["storage"], "a leader stopped waiting for an in-sync follower");
   if (fact.kind === "leaderAppointed" && fact.cause === "down") judging.verdicts.coverage.exercised.add("LeaseSafety");
   const found = judging.verdicts.health.controller?.observeEvent(cluster, event);
   if (found !== undefined) reportViolation(judging, cluster, at, found, found.excuse);

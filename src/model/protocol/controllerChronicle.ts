@@ -43,4 +43,11 @@ export type ControllerStatement =
     }
   | { readonly kind: "requestUnanswered"; readonly who: ReplicaId }
   | { readonly kind: "atMinimum" }
+  | {
+      readonly kind: "droppedFollower";
+      readonly who: ReplicaId;
+      readonly follower: ReplicaId;
+      readonly silence: Micros;
+    }
+  | { readonly kind: "stillListed"; readonly who: ReplicaId }
   | { readonly kind: "removalNotDue"; readonly who: ReplicaId; readonly maxLag: Micros };

@@ -13,6 +13,7 @@ import {
 
 /** Includes the controller's own election, because its leading member may fail together with the leader. */
 export function findControllerFailoverTime(controller: ControllerConfig): Micros {
+  // With `keepsTimers`, the first two overlap, so the sum is only an upper bound.
   return micros(findReelectionTime(controller) + silenceLimitOf(controller) + (controller.promotionTime ?? 0));
 }
 

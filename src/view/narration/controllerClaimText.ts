@@ -35,6 +35,8 @@ export function describeControllerStatement(statement: ControllerStatement): str
       return "the in-sync set had more replicas than the mode requires";
     case "caughtUp":
       return `the leader reported that ${who} had every committed entry`;
+    case "stillListed":
+      return `the leader had only skipped ${who}, and knew of no removal from the in-sync set`;
     case "joining":
       return `${who} had caught up enough to start joining the in-sync set`;
     case "leaseNotRenewed":
@@ -47,6 +49,8 @@ export function describeControllerStatement(statement: ControllerStatement): str
       return `${who} had no answer to its request to change the in-sync set`;
     case "atMinimum":
       return "the in-sync set was already at its minimum size";
+    case "droppedFollower":
+      return `${who} stopped waiting for ${shownName(statement.follower)} after ${describeDuration(statement.silence)} of silence, without the controller's consent`;
     case "removalNotDue":
       return `${who} gives up on a follower only once it is declared down or lags by ${describeDuration(statement.maxLag)}`;
   }
@@ -65,6 +69,8 @@ export function referBackToStatement(statement: ControllerStatement): string {
       return "the controller stopped";
     case "timeoutsRestarted":
       return "the election was held";
+    case "droppedFollower":
+      return `${shownName(statement.who)} stopped waiting for ${shownName(statement.follower)}`;
     case "notAwaited":
       return "the set had shrunk";
     case "waited":

@@ -77,9 +77,12 @@ export function describeInSyncSet({
     : `The in-sync set has ${nameOrCount(inSync)}.`;
 }
 
-/** True if the controller's members have elected a leading member since this silence began. */
-export function isRestarted({ past }: ControllerContext, { since }: Countdown): boolean {
-  return past.events.some(({ at, fact }) => at > since && fact.kind === "controllerResumed" && fact.isElected);
+/** True if an election among the controller's members has restarted this timeout. */
+export function isRestarted({ past, options }: ControllerContext, { since }: Countdown): boolean {
+  return (
+    !options.keepsTimers &&
+    past.events.some(({ at, fact }) => at > since && fact.kind === "controllerResumed" && fact.isElected)
+  );
 }
 
 /** Gives the whole timeout rather than the time left, so that screen readers do not repeat the story. */

@@ -2,9 +2,17 @@
 
 import { nameOf } from "../../base/ids.ts";
 import { conditionOf } from "../../model/protocol/controllerMembers.ts";
+import { countGuaranteedCopies, mayDropFollowers } from "../../model/protocol/quorumRules.ts";
 import { describeControllerFault, explainLostMajority } from "../store/controllerStatusText.ts";
+import { formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { canAcknowledgeWrites, findReachableReplicas, isReachableByClient, isResponsive } from "./clusterHealth.ts";
+import {
+  canAcknowledgeWrites,
+  findReachableReplicas,
+  findStoringReplicas,
+  isReachableByClient,
+  isResponsive,
+} from "./clusterHealth.ts";
 import {
   type ControllerContext,
   describeCountdown,
@@ -16,10 +24,12 @@ import {
   suggestSkipping,
   suggestWatching,
 } from "./controllerContext.ts";
+import { describeDropped } from "./droppedFollowerText.ts";
 import { describeWaitingWrites } from "./inSyncStories.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import { createHealButton, createKillButton } from "./storyButtons.ts";
+import { suggestWaiting } from "./storyContext.ts";
 import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { describeWrites, describeWritesAtRisk, isWritingAtRisk, listClientsReaching } from "./writeAccessText.ts";
@@ -29,6 +39,15 @@ function describeLostContact({ controller }: ControllerContext, { replicaId }: R
   return condition === "up"
     ? `${nameOf(replicaId)} is cut off from the controller.`
     : `The controller ${describeControllerFault(condition)}.`;
+}
+
+/** Undefined unless a leader that cannot acknowledge writes now will do so once it has dropped its silent followers. */
+function announceDropping({ config, options, health }: ControllerContext, leader: ReplicaSummary): string | undefined {
+  const { replicaId, awaited = [], lacksFollowers } = leader;
+  const remaining = findStoringReplicas(health, leader).filter((id) => awaited.includes(id));
+  if (options.dropFollowerAfter === undefined || lacksFollowers || !mayDropFollowers(config)) return undefined;
+  if (remaining.length < countGuaranteedCopies(config)) return undefined;
+  return `${nameOf(replicaId)} waits only ${formatShortDuration(options.dropFollowerAfter)} for a silent follower.`;
 }
 
 /** Without a lease or in failsafe mode, a leader carries on for as long as nothing else fails. */
@@ -48,6 +67,8 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
       step: createHealButton(),
     };
   const { replicaId } = health.alive.find((one) => one !== leader && isInSync(context, one)) ?? leader;
+  const dropped = describeDropped(leader);
+  if (dropped !== undefined) return { reason: `${dropped}.`, question: "What happens after recovery?", step: repair };
   return {
     reason:
       options.failsafe && options.lease !== undefined
@@ -70,19 +91,24 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
     countdown?.kind === "lease" ? "What happens when the lease runs out?" : "Can another replica take over?";
   const next = group?.election
     ? {
-        reason: "Its members must elect one of them to lead it, which restarts its timeouts.",
+        reason: `Its members must elect one of them to lead it${context.options.keepsTimers ? "" : ", which restarts its timeouts"}.`,
         ...suggestSkipping(context, group.election, "What happens after the election?"),
       }
     : countdown && { reason: describeCountdown(context, countdown), ...suggestSkipping(context, countdown, question) };
   const shortfall = group && conditionOf(controller) === "noMajority" ? explainLostMajority(group) : undefined;
+  const dropping = announceDropping(context, leader);
   if (!canAcknowledgeWrites(health, leader))
     return {
       about,
       explains: "writeOutage",
       sentence: describeWaitingWrites(context, leader),
-      ...(next ?? suggestRepair(context)),
-      reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : `${nameOf(about)} cannot change the in-sync set without the controller.`}`,
+      ...(next ??
+        (dropping
+          ? suggestWaiting(context, "When do writes resume?", `Watch ${nameOf(about)}.`)
+          : suggestRepair(context))),
+      reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : (dropping ?? `${nameOf(about)} cannot change the in-sync set without the controller.`)}`,
     };
+  const dropped = describeDropped(leader);
   const outlook = next ?? explainUnsupervisedWrites(context, leader);
   const writers = listClientsReaching(health, leader);
   if (writers.length > 0 && isWritingAtRisk(health, leader))
@@ -92,7 +118,7 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
       warnsOfLoss: true,
       sentence: describeWritesAtRisk(writers, health.facts.clients.length),
       ...outlook,
-      reason: next && !group?.election ? `${fault} ${next.reason}` : fault,
+      reason: dropped ? `${fault} ${dropped}.` : next && !group?.election ? `${fault} ${next.reason}` : fault,
     };
   const effect = describeWrites(context, leader);
   return {
@@ -122,13 +148,17 @@ function suggestDemotion(context: ControllerContext, deposed: ReplicaSummary, qu
 export function narrateUnfencedLeader(context: ControllerContext, deposed: ReplicaSummary): Story {
   const about = deposed.replicaId;
   const demotion = findCountdown(context, [about], "demotion");
+  const dropped = describeDropped(deposed);
+  const successor = nameOf(context.controller.assignment.leader);
+  const unaware = dropped
+    ? `${dropped}. That puts its writes at risk, because ${successor} now leads.`
+    : `${nameOf(about)} doesn't know that the controller has appointed ${successor}.`;
   return {
     about,
     explains: "someFailures",
     sentence: `${nameOf(about)} was replaced, but can still acknowledge writes.`,
-    reason: demotion
-      ? describeCountdown(context, demotion)
-      : `${nameOf(about)} doesn't know that the controller has appointed ${nameOf(context.controller.assignment.leader)}.`,
+    reason: demotion ? describeCountdown(context, demotion) : unaware,
+    ...(dropped && { warnsOfLoss: true }),
     ...suggestDemotion(context, deposed, "What becomes of those writes?"),
   };
 }
@@ -150,6 +180,13 @@ export function narrateFencedLeader(
       ...told,
       reason: `${who} is paused, and still thinks it is the leader.`,
       ...suggestRecovery(context, deposed, false),
+    };
+  const dropping = canAcknowledgeWrites(context.health, deposed) ? undefined : announceDropping(context, deposed);
+  if (dropping !== undefined && !isInContact(context, deposed))
+    return {
+      ...told,
+      reason: `${who} still acts as leader. ${dropping}`,
+      ...suggestWaiting(context, `What does ${who} do then?`, `Watch ${who}.`),
     };
   const obstacle = canAcknowledgeWrites(context.health, deposed)
     ? "no client can reach it"

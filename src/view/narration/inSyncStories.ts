@@ -3,6 +3,7 @@
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { minFollowersOf, minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { mayDropFollowers } from "../../model/protocol/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatShortDuration } from "../store/format.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
@@ -21,6 +22,7 @@ import {
   suggestSkipping,
   suggestWatching,
 } from "./controllerContext.ts";
+import { describeDropped } from "./droppedFollowerText.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import { createExplainButton, createHealButton } from "./storyButtons.ts";
 import { suggestWaiting } from "./storyContext.ts";
@@ -147,7 +149,7 @@ function narrateFailover(
     sentence: `${who} is the new leader. Nothing was lost.`,
     reason: appointment.isUnclean
       ? `That was luck: ${who} was outside the in-sync set, so writes did not wait for it.`
-      : `The controller chose ${who} from the in-sync set, whose members have every acknowledged write.`,
+      : `The controller chose ${who} from the in-sync set${mayDropFollowers(context.config) ? "" : ", whose members have every acknowledged write"}.`,
     readsLogs: true,
     ...(start && { more: createExplainButton(`Why ${who}?`, start) }),
   };
@@ -165,8 +167,10 @@ export function narrateAbsentFollowers(context: ControllerContext, leader: Repli
   if (stale !== undefined) return stale;
   const blocked = facts.clients.filter(({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId));
   const effect = describeWrites(context, leader);
-  const copies =
-    controller.assignment.inSync.length === 1
+  const dropped = describeDropped(leader);
+  const copies = dropped
+    ? `${dropped}.`
+    : controller.assignment.inSync.length === 1
       ? "A write is acknowledged with a single copy."
       : "A write waits only for that set.";
   const told = (blocked.length === 0 ? narrateFailover(context, leader, absent) : undefined) ?? {

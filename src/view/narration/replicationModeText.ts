@@ -2,8 +2,8 @@
 
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, ReplicationMode } from "../../model/protocol/config.ts";
-import { minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { countVotesToElect, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
+import { allowsUncleanElection, minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { countVotesToElect, keepsWritesOnFailover, mayDropFollowers } from "../../model/protocol/quorumRules.ts";
 import { spellQuantity } from "./storyPhrases.ts";
 
 export const MODE_DISPLAY_ORDER: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
@@ -40,6 +40,8 @@ function describeInSyncSet(cluster: ClusterConfig): string {
   const members = cluster.mode === "synchronous" ? "every in-sync replica" : `an in-sync set of ${size} of ${total}`;
   const waits = `Waits for ${size === 1 ? "the leader only" : members}.`;
   if (minimum === total) return `${waits} One failure stops all writes.`;
+  if (mayDropFollowers(cluster) && !allowsUncleanElection(cluster))
+    return `${waits} Isolating ${minimum === 1 ? "the leader" : `${minimum} together`} can lose writes.`;
   if (!isSafe) return `${waits} A failover can lose acknowledged writes.`;
   if (size === 1) return `${waits} No follower takes over automatically.`;
   return `${waits} ${minimum === size ? "Failed members are replaced" : `The set can shrink to ${minimum}`}.`;

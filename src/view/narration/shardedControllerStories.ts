@@ -46,7 +46,7 @@ function offerSkip(
   const { election } = summarizeController(sharded)?.group ?? {};
   if (election !== undefined)
     return {
-      note: "The controller's members elect one to lead it, which restarts its timeouts.",
+      note: `The controller's members elect one to lead it${cluster.controller?.keepsTimers ? "" : ", which restarts its timeouts"}.`,
       step: createSkipButton(election, facts.virtualNow),
     };
   const all = listShardCountdowns(sharded).filter(({ shard }) => shards?.includes(shard) ?? true);
@@ -163,9 +163,12 @@ export function narrateDeposedLeader(context: ShardedStoryContext): Story | unde
     if (former === undefined || current === undefined || deposed?.awaited?.includes(controller.assignment.leader))
       continue;
     return {
-      explains: "strayRequests",
+      explains: deposed?.dropped ? "someFailures" : "strayRequests",
+      ...(deposed?.dropped && { warnsOfLoss: true }),
       sentence: `${machineName(former)} still acts as the leader of shard ${shardName(shard)}.`,
-      reason: `The controller has appointed ${machineName(current)}. Any writes that ${machineName(former)} still acknowledges are at risk.`,
+      reason: deposed?.dropped
+        ? `${machineName(former)} has stopped waiting for silent followers. That puts its writes at risk, because ${machineName(current)} now leads.`
+        : `The controller has appointed ${machineName(current)}. Any writes that ${machineName(former)} still acknowledges are at risk.`,
       question: "What happens to the old leader?",
       step: pickBestRecoveryButton(context) ?? createShowShardButton(shard),
     };

@@ -6,6 +6,8 @@
 import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
+import { allowsUncleanElection } from "../../model/protocol/effectiveConfig.ts";
+import { mayDropFollowers } from "../../model/protocol/quorumRules.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList } from "../store/format.ts";
 import { classifyLosses } from "../store/lostWrites.ts";
@@ -16,6 +18,7 @@ import type { ViewState } from "../store/viewStore.ts";
 import { narratePowerOutage } from "./allDownStory.ts";
 import { describeNprobe } from "./commandText.ts";
 import { createSkipButton } from "./controllerButtons.ts";
+import { DROPPING_REMEDY } from "./droppedFollowerText.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
 import { compareModes } from "./modeResultText.ts";
 import { narrateOpenShard } from "./openShardStory.ts";
@@ -231,18 +234,22 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
   const many = plural(total, "acknowledged write");
   const where = lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
   const others = losses.filter((one) => one.lost + one.pending === 0).length;
+  const mayDrop = mayDropFollowers(context.cluster) && !allowsUncleanElection(context.cluster);
   const verb = isPending ? "will lose" : "lost";
   return {
     sentence: `${where} ${verb} ${many}.`,
     reason: withLateLosses(
-      others === 0
-        ? lossy.length === lost.length
-          ? `Every shard ${verb} writes.`
-          : "Every other shard has lost writes already."
-        : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
+      mayDrop
+        ? "An isolated leader can stop waiting for followers."
+        : others === 0
+          ? lossy.length === lost.length
+            ? `Every shard ${verb} writes.`
+            : "Every other shard has lost writes already."
+          : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
       context.sharded.requests,
       total,
     ),
+    ...(mayDrop && { note: DROPPING_REMEDY }),
     ...compareModes(context.facts),
     question: "What is happening inside a shard?",
     step: createShowShardButton(first),

@@ -2,6 +2,7 @@
 import { nameOf } from "../../base/ids.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { type ControllerContext, findAppointment } from "./controllerContext.ts";
+import { DROPPING_REMEDY } from "./droppedFollowerText.ts";
 import { narrateLostWrites } from "./lostWriteStories.ts";
 import { createCommandButton, createGuaranteesButton, suggestExplainingLoss } from "./storyButtons.ts";
 import { findRecentLoss } from "./storyHistory.ts";
@@ -26,11 +27,28 @@ function suggestRemedy(context: ControllerContext): StorySuggestion {
   return isSufficient ? { ...next, note: `${remedy}, only an in-sync replica can take over.` } : next;
 }
 
+/** Undefined unless an earlier leader's last change was to stop waiting for `leader`. */
+function explainDroppedSuccessor(
+  { past }: ControllerContext,
+  { replicaId }: ReplicaSummary,
+): Pick<Story, "reason" | "note"> | undefined {
+  const change = past.events.findLast(
+    (event) => event.source === "replica" && event.replicaId !== replicaId && event.fact.kind === "waitsFor",
+  );
+  if (change?.source !== "replica" || change.fact.kind !== "waitsFor" || !change.fact.dropped?.includes(replicaId))
+    return undefined;
+  return {
+    reason: `${nameOf(change.replicaId)} had stopped waiting for ${nameOf(replicaId)}, and the log of the new leader ${nameOf(replicaId)} wins.`,
+    note: DROPPING_REMEDY,
+  };
+}
+
 /** Returns undefined without a recent loss. */
 export function narrateLossWithController(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
   const story = narrateLostWrites(context, leader, () => suggestRemedy(context));
   const appointment = story && findAppointment(context);
-  if (story === undefined || appointment?.isUnclean !== true) return story;
+  if (story === undefined) return undefined;
+  if (appointment?.isUnclean !== true) return { ...story, ...explainDroppedSuccessor(context, leader) };
   const how = appointment.cause === "promote" ? "promoted" : "appointed";
   const { facts } = context;
   const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);

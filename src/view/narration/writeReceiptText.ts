@@ -66,8 +66,11 @@ export function describeReceiptReplication(receipt: Receipt, present: readonly R
   );
   const others = without.filter(({ replicaId }) => !awaited.includes(replicaId));
   if (awaited.length > 0) parts.push(`waiting for ${formatNames(awaited)}`);
+  const areDropped = others.every(({ replicaId }) =>
+    held.some(({ alive, dropped }) => alive && dropped?.includes(replicaId)),
+  );
   if (others.length > 0 && !isGone)
-    parts.push(`${formatReplicaNames(others)} ${awaited.length > 0 ? "not awaited" : "pending"}`);
+    parts.push(`${formatReplicaNames(others)} ${awaited.length > 0 || areDropped ? "not awaited" : "pending"}`);
   if (rolledBack.length > 0) parts.push(`rolled back on ${formatNames(rolledBack)}`);
   return parts.join(", ");
 }

@@ -5,11 +5,12 @@ import type { Address, ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import {
+  allowsUncleanElection,
   effectiveReadPolicy,
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/effectiveConfig.ts";
-import { keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
+import { countGuaranteedCopies, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import type { ReplicaSummary, RunState } from "./runState.ts";
 
 /** Live replicas that believe they lead, the highest term first. */
@@ -90,6 +91,13 @@ function overlapWarning(config: ClusterConfig): string | undefined {
   }
 }
 
+function nameUnsafeSetting(config: ClusterConfig): string {
+  if (!hasController(config)) return "W is below a majority";
+  if (allowsUncleanElection(config)) return "Unclean elections are allowed";
+  const copies = countGuaranteedCopies(config);
+  return copies === 1 ? "An isolated leader carries on alone" : `${copies} replicas that are cut off together carry on`;
+}
+
 /**
  * Warns about valid but risky settings. `overlap`: a read may miss an acknowledged write. `loss`: acknowledged
  * writes can be lost in a failover, although the mode suggests otherwise.
@@ -98,9 +106,11 @@ export function getQuorumWarnings(config: ClusterConfig) {
   const seemsSafe = hasController(config)
     ? config.mode !== "asynchronous" && config.replicaCount > 1
     : config.mode === "quorum";
-  const cause = hasController(config) ? "Unclean elections are allowed" : "W is below a majority";
   return {
     overlap: overlapWarning(config),
-    loss: seemsSafe && !keepsWritesOnFailover(config) ? `${cause}: acknowledged writes can be lost` : undefined,
+    loss:
+      seemsSafe && !keepsWritesOnFailover(config)
+        ? `${nameUnsafeSetting(config)}: acknowledged writes can be lost`
+        : undefined,
   };
 }

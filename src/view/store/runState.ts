@@ -76,6 +76,8 @@ export interface ReplicaSummary {
   readonly lacksFollowers?: boolean | undefined;
   /** With a controller, the replicas that this leader's writes wait for now. */
   readonly awaited?: readonly ReplicaId[] | undefined;
+  /** The followers, if any, that this leader has stopped waiting for without the controller's consent. */
+  readonly dropped?: readonly ReplicaId[] | undefined;
   /** The last entry in the log. Set only with a controller, where an operator may have to choose a leader. */
   readonly logEnd?: Version;
   /** Set while the replica lacks even the initial data, because it is new or has lost its disk. */

@@ -70,6 +70,7 @@ export function getShardReplicas({ shards }: ShardedClusterFrame, shard: number)
       alive,
       membership,
       awaited: status.awaited,
+      dropped: status.dropped,
       role: status.role,
       term: status.currentTerm,
       lag: ZERO,

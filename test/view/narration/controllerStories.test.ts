@@ -233,6 +233,35 @@ describe("stories with a controller", () => {
     `);
   });
 
+  it.each(
+    FAULTS.flatMap((fault) => [2, 3].map((replicaCount) => ({ fault, replicaCount }))).filter(
+      (_, index) => index % caseCount(1, 13) === 0,
+    ),
+  )("are true if the leader may drop followers: %j", ({ fault, replicaCount }) => {
+    const options: Options = {
+      dropFollowerAfter: millis(400 * (replicaCount - 1)),
+      members: "shared",
+      minMembers: 3,
+      keepsTimers: true,
+    };
+    const { give, press, watch, story } = start(options, { replicaCount });
+    give(fault, ZERO);
+    expect(watch()).toEqual([]);
+    if (story().step !== undefined) press(story().step, ZERO);
+    expect(watch()).toEqual([]);
+  });
+
+  it("follow a leader that drops its follower, up to the loss and its remedy", () => {
+    const { give, press } = start({ dropFollowerAfter: millis(500) });
+    const alone = give(separate(r1, clientId(1)), seconds(5));
+    expect([alone, press(alone.step)].map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "r1 was replaced, but can still acknowledge writes. | r1 has stopped waiting for r2. That puts its writes at risk, because r2 now leads. | What becomes of those writes? | Heal the network",
+        "17 acknowledged writes were lost. | r1 had stopped waiting for r2, and the log of the new leader r2 wins. | Show me | How could that happen? | Explain the loss | To prevent this, raise “Minimum in sync” (in Qdrant, write_consistency_factor).",
+      ]
+    `);
+  });
+
   it("skip the wait for a paused follower", () => {
     const { give, press } = start(LIKE_OPENSEARCH);
     const waiting = give({ kind: "pause", replicaId: r2 }, seconds(12));

@@ -59,6 +59,21 @@ describe("shards with a controller", () => {
     expect(look(run).story.sentence).toMatch(/All shards are available/);
   });
 
+  it("tell of a leader that may drop followers, up to the loss and its remedy", () => {
+    const run = start({ dropFollowerAfter: millis(500) }, { machines: 3 });
+    runAfter(run, 6, { kind: "partition", groups: [[m(1), ...clientIds(1)]] });
+    const alone = look(run).story;
+    runAfter(run, 6, { kind: "heal" });
+    const stories = [alone, look(run).story];
+    expect(stories.map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "m1 still acts as the leader of shard A. | m1 has stopped waiting for silent followers. That puts its writes at risk, because m2 now leads. | What happens to the old leader? | Heal the network",
+        "Shard A lost 8 acknowledged writes. | An isolated leader can stop waiting for followers. | What is happening inside a shard? | Look inside shard A | To prevent this, raise “Minimum in sync” (in Qdrant, write_consistency_factor).",
+      ]
+    `);
+    expect(stories.flatMap((story) => findStyleProblems(story))).toEqual([]);
+  });
+
   it("skip the delay before a rebuild", () => {
     const run = start({}, { healAfter: seconds(8) });
     runAfter(run, 2, crash(1));

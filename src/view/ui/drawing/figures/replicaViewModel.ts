@@ -8,7 +8,7 @@ import { micros, seconds } from "../../../../base/units.ts";
 import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/logGapText.ts";
-import { describeDuration, formatCount } from "../../../store/format.ts";
+import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
 import { classifyLosses, type LossSplit } from "../../../store/lostWrites.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
@@ -231,6 +231,7 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
     return { kind: "snapshot", text: `snapshot, ${formatCount(sent)} of ${formatCount(total)}`, share: sent / total };
   }
   if (status.takeover) return { kind: "plain", text: "taking over, no writes yet" };
+  if (status.dropped) return { kind: "plain", text: `not waiting for ${plural(status.dropped.length, "follower")}` };
   if (status.commitIndex < 0) return { kind: "plain", text: "waiting for a snapshot" };
   return {
     kind: "plain",
@@ -247,6 +248,7 @@ function accessibleName(
   const parts = [`replica ${name}`, roleWords, `term ${term}`];
   if (controller)
     parts.push(`${controller.assignment.inSync.includes(replica.replicaId) ? "in" : "outside"} the in-sync set`);
+  if (replica.alive && replica.status.dropped) parts.push(`not waiting for ${formatNames(replica.status.dropped)}`);
   if (replica.alive && replica.status.takeover) parts.push("taking over");
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);

@@ -19,7 +19,14 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
     "the controller’s other options",
     ({ cluster: { controller: own } }) =>
       own && [
-        ...[own.detectsDisconnect, own.uncleanElection, own.maxFailoverLag, own.demoteAfter],
+        ...[
+          own.detectsDisconnect,
+          own.uncleanElection,
+          own.maxFailoverLag,
+          own.demoteAfter,
+          own.dropFollowerAfter,
+          own.keepsTimers,
+        ],
         ...[own.leaderTimeout, own.electionTime, own.promotionTime, own.silenceFrom, own.inSyncChanges, own.handover],
         own.maxLag === own.failoverAfter ? undefined : own.maxLag,
       ],

@@ -184,8 +184,8 @@ export default function DatabasesDialog() {
       )}
       {mayDegrade(cluster) ? (
         <p className="note">
-          This cluster stops waiting for a replica that does not respond. OpenSearch, Qdrant and Patroni do that only
-          after their controller has agreed. The settings shown here wait for every replica.
+          This cluster stops waiting for a replica that does not respond. OpenSearch and Patroni do that only after
+          their controller has agreed. The settings shown here wait for every replica.
         </p>
       ) : null}
       {groups.map(([whoWrites, title]) => (

@@ -7,7 +7,7 @@ import type { ControllerFrame } from "../../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
 import { supposeController } from "../../../../model/protocol/controllerPrediction.ts";
 import { minFollowersOf } from "../../../../model/protocol/effectiveConfig.ts";
-import { countGuaranteedCopies, quorumRulesAmong } from "../../../../model/protocol/quorumRules.ts";
+import { countGuaranteedCopies, mayDropFollowers, quorumRulesAmong } from "../../../../model/protocol/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { findLeaders } from "../../../store/clusterSelectors.ts";
@@ -70,13 +70,16 @@ function describeDisconnectedSide({ config, members, onSide, controller }: SideF
   const name = shownName(replicaId);
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller, awaited });
   if (running.length <= minFollowersOf(config)) return describeMinFollowers(config);
-  if (!rules.canAcknowledge(replicaId, running, storing))
+  const mustDrop = !rules.canAcknowledge(replicaId, running, storing);
+  const predicted = quorumRulesAmong(config, listReplicaIds(members), { controller });
+  if (mustDrop && !(mayDropFollowers(config) && predicted.canAcknowledge(replicaId, running, storing)))
     return `writes stop, because ${name} cannot change the in-sync set ${without}`;
   if (!rules.canKeepLeading(storing, replicaId)) return `writes stop when ${name}’s lease expires`;
   const hasRival = classifyVoters(members).running.some(
     (id) => controller.connected.includes(id) && controller.eligible.includes(id),
   );
-  return `writes continue on ${name}${hasRival ? ", but the failover will lose them" : ""}`;
+  const effect = mustDrop ? `writes resume once ${name} stops waiting for the others` : `writes continue on ${name}`;
+  return `${effect}${hasRival ? ", but the failover will lose them" : ""}`;
 }
 
 /** `group` is one of the partition's `groups`. */

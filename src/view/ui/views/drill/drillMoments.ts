@@ -50,7 +50,7 @@ function describeActions([action, ...others]: readonly ActionFile[]): string {
 }
 
 /** Something that happens in the run without being an action of its scenario. */
-interface Milestone {
+export interface Milestone {
   readonly at: Micros;
   readonly phrase: string;
 }

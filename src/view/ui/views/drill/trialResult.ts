@@ -15,10 +15,11 @@ import { formatSearchSeconds } from "../../../../data/drill/searches/searchText.
 import { listAgreementWarnings } from "../../../../data/drill/warnedResults.ts";
 import { parseDuration } from "../../../../data/scenarios/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
+import { mayDropFollowers } from "../../../../model/protocol/quorumRules.ts";
 import { shardName } from "../../../../model/protocol/shards.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
 import type { CellOutage, DrillResult, WrongAnswer } from "../../../store/drillResult.ts";
-import { listMoments, listPhaseEndings, withWrongAnswer } from "./drillMoments.ts";
+import { listMoments, listPhaseEndings, type Milestone, withWrongAnswer } from "./drillMoments.ts";
 
 type Phases = TrialExplanation["phases"];
 
@@ -66,6 +67,13 @@ function findCellOutage(trial: FailureTrial, phases: Phases): CellOutage | undef
   };
 }
 
+/** A leader may drop its followers only after the outage has ended, so no other stop would show it writing alone. */
+function listRiskyMoments({ scenario, losses }: FailureTrial): readonly Milestone[] {
+  const loss = losses.find(({ kind }) => kind === "isolatedLeader" || kind === "replacedLeader");
+  if (loss === undefined || !mayDropFollowers(configOfSetup(scenario).cluster)) return [];
+  return [{ at: micros((loss.from + loss.to) / 2), phrase: "writes at risk" }];
+}
+
 export function createWriteResult(trial: FailureTrial, column: DrillColumn): DrillResult {
   const { scenario, isolatedClients, recovery } = trial;
   const { cause, phases } = explainTrial(trial, column);
@@ -76,7 +84,10 @@ export function createWriteResult(trial: FailureTrial, column: DrillColumn): Dri
     headline: describeFigures(trial),
     outage: findCellOutage(trial, phases),
     isolatedClients,
-    moments: listMoments(scenario, endsAt, listPhaseEndings(phases, recovery === "never")),
+    moments: listMoments(scenario, endsAt, [
+      ...listRiskyMoments(trial),
+      ...listPhaseEndings(phases, recovery === "never"),
+    ]),
     endsAt,
   };
 }
@@ -115,6 +126,7 @@ export function createSearchResult(trial: FailureTrial, column: DrillColumn): Dr
   // The figure ends between two probes, and only the later one has seen the replicas agree.
   const agreesAt = agreementSeconds ? micros(repairAt + seconds(agreementSeconds) + PROBE_INTERVAL / 2) : undefined;
   const milestones = [
+    ...listRiskyMoments(trial),
     ...listPhaseEndings(phases, trial.recovery === "never"),
     ...(agreesAt ? [{ at: agreesAt, phrase: "the replicas agree" }] : []),
   ];

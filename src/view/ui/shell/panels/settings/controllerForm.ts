@@ -9,6 +9,7 @@ export const CONTROLLER_OPTIONS = [
   "pingInterval",
   "failoverAfter",
   "maxLag",
+  "dropFollowerAfter",
   "lease",
   "demoteAfter",
   "minInSync",
@@ -43,6 +44,12 @@ export const CONTROLLER_FIELDS: Readonly<Record<NumericOption, ControllerField>>
   maxLag: {
     label: "Lag limit",
     note: "The lag after which the leader asks to remove a follower from the in-sync set.",
+    ...TIMEOUT_RANGE,
+  },
+  dropFollowerAfter: {
+    label: "Wait for a silent follower",
+    note: "After this time, the leader skips the follower without the controller’s consent. This can lose acknowledged writes.",
+    placeholder: "no limit",
     ...TIMEOUT_RANGE,
   },
   lease: {
@@ -137,9 +144,12 @@ export function parseControllerForm(
     if ((controller[option] ?? NEVER) <= controller.pingInterval)
       return { option, message: `${CONTROLLER_FIELDS[option].label} must be longer than the ping interval.` };
   }
-  if (controller.maxLag > cluster.heartbeatInterval) return controller;
+  const option = (["maxLag", "dropFollowerAfter"] as const).find(
+    (one) => (controller[one] ?? NEVER) <= cluster.heartbeatInterval,
+  );
+  if (option === undefined) return controller;
   return {
-    option: "maxLag",
-    message: `Lag limit must be longer than the heartbeat interval, ${toSeconds(cluster.heartbeatInterval)} s.`,
+    option,
+    message: `${CONTROLLER_FIELDS[option].label} must be longer than the heartbeat interval, ${toSeconds(cluster.heartbeatInterval)} s.`,
   };
 }
