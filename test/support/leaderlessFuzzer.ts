@@ -82,6 +82,23 @@ export function randomLeaderlessConfig(seed: number): RunConfig {
   return { ...config, cluster, network: { ...config.network, quality: anyQuality(rng) } };
 }
 
+/** The same cluster with metadata, and usually with shrinking quorums and a delayed repair. */
+export function randomMetadataConfig(seed: number): RunConfig {
+  const rng = rngStream(seed, Stream.faults, 4);
+  const draw = (most: number): Micros => millis(nextBetween(rng, 1, most));
+  const config = randomLeaderlessConfig(seed);
+  const metadata = {
+    leaderTimeout: draw(600),
+    electionTime: draw(200),
+    ...(nextChance(rng, 0.8) && { excludeAfter: draw(400) }),
+  };
+  const leaderless = {
+    ...leaderlessConfigOf(config.cluster),
+    ...(nextChance(rng, 0.7) && { repairDelay: draw(5_000) }),
+  };
+  return { ...config, cluster: { ...config.cluster, metadata, leaderless } };
+}
+
 /** Faults that each guarantee must either tolerate or list as an exception. */
 export const LEADERLESS_FAULTS = [
   ...(["crash", "restart", "restart", "isolate", "partition", "pause", "slow", "heal", "cut"] as const),
@@ -168,16 +185,16 @@ function tombstoneExpiryWait({ state }: InlineRun): Micros {
 /** Runs one seed. `told` lists the injected commands, for failure messages. */
 export function runLeaderlessFuzz(
   seed: number,
-  troubles: readonly LeaderlessFault[] = LEADERLESS_FAULTS,
+  drawConfig: (seed: number) => RunConfig = randomLeaderlessConfig,
 ): LeaderlessRun & { readonly told: string[] } {
-  const config = randomLeaderlessConfig(seed);
+  const config = drawConfig(seed);
   const run = new InlineRun(config, CONTENDED_DATASET);
   const monitor = attachMonitor(run.state, CHECKERS_WITHOUT_VIEW);
   const rng = rngStream(seed, Stream.faults, 3);
   const told: string[] = [];
   for (let fault = 0; fault < 12; fault += 1) {
     run.runFor(millis(nextBelow(rng, 400)));
-    const command = buildFault(pick(rng, troubles), rng, run);
+    const command = buildFault(pick(rng, LEADERLESS_FAULTS), rng, run);
     if (validateCommand(run.state, command) !== undefined) continue;
     told.push(`${run.state.now / 1_000} ms ${formatCommand(command)}`);
     run.command(command);

@@ -24,7 +24,13 @@ function pickController(pick: Pick, replicas: number, waitsForFollowers: boolean
 function pickCluster(pick: Pick, replicas: number) {
   const quorum = { writeQuorum: Math.min(replicas, pick(1, 2, 3)) };
   const kind = pick("controller", "controller", "controller", "election", "leaderless");
-  if (kind === "leaderless") return { mode: "leaderless", ...quorum, readQuorum: pick(1, replicas) };
+  if (kind === "leaderless")
+    return {
+      mode: "leaderless",
+      ...quorum,
+      readQuorum: pick(1, replicas),
+      ...pick({}, { metadata: { leaderTimeout: "4s", electionTime: "1s", excludeAfter: pick("0s", "3s", "7s") } }),
+    };
   const mode = pick("async", "quorum", "sync");
   const waitsForFollowers = mode === "sync" || (mode === "quorum" && quorum.writeQuorum > 1);
   return {

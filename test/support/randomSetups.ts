@@ -134,14 +134,14 @@ export function drawSetup(seed: number): ClusterSetup {
     });
   const { cluster, shards } = configOfSetup(setup);
   const general = listOptions("cluster").filter(
-    ([path]) => !/^cluster\.(preset|settings|controller|leaderless)\b/.test(path),
+    ([path]) => !/^cluster\.(preset|settings|controller|leaderless|metadata)\b/.test(path),
   );
   if (preset === undefined) {
     vary(0.5, listOptions("cluster.mode"));
     vary(0.06, general);
   }
   if (cluster.controller) vary(preset ? 0.05 : 0.3, listOptions("cluster.controller"));
-  if (!hasLeader(cluster)) vary(preset ? 0.05 : 0.3, listOptions("cluster.leaderless"));
+  if (!hasLeader(cluster)) vary(preset ? 0.05 : 0.3, ["cluster.leaderless", "cluster.metadata"].flatMap(listOptions));
   if (shards) vary(0.3, listOptions("shards"));
   vary(0.2, listOptions("workload.clientTimeout"));
   change(0.15, () => {

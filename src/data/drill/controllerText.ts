@@ -9,6 +9,7 @@ import {
   listPlaces,
   listSinglePointsOfFailure,
 } from "../../model/protocol/controllerMembers.ts";
+import { metadataOf } from "../../model/protocol/effectiveConfig.ts";
 import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
 import type { Preset } from "../databases/presets.ts";
 import { nameMember } from "./clusterSetup.ts";
@@ -60,7 +61,23 @@ export function describeControllerPlacement(config: RunConfig, preset: Preset | 
   return [`${capitalize(nameController(preset))} ${place}.${outside}`];
 }
 
+function warnAboutMetadata(config: RunConfig): readonly string[] {
+  const { machines, zones } = listSinglePointsOfFailure(config);
+  const effect = "leaves the metadata without a majority, which stops all writes.";
+  // The loss of the only machine stops everything anyway.
+  if (machines.length > 0) return machines.length === 1 ? [] : [`Losing either node ${effect} Run three nodes.`];
+  return zones.length === 0
+    ? []
+    : [
+        `Losing ${formatList(
+          zones.map((zone) => `zone “${zone}”`),
+          "or",
+        )} ${effect} Spread the nodes evenly over three zones.`,
+      ];
+}
+
 export function warnAboutMajority(config: RunConfig): readonly string[] {
+  if (metadataOf(config.cluster) !== undefined) return warnAboutMetadata(config);
   const { members, region, lease } = config.cluster.controller ?? {};
   const { machines, zones } =
     members === undefined

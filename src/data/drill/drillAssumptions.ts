@@ -4,7 +4,7 @@ import { plural } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
-import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { metadataOf, restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { type Preset, presetLabel } from "../databases/presets.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { describeControllerPlacement } from "./controllerText.ts";
@@ -47,6 +47,10 @@ function describeConditions({ faultLength }: DrillColumn, { cluster, workload }:
 }
 
 function describeTargets({ cluster, shards }: RunConfig, preset: Preset | undefined): readonly string[] {
+  if (metadataOf(cluster) !== undefined)
+    return [
+      "Writes need the leader of the metadata, so a failure of one node is tried on that leader and, if there is one, on another node.",
+    ];
   if (!hasLeader(cluster))
     return [`There is no leader, so a failure hits any ${shards === undefined ? "replica" : "machine"}.`];
   if (shards === undefined)

@@ -60,7 +60,7 @@ function shortenOutage(main: string, { recovery, hasOutage }: CellResult): strin
 /** Outages that differ by less than this are not worth telling apart. */
 const NOTABLE_DIFFERENCE_SECONDS = 0.5;
 
-/** Both outcomes, if it matters whether the failed machine also leads the controller. */
+/** Both outcomes, if it matters whether the failed machine also leads the controller or the metadata. */
 function describeControllerCases(id: FailureId, { byController }: CellResult): readonly string[] {
   if (byController === undefined) return [];
   const { leading, other } = byController;
@@ -73,9 +73,11 @@ function describeControllerCases(id: FailureId, { byController }: CellResult): r
     (leading.recovery !== "alone" ||
       Math.abs(leading.writeOutageSeconds.max - other.writeOutageSeconds.max) < NOTABLE_DIFFERENCE_SECONDS);
   if (isAlike || describe(leading) === describe(other)) return [];
-  const machine = FAILURES[id].victim === "both" ? "the leader’s machine" : "its machine";
+  const { ledGroup } = leading.worst;
+  const second = ledGroup === "metadata" ? "the second machine" : "the leader’s machine";
+  const machine = FAILURES[id].victim === "both" ? second : "its machine";
   return [
-    `${describe(other)}, or ${describe(leading).replace(/^./, (first) => first.toLowerCase())} if ${machine} leads the ${leading.worst.ledGroup}`,
+    `${describe(other)}, or ${describe(leading).replace(/^./, (first) => first.toLowerCase())} if ${machine} leads the ${ledGroup}`,
   ];
 }
 

@@ -33,7 +33,7 @@ export interface FailureTask {
   readonly absence?: Micros;
   /** How long the leader is down, for `leader-restart` only. */
   readonly downtime?: Micros;
-  /** Whether the machine that fails also leads the controller. Absent if the controller is on no data machine. */
+  /** Whether the machine that fails also leads the controller or the metadata. Absent if no data machine can. */
   readonly leadsController?: boolean;
   /** Replaces the setup's own grace, so that a change of the refresh interval is judged like the original. */
   readonly grace?: Micros;

@@ -93,9 +93,8 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   script.settle(faultLength);
   const view = chooseView(faultAt, isBaseline ? ZERO : downtime);
   const ledGroup = groupConfigOf(config.cluster)?.runs;
-  const note = leadsController
-    ? ` The ${victim === "both" ? "leader’s" : "same"} machine also leads the ${ledGroup}.`
-    : "";
+  const second = hasLeader(config.cluster) ? "leader’s" : "second";
+  const note = leadsController ? ` The ${victim === "both" ? second : "same"} machine also leads the ${ledGroup}.` : "";
   const { title } = nameFailure(failure, { hasLeader: hasLeader(config.cluster) });
   const presentation = { title, about: `${capitalize(about)}${note}`, view };
   const conclude = (): FailureRun["trial"] => {

@@ -23,7 +23,7 @@ import { describeOption } from "./optionLabels.ts";
 const SECTIONS = ["cluster", "shards", "network", "workload"] as const;
 /** The size of a cluster is stated separately, nested options count one by one, and the drill brings its own data. */
 const UNLISTED =
-  /^(cluster\.(replicas|regions|leader|settings|controller|leaderless|rules)|shards\.(count|zones)|workload\.dataset)$/;
+  /^(cluster\.(replicas|regions|leader|settings|controller|leaderless|metadata|rules)|shards\.(count|zones)|workload\.dataset)$/;
 const MAX_VALUE_LENGTH = 30;
 
 /** The configuration of a setup whose vector file need not be loaded. */

@@ -156,18 +156,10 @@ export function validateController(file: ScenarioFile): Problem {
 }
 
 export function validateMetadata(file: ScenarioFile): Problem {
-  const { firstMember, ...times } = file.cluster?.metadata ?? {};
-  const path = ["cluster", "metadata"];
-  if (firstMember !== undefined && !file.inclusive) {
-    const { isMachine, machines } = describeMachines(file);
-    if (!isMachine(firstMember)) return problemAt([...path, "firstMember"], `must be ${machines}`, firstMember);
-  }
-  const { max } = LIMITS.delay;
-  return findFirstProblem(["leaderTimeout", "electionTime", "excludeAfter"] as const, (option) =>
-    parseDuration(times[option] ?? "0s") > max
-      ? problemAt([...path, option], `must be at most ${serializeDuration(max)}`, times[option])
-      : undefined,
-  );
+  const first = file.cluster?.metadata?.firstMember;
+  if (first === undefined || file.inclusive) return undefined;
+  const { isMachine, machines } = describeMachines(file);
+  return isMachine(first) ? undefined : problemAt(["cluster", "metadata", "firstMember"], `must be ${machines}`, first);
 }
 
 /** The names by which a partition can place members. A saved run may name any, because its members may have changed. */

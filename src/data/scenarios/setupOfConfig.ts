@@ -19,7 +19,7 @@ import { clusterCodec } from "./schema.ts";
 
 /** Options that stay even if they have their default value, because a reader wants to see them. */
 const ALWAYS_WRITTEN = ["cluster.preset", "cluster.replicas", "shards.count", "shards.machines"];
-const NESTED_OPTIONS = ["controller", "leaderless", "rules"];
+const NESTED_OPTIONS = ["controller", "leaderless", "metadata", "rules"];
 
 /** A deep copy without the fields that are `undefined`. */
 function copyPlain<Value extends object>(value: Value): Value {

@@ -59,7 +59,9 @@ export function coordinateWrite(context: StepContext, client: Address, request: 
     return;
   }
   state.open.set(operation, asking);
-  const known = [[write.id, own.at(-1)?.version]] as const;
+  // A replica that was excluded may lack concurrent versions that are older than its own, so it asks for all.
+  const newest = state.config.metadata?.excludeAfter === undefined ? own.at(-1)?.version : undefined;
+  const known = [[write.id, newest]] as const;
   for (const other of otherReplicas(state, asking.asked))
     send(context, other, { kind: "askVersions", operation, known });
   handleReadBeforeWriteReply(context, asking, state.id, []);

@@ -33,10 +33,12 @@ function listProbes(path: string, { cluster, workload, shards }: RunConfig, isRe
     ...(shards && { "shards.machines": shards.machines + more }),
   });
   const set = (...values: unknown[]) => values.map((value) => ({ [path]: value }));
-  switch (path.replace(/^cluster\.(controller\.)?/, "")) {
+  switch (path.replace(/^cluster\.(controller\.|metadata\.)?/, "")) {
     case "replicas":
       // The rules for replication and failover mean nothing to a single replica, so they may keep others from helping.
       return [...(replicaCount === 1 ? [{ ...grow(2), ...ORDINARY_FAILOVER }] : []), grow(2), grow(4)];
+    case "shards.machines":
+      return set((shards?.machines ?? 0) + 2);
     case "mode":
       return set(cluster.mode === "synchronous" ? "async" : "sync");
     case "writeQuorum":
@@ -75,6 +77,7 @@ function listProbes(path: string, { cluster, workload, shards }: RunConfig, isRe
     case "maxLag":
     case "leaderTimeout":
     case "electionTime":
+    case "excludeAfter":
     case "promotionTime":
       return set("10ms", ...[half, double].map((scale) => scale(Number(readOption({ cluster }, path)))));
     case "workload.clientTimeout":
@@ -212,6 +215,8 @@ describe("the sentence of a cause", () => {
       "leader-pause",
       /^The sticky client stayed with its silent leader.*after the client’s timeout\.$/,
     ],
+    [{ preset: "weaviate" }, "leader-crash", /^Every write needs the leader of the metadata, so all nodes refused/],
+    [{ preset: "weaviate", replicas: 2, writeQuorum: 1 }, "leader-crash", /too few nodes were left/],
     [{ preset: "cassandra" }, "follower-then-leader", /than the 2 that a write waits for \(consistency\)\.$/],
     [
       { mode: "leaderless", writeQuorum: 1, replicas: 1, readQuorum: 1 },

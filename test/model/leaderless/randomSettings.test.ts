@@ -2,20 +2,31 @@
 // regression cases.
 import { describe, expect, it } from "vitest";
 import { caseCount } from "../../support/cases.ts";
-import { runLeaderlessFuzz } from "../../support/leaderlessFuzzer.ts";
+import { randomMetadataConfig, runLeaderlessFuzz } from "../../support/leaderlessFuzzer.ts";
 import { areReplicasEqual, listViolatedGuarantees } from "../../support/leaderlessRuns.ts";
 
 const SEEDS = Array.from({ length: caseCount(1_500, 2) }, (_, at) => 5_000 + at);
 
 /** What is wrong after the run of `seed`. */
-function findProblems(seed: number): readonly string[] {
-  const end = runLeaderlessFuzz(seed);
+function findProblems(seed: number, drawConfig?: typeof randomMetadataConfig): readonly string[] {
+  const end = runLeaderlessFuzz(seed, drawConfig);
   return [...(areReplicasEqual(end) ? [] : ["replicas differ"]), ...listViolatedGuarantees(end)];
 }
 
 describe("a leaderless cluster in random settings", () => {
   it("keeps its guarantees and converges", () => {
     expect(SEEDS.flatMap((seed) => findProblems(seed).map((what) => `seed ${seed}: ${what}`))).toEqual([]);
+  });
+
+  it("does so with metadata, shrinking quorums and a delayed repair", () => {
+    const seeds = Array.from({ length: caseCount(1_000, 12) }, (_, at) => at + 1);
+    expect(
+      seeds.flatMap((seed) => findProblems(seed, randomMetadataConfig).map((what) => `seed ${seed}: ${what}`)),
+    ).toEqual([]);
+  });
+
+  it("deletes the concurrent versions that an excluded coordinator has missed", () => {
+    expect(findProblems(812, randomMetadataConfig)).toEqual([]);
   });
 
   it.each([

@@ -55,6 +55,11 @@ const WRONG_ANSWER_CLAUSES: Readonly<Record<Exclude<WrongAnswerCause, "omittedSh
   formerLeader: "still believed that it led, and answered searches without its successor’s writes",
 };
 
+function describeRepairDelay(cluster: RunConfig["cluster"]): string {
+  const { repairDelay } = leaderlessConfigOf(cluster);
+  return repairDelay ? `, skipping the writes of the last ${toSeconds(repairDelay)} s` : "";
+}
+
 const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reason>> = {
   log: () => ({ clause: "the leader’s log then ended the difference" }),
   demotion: () => ({ clause: "the difference ended when the former leader stepped down" }),
@@ -63,7 +68,7 @@ const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reaso
     options: ["cluster.leaderless.hintedHandoff"],
   }),
   antiEntropy: ({ cluster }) => ({
-    clause: `the difference lasted until a background repair, which each replica starts every ${toSeconds(leaderlessConfigOf(cluster).antiEntropyInterval)} s`,
+    clause: `the difference lasted until a background repair, which each replica starts every ${toSeconds(leaderlessConfigOf(cluster).antiEntropyInterval)} s${describeRepairDelay(cluster)}`,
     options: ["cluster.leaderless.antiEntropy"],
   }),
   overwritten: () => ({
@@ -90,7 +95,7 @@ const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reaso
     if (hasLeader(cluster)) return { clause };
     const interval = toSeconds(leaderlessConfigOf(cluster).antiEntropyInterval);
     return {
-      clause: `${clause}, with a background repair every ${interval} s`,
+      clause: `${clause}, with a background repair every ${interval} s${describeRepairDelay(cluster)}`,
       options: ["cluster.leaderless.antiEntropyInterval"],
     };
   },

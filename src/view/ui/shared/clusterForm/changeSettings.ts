@@ -83,7 +83,7 @@ export function writeSettings(reader: FieldReader, setup: ClusterSetup, drafts: 
   const bare = withoutOptions(setup, [...mapped, ...listRows(...groups).flatMap(({ options }) => options)]);
   const wanted = Object.fromEntries(drafts.flatMap(({ group, values }) => Object.entries(spellValues(group, values))));
   const settings = pickChanged(wanted, readSettings(groups, configOfSetup(bare)));
-  const emptied = ["controller", "leaderless", "rules", "settings"].map((name) => `cluster.${name}`);
+  const emptied = ["controller", "leaderless", "metadata", "rules", "settings"].map((name) => `cluster.${name}`);
   const whole = withOption(bare, "cluster.settings", settings);
   const { problem } = expandSettings(scenarioOfSetup(whole));
   if (problem !== undefined) {
