@@ -47,6 +47,11 @@ const ALL_LABELS: Readonly<Record<string, string>> = {
   regions: "Latency between zones",
   antiEntropy: "Anti-entropy",
   antiEntropyInterval: "Anti-entropy interval",
+  "metadata.enabled": "Metadata leader",
+  "metadata.leaderTimeout": "Metadata timeout",
+  "metadata.electionTime": "Metadata election",
+  "metadata.firstMember": "First metadata leader",
+  "metadata.excludeAfter": "Exclusion after",
 };
 
 const SWITCHES: Readonly<Record<string, string>> = { true: "on", false: "off" };

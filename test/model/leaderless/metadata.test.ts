@@ -72,7 +72,7 @@ describe.each([
   const fail = (action: string, node: number, more = {}) => ({
     at: "1s",
     do: action,
-    replica: `${prefix}${node}`,
+    [shards ? "machine" : "replica"]: `${prefix}${node}`,
     ...more,
   });
   const run = (cluster: object, ...actions: object[]) => play(buildFile(cluster, actions, shards));
