@@ -101,7 +101,14 @@ const shardedMetrics = {
     skipped: "count",
     partialByClient: { c1: "count" },
     read: "share",
-    lacked: { silent: "count", notAsked: "count", missing: "count", unsearchable: "count", skipped: "count" },
+    lacked: {
+      silent: "count",
+      omitted: "count",
+      notAsked: "count",
+      missing: "count",
+      unsearchable: "count",
+      skipped: "count",
+    },
   },
   moves: { begun: "count", arrived: "count", calledOff: "count", bytes: "count" },
   healing: {

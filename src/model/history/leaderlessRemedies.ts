@@ -3,11 +3,12 @@
  * settings allow them. Regional quorums cap W and R at the smallest region's size, and do not see other regions'
  * writes.
  */
+
 import { type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
 import type { Remedy } from "../protocol/leaderlessChronicle.ts";
-import { findQuorumRegion } from "../protocol/quorumRules.ts";
+import { findQuorumRegion, findSmallestQuorum } from "../protocol/quorumRules.ts";
 import type { ExplanationStep } from "./explainSilence.ts";
 
 /** The replicas that count towards the quorums of the coordinator `by`. */
@@ -24,6 +25,8 @@ function maxQuorum(cluster: ClusterConfig): number {
 
 /** The remedy of W + R above `replicas`: every read then asks a replica with the write. Empty if it is impossible. */
 function overlapRemedy(cluster: ClusterConfig, replicas: number): readonly Remedy[] {
+  // Quorums that shrink need not overlap, even if W + R is above the number of replicas.
+  if (cluster.metadata?.excludeAfter !== undefined) return [];
   return 2 * maxQuorum(cluster) > replicas ? [{ kind: "overlap", replicas }] : [];
 }
 
@@ -47,7 +50,8 @@ export function readRemedies(
   const counting = quorumReplicasFor(cluster, reader);
   // Writes of another region arrive a while later, whatever the settings are.
   if (by !== undefined && !counting.includes(by)) return [];
-  const isWide = copies + cluster.readQuorum > counting.length;
+  const isWide =
+    findSmallestQuorum(cluster, copies) + findSmallestQuorum(cluster, cluster.readQuorum) > counting.length;
   const wide = isWide ? [] : overlapRemedy(cluster, counting.length);
   const isRepaired = leaderlessConfigOf(cluster).readRepair === "blocking";
   if (!wasRead || isRepaired) return wide;
@@ -63,7 +67,8 @@ export function stampRemedies(
   copies: number,
   isClockWrong: boolean,
 ): readonly Remedy[] {
-  const isWide = copies + cluster.readQuorum > cluster.replicaCount;
+  const isWide =
+    findSmallestQuorum(cluster, copies) + findSmallestQuorum(cluster, cluster.readQuorum) > cluster.replicaCount;
   // A coordinator that asks only its own region does not hear of writes that another region accepted.
   const canHear = quorumReplicasFor(cluster, coordinator).length === cluster.replicaCount;
   const isAsked = asksBeforeWriting(cluster) && isWide;
@@ -83,7 +88,7 @@ export function copyRemedies(
   const counting = quorumReplicasFor(cluster, coordinator);
   const copies = counting.filter((id) => had.includes(id)).length + 1;
   const canBe = copies > 1 && copies <= Math.min(counting.length, maxQuorum(cluster));
-  return canBe ? [{ kind: "moreCopies", copies }] : [];
+  return canBe && findSmallestQuorum(cluster, copies) === copies ? [{ kind: "moreCopies", copies }] : [];
 }
 
 /** The last step of an explanation, which names the settings that would have helped; empty without any. */

@@ -20,6 +20,7 @@ export interface ReceiptRecord {
   isDiscarded?: boolean;
   /** The id of the log entry that was acknowledged (see `entryIds.ts`). */
   entryId?: number | undefined;
+  lacksMetadata?: true | undefined;
   redirects: number;
   version: Version | undefined;
   latency: Micros | undefined;
@@ -40,6 +41,7 @@ function receiptOf(receipts: readonly ReceiptRecord[], requestId: RequestId): Re
 export function recordClientFact(receipts: readonly ReceiptRecord[], fact: ClientEvent): void {
   const receipt = receiptOf(receipts, fact.requestId);
   if (receipt === undefined) return;
+  if (fact.kind === "writeFailed") receipt.lacksMetadata = fact.lacksMetadata;
   if (fact.kind === "redirected") receipt.redirects += 1;
   if (fact.kind === "writeAcknowledged") Object.assign(receipt, { version: fact.version, latency: fact.latency });
 }
@@ -138,6 +140,7 @@ export function receiptFrame(
     outcome: isLost ? "lost" : receipt.isDiscarded ? "discarded" : outcome,
     copies: state.members.filter(isThere).map(({ id }) => id),
     rolledBack: [...rolledBack].sort((a, b) => a - b),
+    ...(outcome === "failed" && receipt.lacksMetadata && { lacksMetadata: true }),
     ...(predatesRestore(state, write) && { predatesRestore: true }),
   };
 }

@@ -1,6 +1,8 @@
 /** Predicts from a frame where the controller would run after a fault or repair, for previews and suggestions. */
+
 import { type Address, CONTROLLER, isReplica, type ReplicaId, replicaId } from "../../base/ids.ts";
 import type { ControllerFrame, ControllerGroupView, MemberView } from "./controller.ts";
+import type { MetadataFrame } from "./metadata.ts";
 
 /** A view lists only the links to data machines, so two members without one are together if they reach the same machines. */
 function areTogether(one: MemberView, other: MemberView): boolean {
@@ -39,15 +41,17 @@ function supposeStatus(
   return started === CONTROLLER ? ownStatus : started === address && isUp ? "up" : status;
 }
 
+type Placement = Pick<ControllerFrame, "status" | "group" | "connected" | "connectedAfterElection" | "majority">;
+
 /**
  * The controller after a change, once any election has ended: it is on the side that has a majority of its members.
  * `machines` has the machine of each replica, by slot. Without `groups`, a separate controller keeps its connections.
  */
-export function supposeController(
-  controller: ControllerFrame,
+export function supposeController<Placed extends Placement>(
+  controller: Placed,
   machines: readonly (ReplicaId | undefined)[],
   change: SupposedChange,
-): ControllerFrame {
+): Placed {
   const { group, connected, connectedAfterElection = connected } = controller;
   const { groups } = change;
   const status = change.started === CONTROLLER ? "up" : controller.status;
@@ -86,5 +90,34 @@ export function supposeController(
         : listReplicasOn((id) => leader?.reaches.includes(id) === true),
     connectedAfterElection: undefined,
     majority: undefined,
+  };
+}
+
+/**
+ * The metadata just after a change. If the change calls for an election, only `connectedAfterElection` has replicas.
+ * `unreachable` is filled even without `excludeAfter`.
+ */
+export function supposeMetadata(
+  metadata: MetadataFrame,
+  machines: readonly (ReplicaId | undefined)[],
+  change: SupposedChange,
+): MetadataFrame {
+  const { group, connected } = supposeController({ ...metadata, status: "up" }, machines, change);
+  const isUp = (machine: ReplicaId | undefined): boolean =>
+    group.members.some(
+      ({ address, ownStatus }) =>
+        address === machine && (ownStatus === "up" || address === change.started) && !change.stopped?.includes(address),
+    );
+  const absent = machines.flatMap((machine, slot) =>
+    isUp(machine) && connected.includes(replicaId(slot + 1)) ? [] : replicaId(slot + 1),
+  );
+  const keepsLeader = group.leader === metadata.group.leader;
+  return {
+    group,
+    connected: keepsLeader ? connected : [],
+    connectedAfterElection: keepsLeader ? undefined : connected,
+    excluded: metadata.excluded.filter((id) => absent.includes(id)),
+    unreachable: absent,
+    majority: { among: [], needed: 0 },
   };
 }

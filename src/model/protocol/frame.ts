@@ -440,6 +440,8 @@ export interface ShardFrame {
   readonly names: readonly string[];
   readonly controller?: ControllerFrame;
   readonly metadata?: MetadataFrame;
+  /** With `repairDelay`: the running replicas that lack writes which are no longer on their way. */
+  readonly unrepaired?: readonly ReplicaId[];
   readonly strength: QuorumHealth;
   /** When a controller last changed the leader or the in-sync set. */
   readonly reassignedAt?: Micros | undefined;

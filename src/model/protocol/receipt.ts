@@ -20,6 +20,8 @@ export interface Receipt {
   /** Replicas that had the write and removed it from their log. */
   readonly rolledBack: readonly ReplicaId[];
   readonly latency: Micros | undefined;
+  /** True if the write failed because a replica could not reach a leader of the metadata. */
+  readonly lacksMetadata?: true;
   /** True if the cluster has been restored since the write was sent, so that the write cannot be retried. */
   readonly predatesRestore?: true;
 }

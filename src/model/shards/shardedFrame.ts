@@ -13,6 +13,7 @@ import { liveLeader } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
 import { buildCounts, listVisibleMessages, randomFaultsFrame } from "../observers/buildFrame.ts";
 import { buildControllerPart } from "../observers/controllerFrame.ts";
+import { behindBy } from "../observers/leaderlessDivergence.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { buildRequestsFrame } from "../observers/requestFigures.ts";
@@ -20,6 +21,7 @@ import { hasController } from "../protocol/clusterTraits.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { DisconnectedLink, Frame, MessageFrame, ShardedClusterFrame, ShardFrame } from "../protocol/frame.ts";
 import type { MissingReplica } from "../protocol/healing.ts";
+import { HINT_AFTER } from "../protocol/leaderless.ts";
 import { machinesOfShard } from "../protocol/placement.ts";
 import { machineName, nameReplicaAt, renameReplicas, withoutAddedMachines } from "../protocol/shards.ts";
 import type { Verdict } from "../protocol/verdict.ts";
@@ -74,6 +76,13 @@ function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: nu
   });
 }
 
+function findUnrepaired(cluster: ClusterState): Pick<ShardFrame, "unrepaired"> {
+  const { peers } = monitorOf(cluster);
+  if (peers === undefined || !cluster.config.cluster.leaderless?.repairDelay) return {};
+  const behind = cluster.members.filter((one) => one.alive && behindBy(peers, one, cluster.now).lag >= HINT_AFTER);
+  return { unrepaired: behind.map(({ id }) => id) };
+}
+
 /** The frame's part about one shard, and all verdicts on it. */
 function shardFrame(
   { clusters, state }: ShardedCluster,
@@ -101,6 +110,7 @@ function shardFrame(
     ...buildControllerPart(cluster),
     ...(cluster.metadata && { metadata: cluster.metadata }),
     ...(cluster.controller && { reassignedAt: cluster.controller.reassignedAt }),
+    ...findUnrepaired(cluster),
     strength: measureQuorumHealth(cluster),
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),

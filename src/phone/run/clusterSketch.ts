@@ -10,8 +10,13 @@ import { getInSyncStatus } from "../../model/protocol/inSyncStatus.ts";
 /** The replicas, clients and controller on each side of a partition. A connected cluster has one side. */
 export type ClusterSketch = readonly (readonly { readonly name: string; readonly role: string }[])[];
 
-function describeRole({ id, alive, status: { role } }: Member, { controller, config }: ClusterState): string {
+function describeRole(
+  { id, alive, status: { role }, conditions }: Member,
+  { controller, metadata, config }: ClusterState,
+): string {
   if (!alive) return "down";
+  if (metadata?.group.leader === id) return "metadata leader";
+  if (conditions.lacksMetadata && !conditions.paused) return "refuses writes";
   if (controller !== undefined && role === "follower")
     return getInSyncStatus(id, controller.assignment, config.cluster);
   return role === "peer" ? "replica" : role === "preCandidate" ? "candidate" : role;

@@ -32,7 +32,7 @@ function describeReplicas({ state }: Run, copies: readonly ReplicaId[]): string 
 
 function describeOutcome(
   outcome: UserWriteOutcome,
-  { clientId, askedAt, latency }: Receipt,
+  { clientId, askedAt, latency, lacksMetadata }: Receipt,
   othersLost: number,
 ): readonly [string, string] {
   const shop = `Client ${nameOf(clientId)}`;
@@ -56,7 +56,10 @@ function describeOutcome(
     case "unknown":
       return ["Your order timed out.", `${shop} does not know whether the write succeeded.`];
     case "failed":
-      return ["Your order failed.", "The write was never acknowledged."];
+      return [
+        "Your order failed.",
+        lacksMetadata ? "The write was refused without the metadata’s leader." : "The write was never acknowledged.",
+      ];
   }
 }
 

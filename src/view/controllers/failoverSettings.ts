@@ -3,6 +3,7 @@
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import { removeController } from "../../model/protocol/convertClusterType.ts";
+import type { MetadataConfig } from "../../model/protocol/metadata.ts";
 import { replaceController } from "../store/controllerPlacements.ts";
 import { addController } from "../store/failoverConversion.ts";
 import { configForNewRun } from "../store/membershipView.ts";
@@ -34,21 +35,36 @@ export function setFailover(services: AppServices, failover: Failover): Promise<
     : startConvertedRun(services, removeController, "Started a new run, in which the replicas elect the leader.");
 }
 
-/** Repeats the run up to now as if its controller had always had these options. */
-export async function setControllerOptions(services: AppServices, controller: ControllerConfig): Promise<void> {
+/** Repeats the run up to now as if it had always had the changed options. */
+async function replayWithOptions(
+  services: AppServices,
+  subject: string,
+  change: (config: RunConfig) => RunConfig,
+): Promise<void> {
   await afterPreview(services, () =>
     rewriteRun(services, (inputs, now) => {
       const { config } = inputs;
       return {
         inputs: {
           ...inputs,
-          config: replaceController(config, controller),
+          config: change(config),
           commands: selectReplayableCommands(inputs, now),
         },
-        name: "Other controller options, from the beginning",
+        name: `Other ${subject} options, from the beginning`,
         tellsAnew: true,
         says: (kept) => `The same events were replayed with the new options. The earlier run is kept as “${kept}”.`,
       };
     }),
   );
+}
+
+export function setControllerOptions(services: AppServices, controller: ControllerConfig): Promise<void> {
+  return replayWithOptions(services, "controller", (config) => replaceController(config, controller));
+}
+
+export function setMetadataOptions(services: AppServices, metadata: MetadataConfig | undefined): Promise<void> {
+  return replayWithOptions(services, "metadata", ({ cluster: { metadata: _, ...cluster }, ...config }) => ({
+    ...config,
+    cluster: { ...cluster, ...(metadata && { metadata }) },
+  }));
 }

@@ -1,8 +1,10 @@
 /** The story of an unchanged run from the failover drill: it names the cell's cause, and follows the experiment. */
+
 import { shardName } from "../../model/protocol/shards.ts";
 import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../store/drillResult.ts";
 import { isPreviewShown } from "../store/searchPanel.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { describeDelayedRepair } from "./leaderlessSettingsText.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
 
 const TABLE_BUTTON: StoryButton = { label: "Return to the table", action: { kind: "showDrill" } };
@@ -62,7 +64,13 @@ export function withDrillResult(story: Story, state: ViewState): Story {
     return { sentence: headline, reason, ...link, step };
   }
   if (now >= agreesAt) return { ...AGREEMENT_STORY, ...link, step };
-  if (now > writesEndAt) return { ...WAIT_STORY, ...link, step };
+  if (now > writesEndAt)
+    return {
+      ...WAIT_STORY,
+      reason: (state.config && describeDelayedRepair(state.config.cluster)) ?? WAIT_STORY.reason,
+      ...link,
+      step,
+    };
   // The phases belong to one shard's outage, and an opened shard gives its own reason.
   const phase =
     outage && state.shard === undefined && now >= outage.from ? outage.phases.find(({ to }) => now < to) : undefined;

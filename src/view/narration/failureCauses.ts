@@ -62,6 +62,9 @@ function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly 
 }
 
 function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: RequestKind): FailureCause | undefined {
+  const metadata = groups[0]?.facts.metadata;
+  if (kind === "writes" && metadata !== undefined && metadata.group.leader === undefined)
+    return { kind: "noQuorum", reason: "The replicas refuse them while the metadata has no leader.", step };
   const serving = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
   if (serving.some(({ replicas }) => replicas.length === 0))
     return {

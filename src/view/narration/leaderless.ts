@@ -4,10 +4,11 @@
  */
 
 import { capitalize } from "../../base/formatText.ts";
-import { ZERO } from "../../base/units.ts";
+import { toSeconds, ZERO } from "../../base/units.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
 import { HINT_AFTER, type LeaderlessConfig } from "../../model/protocol/leaderless.ts";
 import { shownName } from "../names/shownNames.ts";
+import { mayQuorumsShrinkApart } from "../store/clusterSelectors.ts";
 import { formatList } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { narrateAllDown } from "./allDownStory.ts";
@@ -24,8 +25,15 @@ import { narrateAutomaticFaults, narrateMixedEmbeddings } from "./healthyCluster
 import { narrateIndexRebuild } from "./indexRebuildStory.ts";
 import { narrateLastFault } from "./lastFaultStory.ts";
 import { suggestRecovery } from "./leaderFaultStories.ts";
-import { assessClientAvailability, type ClientAvailability } from "./leaderlessAvailability.ts";
+import { assessClientAvailability, type ClientAvailability, findShrunkenQuorum } from "./leaderlessAvailability.ts";
+import { describeDelayedRepair } from "./leaderlessSettingsText.ts";
 import { offerShowLoss } from "./lostWriteStories.ts";
+import {
+  describeExclusion,
+  explainAwaitedExclusion,
+  narrateMetadataLeader,
+  narrateMetadataOutage,
+} from "./metadataStories.ts";
 import { compareModesAfterRepair, describeReplay } from "./modeResultText.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite } from "./requestStories.ts";
 import { describeSeparation } from "./separationText.ts";
@@ -40,7 +48,7 @@ import {
   createLessonsButton,
   suggestExplainingLoss,
 } from "./storyButtons.ts";
-import type { StoryContext } from "./storyContext.ts";
+import { offerSpeedUp, type StoryContext, suggestWaiting, suggestWaitingForWrite } from "./storyContext.ts";
 import { findRecentLoss, hasExecuted, isPartitionCommand, type StoryHistory } from "./storyHistory.ts";
 import {
   describeReplicaStates,
@@ -75,10 +83,13 @@ function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] 
   return alive.filter((replica) => !most.includes(replica));
 }
 
-function explainWriteFailure({ config }: StoryContext, { best }: ClientAvailability): string {
-  const { writeQuorum, readQuorum } = config;
+function explainWriteFailure({ config, health }: StoryContext, { best }: ClientAvailability): string {
+  const { readQuorum } = config;
+  const writeQuorum = findShrunkenQuorum(health) ?? config.writeQuorum;
   if (best === undefined) return "The clients cannot reach any replica.";
   const who = shownName(best.replicaId);
+  if (health.facts.metadata?.connected.includes(best.replicaId) === false)
+    return `${who} refuses writes, because it cannot reach the metadata's leader.`;
   if (best.copies < writeQuorum) {
     return `A write needs ${formatReplicaCount(writeQuorum)}, and ${who} ${best.copies === 0 ? "cannot write to any" : `can only write to ${spellNumber(best.copies)}`}.`;
   }
@@ -89,11 +100,24 @@ function explainWriteFailure({ config }: StoryContext, { best }: ClientAvailabil
 function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
   const [first] = outlooks;
   if (first === undefined || outlooks.some(({ canSave }) => canSave)) return undefined;
+  const { health, facts } = context;
+  const willResume = (after: ClusterHealth): boolean =>
+    assessClientAvailability(after, after.rules).some(({ canSave }) => canSave);
+  const refusal = narrateMetadataOutage(health, facts.virtualNow);
+  if (refusal !== undefined) return { ...suggestFix(health, willResume), ...refusal };
+  if (willResume(health))
+    return {
+      explains: "writeOutage",
+      sentence: "Writes have stopped until the quorum shrinks.",
+      reason: explainAwaitedExclusion(health),
+      ...suggestWaitingForWrite(context, "How many replicas will a write need then?", "Wait for the timeout."),
+    };
+  const isRefused = first.best && health.facts.metadata?.connected.includes(first.best.replicaId) === false;
   return {
     explains: "writeOutage",
-    sentence: "Writes have stopped: too few replicas respond.",
+    sentence: isRefused ? "No client can write." : "Writes have stopped: too few replicas respond.",
     reason: explainWriteFailure(context, first),
-    ...suggestFix(context.health, (after) => assessClientAvailability(after).some(({ canSave }) => canSave)),
+    ...suggestFix(health, willResume),
   };
 }
 
@@ -101,7 +125,8 @@ function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvai
 function describeRepair({ config }: StoryContext): string {
   const { antiEntropy, hintedHandoff, readRepair } = leaderlessConfigOf(config);
   if (hintedHandoff) return "Other replicas hold missed writes and deliver them later (hinted handoff).";
-  if (antiEntropy) return "The replicas periodically compare their data (anti-entropy).";
+  if (antiEntropy)
+    return describeDelayedRepair(config) ?? "The replicas periodically compare their data (anti-entropy).";
   return readRepair === "off"
     ? "Missed writes are not repaired automatically."
     : "A stale product is repaired when a client reads it (read repair).";
@@ -139,7 +164,8 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
         "Some clients cannot write.",
       ),
       reason: explainWriteFailure(context, failing),
-      ...(back ?? suggestFix(health, (after) => assessClientAvailability(after).every(({ canSave }) => canSave))),
+      ...(back ??
+        suggestFix(health, (after) => assessClientAvailability(after, after.rules).every(({ canSave }) => canSave))),
     };
   }
   const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
@@ -149,24 +175,25 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
     explains: "someFailures",
     sentence: pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect),
     reason:
-      moved.length > 0
+      describeExclusion([health]) ??
+      (moved.length > 0
         ? `${formatClientsByReplica(moved, facts.clients)} now ${moved.length === 1 ? "uses" : "use"} another replica.`
         : config.writeQuorum < total
           ? describeRepair(context)
-          : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`,
+          : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`),
     ...back,
   };
 }
 
-/** The story when replicas are missing writes and no background repair will deliver them. */
+/** The story when replicas are missing writes and no background repair will deliver them soon. */
 function narrateDivergence(context: StoryContext): Story | undefined {
   const { alive, config } = context.health;
   const lacking = alive.filter(({ lag }) => lag >= HINT_AFTER);
-  const { antiEntropy } = leaderlessConfigOf(config);
+  const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
   const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
-  if (lacking.length === 0 || antiEntropy || isKept) return undefined;
+  if (lacking.length === 0 || (antiEntropy && repairDelay === 0) || isKept) return undefined;
   const lack = lacking.length === 1 ? "is missing" : "are missing";
-  return {
+  const story = {
     sentence: pickFittingHeadline(
       `${formatReplicaNames(lacking)} ${lack} some writes.`,
       `${capitalize(formatReplicaCount(lacking.length))} ${lack} some writes.`,
@@ -174,6 +201,14 @@ function narrateDivergence(context: StoryContext): Story | undefined {
     reason: describeRepair(context),
     question: "What if the replicas compared their data?",
     step: createSettingButton("Turn on anti-entropy", context, { antiEntropy: true }),
+  };
+  const reason = describeDelayedRepair(config);
+  if (reason === undefined) return story;
+  const [question, step] = ["When do the replicas agree again?", offerSpeedUp(context, toSeconds(repairDelay))];
+  return {
+    sentence: story.sentence,
+    reason,
+    ...(step ? { question, step } : suggestWaiting(context, question, "Wait for a later round of repair.")),
   };
 }
 
@@ -200,7 +235,7 @@ function narrateLoss(context: StoryContext): Story | undefined {
 
 /** Finds replicas with a skewed clock, provided that clocks decide which write wins. */
 function findSkewedClocks({ health: { alive, config } }: StoryContext): readonly ReplicaSummary[] {
-  const isWide = config.writeQuorum + config.readQuorum > config.replicaCount;
+  const isWide = config.writeQuorum + config.readQuorum > config.replicaCount && !mayQuorumsShrinkApart(config);
   const { conflictRule, askBeforeWriting } = leaderlessConfigOf(config);
   if (conflictRule !== "lastWrite" || (askBeforeWriting && isWide && !usesRegionalQuorums(config))) return [];
   return alive.filter(({ conditions }) => conditions.clockOffset !== 0 || conditions.clockDrift !== 0);
@@ -244,6 +279,12 @@ function narrateDisjointQuorums({ config, facts, past }: StoryContext): Story | 
           }),
     };
   }
+  if (mayQuorumsShrinkApart(config))
+    return {
+      sentence: "After a failure, a search may miss a write.",
+      reason: "Quorums shrink while replicas are unreachable, so W and R need not overlap.",
+      ...LESSON_SUGGESTION,
+    };
   if (writeQuorum + readQuorum > replicaCount) return undefined;
   const enough = replicaCount - writeQuorum + 1;
   return {
@@ -307,10 +348,13 @@ function compareWithEarlierModes(context: StoryContext): Partial<Story> | undefi
 function narrateHealthy(context: StoryContext): Story {
   const { config, losses } = context;
   const { replicaCount, writeQuorum } = config;
+  const introduction = narrateMetadataLeader(context.health);
+  const usual = introduction?.sentence ?? "There is no leader. Any replica accepts writes.";
   const told =
-    narrateAutomaticFaults(context, "There is no leader. Any replica accepts writes.") ??
+    narrateAutomaticFaults(context, usual) ??
     narrateClockSkew(context) ??
     narrateLastFault(context) ??
+    (losses.total > 0 || getTriedFaults(context.past).hasKilled ? undefined : introduction) ??
     narrateDisjointQuorums(context);
   if (told !== undefined) return told;
   const isOne = replicaCount === 1;
@@ -320,7 +364,7 @@ function narrateHealthy(context: StoryContext): Story {
       : `${spellQuantity(writeQuorum, "replica has", "replicas have")} it`;
   const lost = `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`;
   return {
-    sentence: isOne ? "One replica holds all the data." : "There is no leader. Any replica accepts writes.",
+    sentence: isOne ? "One replica holds all the data." : usual,
     reason:
       losses.total > 0
         ? withLateLosses(lost, context.facts.requests, losses.total)

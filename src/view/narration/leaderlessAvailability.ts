@@ -1,11 +1,16 @@
 /** Determines which clients can write in a leaderless cluster. */
 
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
-import { tallyQuorum } from "../../model/protocol/quorumRules.ts";
+import { type QuorumRules, tallyQuorum } from "../../model/protocol/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
-import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
+import {
+  type ClusterHealth,
+  findCurrentLeaderlessRules,
+  findReachableReplicas,
+  isResponsive,
+} from "./clusterHealth.ts";
 
 /** A replica that could coordinate a write, and how many replicas would take part. */
 interface Coordinator {
@@ -27,8 +32,11 @@ export interface ClientAvailability {
   readonly asksElsewhere: boolean;
 }
 
-function assessCoordinator(health: ClusterHealth, replica: ReplicaSummary): Coordinator {
-  const { rules } = health;
+function assessCoordinator(
+  health: ClusterHealth,
+  replica: ReplicaSummary,
+  rules: QuorumRules = findCurrentLeaderlessRules(health),
+): Coordinator {
   const { replicaId } = replica;
   const responding = findReachableReplicas(health, replica).filter(isResponsive);
   const storing = listReplicaIds(responding.filter(({ conditions }) => !conditions.refusesWrites));
@@ -57,8 +65,8 @@ function assessClient(
 }
 
 /** The replicas that can complete a write, whether or not a client can reach them. */
-export function findWritableCoordinators(health: ClusterHealth): readonly ReplicaSummary[] {
-  return health.alive.filter((replica) => isResponsive(replica) && assessCoordinator(health, replica).canWrite);
+export function findWritableCoordinators(health: ClusterHealth, rules?: QuorumRules): readonly ReplicaSummary[] {
+  return health.alive.filter((replica) => isResponsive(replica) && assessCoordinator(health, replica, rules).canWrite);
 }
 
 /** True if at least one replica is running and every running replica can complete a write. */
@@ -68,7 +76,17 @@ export function canAllCoordinateWrites(health: ClusterHealth): boolean {
 }
 
 /** Determines for each client whether it can write through any replica that it reaches. */
-export function assessClientAvailability(health: ClusterHealth): readonly ClientAvailability[] {
-  const coordinators = health.alive.filter(isResponsive).map((replica) => assessCoordinator(health, replica));
+export function assessClientAvailability(health: ClusterHealth, rules?: QuorumRules): readonly ClientAvailability[] {
+  const coordinators = health.alive.filter(isResponsive).map((replica) => assessCoordinator(health, replica, rules));
   return health.facts.clients.map((client) => assessClient(health, coordinators, client));
+}
+
+/** The size of the smallest write quorum in use, if leaving out replicas has made it smaller than W. */
+export function findShrunkenQuorum(health: ClusterHealth): number | undefined {
+  const rules = findCurrentLeaderlessRules(health);
+  const coordinators = health.alive.filter((one) => isResponsive(one) && one.conditions.excluded !== undefined);
+  const least = Math.min(
+    ...coordinators.map(({ replicaId }) => tallyQuorum(rules.writeQuorum(replicaId, []), []).needed),
+  );
+  return least < health.config.writeQuorum ? least : undefined;
 }

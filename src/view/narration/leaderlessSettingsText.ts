@@ -1,6 +1,9 @@
 /** Describes the settings of a leaderless cluster. */
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config.ts";
+import { leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
 import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../model/protocol/leaderless.ts";
-import { describeDuration, formatList } from "../store/format.ts";
+import { describeDuration, formatList, formatShortDuration } from "../store/format.ts";
 
 /** Says which of two concurrent writes survives under each rule. */
 export const CONFLICT_RULE_TEXT: Readonly<Record<ConflictRule, string>> = {
@@ -24,8 +27,17 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
     settings.askBeforeWriting ? "coordinators read before writing" : "timestamps come from the coordinator’s clock",
     hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
     antiEntropy ? `anti-entropy runs every ${describeDuration(antiEntropyInterval)}` : "anti-entropy is off",
+    ...(antiEntropy && settings.repairDelay
+      ? [`it skips writes from the last ${describeDuration(settings.repairDelay)}`]
+      : []),
     settings.confirmNeighbours ? "search results are confirmed" : "search results are not confirmed",
     `tombstones are kept for ${describeDuration(settings.tombstoneGrace)}`,
     settings.quorumOf === "all" ? "quorums count all regions" : "quorums count only the local region",
   ]);
+}
+
+export function describeDelayedRepair(config: ClusterConfig): string | undefined {
+  const { antiEntropy, antiEntropyInterval, repairDelay } = leaderlessConfigOf(config);
+  if (hasLeader(config) || !antiEntropy || !repairDelay) return undefined;
+  return `Background repair runs every ${formatShortDuration(antiEntropyInterval)}, but holds back writes from the last ${formatShortDuration(repairDelay)}.`;
 }

@@ -6,16 +6,23 @@ import type { RunConfig } from "../../model/protocol/config.ts";
 import type { ShardFrame } from "../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../model/protocol/shards.ts";
 import { shownName } from "../names/shownNames.ts";
-import { explainLostMajority } from "../store/controllerStatusText.ts";
+import { explainLostMajority, labelMember } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { classifyLosses } from "../store/lostWrites.ts";
 import { summarizeController } from "../store/shardedController.ts";
 import type { ClusterHealth } from "./clusterHealth.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
+import { describeDelayedRepair } from "./leaderlessSettingsText.ts";
 import { describeUnavailableMachines } from "./machineStatusText.ts";
+import { describeExclusion, explainAwaitedExclusion } from "./metadataStories.ts";
 import { attributeLosses } from "./modeResultText.ts";
 import { withRestartProgress } from "./rollingRestartStories.ts";
-import { acceptsClientWrites, isUnreachableByClients, type ShardedStoryContext } from "./shardAvailability.ts";
+import {
+  acceptsClientWrites,
+  assessShardHealth,
+  isUnreachableByClients,
+  type ShardedStoryContext,
+} from "./shardAvailability.ts";
 import { assessShardedExperience } from "./shardedClientExperience.ts";
 import { explainLeaderObstacle, explainStoppedShard, withNextTimeout } from "./shardedControllerStories.ts";
 import { narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
@@ -28,6 +35,14 @@ const MAX_LISTED_MACHINES = 6;
 
 function explainOutage(shard: number, health: ClusterHealth, { strength }: ShardFrame): string {
   if (health.facts.controller !== undefined) return explainStoppedShard(shard, health);
+  const { metadata } = health.facts;
+  if (metadata !== undefined) {
+    const { leader, election } = metadata.group;
+    if (leader === undefined) return `The metadata has no ${election ? "leader until an election ends" : "majority"}.`;
+    if (acceptsClientWrites(health, "next")) return explainAwaitedExclusion(health, true);
+    if (health.alive.length > 0 && health.alive.every(({ conditions }) => conditions.lacksMetadata))
+      return "Its replicas cannot reach the metadata's leader.";
+  }
   const obstacle = explainLeaderObstacle(shard, health);
   if (obstacle !== undefined) return obstacle;
   if (isUnreachableByClients(health)) return "No client can reach a replica that accepts writes.";
@@ -58,8 +73,11 @@ function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
   const risk = narrateIsolatedLeaders(context, sharded.shown);
   if (risk !== undefined)
     return { explains: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
+  const delay = away === "" && own.unrepaired?.length ? describeDelayedRepair(cluster) : undefined;
   const leadership = !hasLeader(cluster)
-    ? `${name} needs no leader.`
+    ? own.metadata?.group.leader
+      ? `${name} has no leader. ${labelMember(own.metadata.group.leader, true)} leads the metadata.`
+      : `${name} needs no leader.`
     : own.leader === undefined
       ? `${name} has no leader.`
       : `${name}: ${shownName(own.leader)} is the leader.`;
@@ -70,7 +88,13 @@ function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
         sentence: `${name} ${verb} ${plural(total, "acknowledged write")}.`,
         reason: faults + (attributeLosses(context.facts, verb === "lost" ? "lost" : "atRisk") ?? describeReplicas(own)),
       }
-    : { sentence: leadership, reason: faults + describeReplicas(own) };
+    : {
+        sentence: delay === undefined ? leadership : `${name}: a replica is missing some writes.`,
+        reason:
+          describeExclusion([assessShardHealth(sharded, sharded.shown, cluster, context.facts.clients)], true) ??
+          delay ??
+          faults + describeReplicas(own),
+      };
 }
 
 /** Undefined if the frame has no such shard. */

@@ -22,7 +22,10 @@ import type { Story } from "./storyTypes.ts";
 
 function explainControllerStop(sharded: ShardedStoryContext["sharded"], change: SupposedChange): string | undefined {
   const controller = summarizeController(sharded);
-  if (controller === undefined) return undefined;
+  if (controller === undefined) {
+    const group = supposeShardedController(sharded, change).shards[0]?.metadata?.group;
+    return group && group.leader === undefined ? "The metadata would have no majority." : undefined;
+  }
   if (controller.fault !== undefined && controller.fault !== "electing")
     return `The controller ${describeControllerFault(controller.fault)}, so it could not react.`;
   if (summarizeController(supposeShardedController(sharded, change))?.fault === "noMajority")
@@ -51,11 +54,16 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
       : `${capitalize(spellQuantity(already.length, "shard has", "shards have"))} already stopped.`;
   const elect = fates.flatMap((fate, shard) => (fate === "elects" ? [shardName(shard)] : []));
   const led = elect.length === 1 ? `Shard ${elect[0]} elects a new leader.` : `${formatList(elect)} elect new leaders.`;
-  const waiting = fates.filter((fate) => fate === "appoints" || fate === "adapts").length;
+  const waiting = fates.filter((fate) => fate === "appoints" || fate === "adapts" || fate === "pauses").length;
+  const metadata = sharded.shards[0]?.metadata;
   const resume =
     cluster.controller?.client === "sticky"
       ? "After a power cut, sticky clients stay with a lost leader."
-      : "They resume once the controller reacts.";
+      : metadata === undefined
+        ? "They resume once the controller reacts."
+        : metadata.group.leader === undefined || machines.some((id) => id === metadata.group.leader)
+          ? "The metadata needs a new leader."
+          : "They resume once their quorums shrink.";
   const resumption = waiting > 0 && stopped.length === 0 ? resume : "";
   const bad = seconds.filter((one) => one.stopped.length > 0).length;
   const second =

@@ -21,7 +21,9 @@ export function describeReplicationMode(kind: ReplicationMode, cluster: ClusterC
     case "synchronous":
       return `Waits for all ${total === 1 ? "" : `${total} `}replicas. One failure stops all writes.`;
     case "leaderless":
-      return "Any replica accepts writes, so they can conflict.";
+      return cluster.metadata
+        ? "Any replica that reaches the metadata's leader accepts writes."
+        : "Any replica accepts writes, so they can conflict.";
   }
 }
 

@@ -63,6 +63,7 @@ export function assessShardHealth(
       clients: shops,
       cuts: getShardBlockedLinks(sharded, shard),
       controller: sharded.shards[shard]?.controller,
+      metadata: sharded.shards[shard]?.metadata,
     },
     clusterOfSize(cluster, filterVoters(replicas).length),
   );
@@ -168,9 +169,9 @@ export function createShardedStoryContext(
 /**
  * The effect of a failure on a shard. "same": writes continue. "elects": they resume after an election. "stuck": they
  * stop. "silent": no replica is left. With a controller, they resume after it "appoints" a leader or "adapts" the
- * in-sync set.
+ * in-sync set. With metadata, a shard "pauses" until an election ends or its quorums shrink.
  */
-export type ShardImpact = "same" | "elects" | "appoints" | "adapts" | "stuck" | "silent";
+export type ShardImpact = "same" | "elects" | "appoints" | "adapts" | "pauses" | "stuck" | "silent";
 
 /** Applies `change` to every replica on the machines `ids`. */
 export function mapReplicasOnMachines(
@@ -213,7 +214,7 @@ function predictShardImpacts(
     if (!health.alive.some(isResponsive)) return "silent";
     if (acceptsClientWrites(health, "now") && canSustainLeader(health)) return "same";
     if (!acceptsClientWrites(health, "next")) return "stuck";
-    if (!hasController(cluster)) return "elects";
+    if (!hasController(cluster)) return health.facts.metadata ? "pauses" : "elects";
     return keepsLeader(health) ? "adapts" : "appoints";
   });
 }

@@ -46,8 +46,9 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
   const wait = findLeaderObstacle(health);
   if (wait !== undefined) return LEADER_OBSTACLE_LABELS[wait];
   if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
-  const { controller } = health.facts;
+  const { controller, metadata } = health.facts;
   const running = listReplicaIds(health.alive.filter(isResponsive));
+  if (metadata && running.length > 0 && !running.some((id) => metadata.connected.includes(id))) return "no metadata";
   if (controller !== undefined && running.length > 0) {
     if (canElectWritableLeader(health)) return keepsLeader(health) ? "follower silent" : "failover due";
     const obstacle = findControllerObstacle(controller, running);
@@ -55,7 +56,7 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
   }
   const { alive, total } = health;
   const most = Math.max(0, ...alive.map((copy) => countAvailableAcks(health, asNextLeader(health, copy))));
-  if (canElectWritableLeader(health) || most === total) return "no leader";
+  if (metadata === undefined && (canElectWritableLeader(health) || most === total)) return "no leader";
   // Replicas can also be up but unable to acknowledge, for example behind a partition.
   return `${most} of ${total}${most === alive.length ? " up" : ""}`;
 }
@@ -75,6 +76,7 @@ function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): strin
   const group = findReachableReplicas(health, copy).filter(isResponsive).length;
   if (group < awake.length && group < health.majority) return "isolated";
   if (isShardWritable(health) || canElectWritableLeader(health)) return undefined;
+  if (copy.conditions.lacksMetadata) return undefined;
   return group === 1 ? "alone" : "too few";
 }
 

@@ -9,6 +9,7 @@ import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts"
 import { allowsUncleanElection } from "../../model/protocol/effectiveConfig.ts";
 import { mayDropFollowers } from "../../model/protocol/quorumRules.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
+import { labelMember } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { classifyLosses } from "../store/lostWrites.ts";
 import { listShardCountdowns } from "../store/shardedController.ts";
@@ -19,7 +20,9 @@ import { narratePowerOutage } from "./allDownStory.ts";
 import { describeNprobe } from "./commandText.ts";
 import { createSkipButton } from "./controllerButtons.ts";
 import { DROPPING_REMEDY } from "./droppedFollowerText.ts";
+import { describeDelayedRepair } from "./leaderlessSettingsText.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
+import { describeExclusion, explainAwaitedExclusion, narrateMetadataOutage } from "./metadataStories.ts";
 import { compareModes } from "./modeResultText.ts";
 import { narrateOpenShard } from "./openShardStory.ts";
 import { narrateOutagePreview } from "./outagePreviewStory.ts";
@@ -139,6 +142,21 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
       joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(context) ?? describeOtherShards(context)) ||
       explainUnavailableShards(context),
   };
+  const first = stuck[0]?.health;
+  const refusal = first && narrateMetadataOutage(first, facts.virtualNow, true);
+  if (refusal !== undefined)
+    return {
+      question: "How can writes resume?",
+      step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
+      ...refusal,
+    };
+  if (electing && first?.facts.metadata)
+    return {
+      ...told,
+      question: "When do writes resume?",
+      note: explainAwaitedExclusion(first, true),
+      ...(!facts.playing && { step: PLAY_BUTTON }),
+    };
   const withController = suggestControllerRecovery(context);
   if (withController !== undefined) return { ...told, ...withController };
   if (electing) {
@@ -174,11 +192,17 @@ function narrateUnavailableMachines(context: ShardedStoryContext, away: string):
     hit === 0
       ? "No shard has a replica there."
       : `${capitalize(spellNumber(hit))} of ${spellNumber(sharded.shards.length)} shards ${hit === 1 ? "has" : "have"} a replica there, and others elsewhere.`;
+  const exclusion =
+    sharded.shards[0]?.metadata &&
+    describeExclusion(
+      sharded.shards.map((_, shard) => assessShardHealth(sharded, shard, context.cluster, facts.clients)),
+      true,
+    );
   const healing = facts.config && describeUnderReplication(sharded, facts.config, [...missing]);
   const reason =
     bare.length > 0
       ? `Every replica of ${formatList(bare)} is separated from the other machines.`
-      : (healing ?? spread);
+      : (exclusion ?? healing ?? spread);
   if (sharded.missing.some(({ obstacle }) => obstacle === "room") && canAddMachine(sharded)) {
     const step = createCommandButton("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "Which replicas would a new machine get?", step };
@@ -256,15 +280,31 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
   };
 }
 
+function narrateDelayedRepair({ sharded, cluster }: ShardedStoryContext): Story | undefined {
+  const behind = sharded.shards.flatMap(({ unrepaired = [] }, shard) => (unrepaired.length > 0 ? shard : []));
+  const [first, reason] = [behind[0], describeDelayedRepair(cluster)];
+  if (first === undefined || reason === undefined) return undefined;
+  return {
+    sentence: `In ${spellQuantity(behind.length, "shard")}, a replica is missing some writes.`,
+    reason,
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(first),
+  };
+}
+
 function narrateHealthyShards(context: ShardedStoryContext): Story {
   const { sharded, cluster } = context;
   const [shards, machines] = [sharded.shards.length, sharded.machines.length];
   const copies = spellQuantity(cluster.replicaCount, "replica", "replicas");
   const savers = hasController(cluster) ? " and an appointed leader" : KINDS[kindOfCluster(cluster)].savers;
-  const asking = `A search queries ${describeNprobe(sharded.config.nprobe)}.`;
+  const leader = sharded.shards[0]?.metadata?.group.leader;
+  const detail =
+    leader === undefined
+      ? `A search queries ${describeNprobe(sharded.config.nprobe)}.`
+      : `Every write needs the schema from ${labelMember(leader, true)}, the metadata's leader.`;
   return {
     sentence: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
-    reason: `Each shard has ${copies}${savers}. ${asking}`,
+    reason: `Each shard has ${copies}${savers}. ${detail}`,
     ...suggestExperiment(context),
   };
 }
@@ -312,7 +352,7 @@ function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, facts }
   return {
     ...story,
     sentence,
-    reason: `${story.sentence} A search skips a shard that stays out of reach, and reports no error.`,
+    reason: `${story.sentence} Searches lack items, but report no error.`,
   };
 }
 
@@ -331,6 +371,7 @@ function narrateMachines(context: ShardedStoryContext): Story {
     ? (narrateRestartOutcome(context) ??
         narrateShardLosses(context) ??
         narrateRebalance(context) ??
+        narrateDelayedRepair(context) ??
         narrateHealthyShards(context))
     : { explains: "strayRequests", ...narrateUnavailableMachines(context, away), ...offerShorterWait(context) };
 }

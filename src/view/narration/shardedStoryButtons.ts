@@ -63,7 +63,8 @@ function largestGroup(health: ClusterHealth): number {
 
 /** With a controller, it matters more which replicas are back than how many. */
 function scoreRecovery(health: ClusterHealth): number {
-  const recovers = health.facts.controller !== undefined && acceptsClientWrites(health, "next");
+  const recovers =
+    (health.facts.controller ?? health.facts.metadata) !== undefined && acceptsClientWrites(health, "next");
   return largestGroup(health) + (recovers ? MAX_REPLICAS : 0);
 }
 
@@ -86,6 +87,7 @@ export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButto
     step !== HEAL_BUTTON ||
     stuck.length === 0 ||
     controller?.fault === "noMajority" ||
+    stuck.some(({ health }) => health.alive.some(({ conditions }) => conditions.lacksMetadata)) ||
     stuck.some(({ health }) => findLeaderObstacle(health) === "sticky") ||
     shards.some(separatesReplicas);
   return listRemedies(context)

@@ -126,4 +126,4 @@ export type StoryState = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "sharded" | "group" | "controller" | "modes" | "currentBranch">>;
+  Partial<Pick<ViewState, "sharded" | "group" | "controller" | "metadata" | "modes" | "currentBranch">>;

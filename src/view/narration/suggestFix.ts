@@ -1,7 +1,7 @@
 /** Suggests how to restore writes, by trying each recovery action on a copy of the cluster's state. */
 
 import { CONTROLLER, type ReplicaId, replicaIds } from "../../base/ids.ts";
-import { type SupposedChange, supposeController } from "../../model/protocol/controllerPrediction.ts";
+import { type SupposedChange, supposeController, supposeMetadata } from "../../model/protocol/controllerPrediction.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
@@ -18,9 +18,11 @@ interface Remedy {
 
 /** Updates which replicas the controller reaches after a repair. */
 function reconnect(facts: ClusterHealthInputs, change: SupposedChange): ClusterHealthInputs {
-  const { controller, replicas, cuts } = facts;
-  if (controller === undefined) return facts;
+  const { controller, metadata, replicas, cuts } = facts;
   const ids = listReplicaIds(replicas);
+  if (metadata !== undefined)
+    return { ...facts, metadata: supposeMetadata(metadata, replicaIds(Math.max(...ids)), change) };
+  if (controller === undefined) return facts;
   const after = supposeController(controller, replicaIds(Math.max(...ids)), change);
   if (after.group !== undefined || after.status !== "up") return { ...facts, controller: after };
   return { ...facts, controller: { ...after, connected: ids.filter((id) => isConnected(cuts, id, CONTROLLER)) } };

@@ -29,7 +29,11 @@ const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
     sources: (health) => newestOf(findWritableLeaders(health)),
   },
   // Any running replica may hold hints for another, and a sharded frame does not say which does.
-  leaderless: { now: findWritableCoordinators, next: () => [], sources: ({ alive }) => alive },
+  leaderless: {
+    now: findWritableCoordinators,
+    next: (health) => (health.facts.metadata ? findWritableCoordinators(health, health.rules) : []),
+    sources: ({ alive }) => alive,
+  },
 };
 
 function findWritableLeaders(health: ClusterHealth): readonly ReplicaSummary[] {

@@ -36,6 +36,7 @@ const outcomeText: Record<ReceiptState, string> = {
 /** The outcome of a write in words, such as "acknowledged after 21 ms, redirected once". */
 export function describeReceiptOutcome(receipt: Receipt, state: ReceiptState = getReceiptState(receipt)): string {
   const { latency, redirects } = receipt;
+  if (receipt.lacksMetadata) return "refused without the metadata's leader: nothing was written";
   const took = latency === undefined || state !== "acknowledged" ? "" : ` after ${describeDuration(latency)}`;
   const detour = redirects === 0 ? "" : `, redirected ${redirects === 1 ? "once" : `${redirects} times`}`;
   return `${outcomeText[state]}${took}${detour}`;
@@ -53,7 +54,7 @@ export function describeReceiptRequest({ clientId, operation }: Receipt): string
  */
 export function describeReceiptReplication(receipt: Receipt, present: readonly ReplicaSummary[]): string {
   const { copies, rolledBack, version, outcome } = receipt;
-  if (version === undefined) return "not on any replica's disk yet";
+  if (version === undefined) return `not on any replica's disk${receipt.lacksMetadata ? "" : " yet"}`;
   const replicas = filterVoters(present);
   const held = replicas.filter(({ replicaId }) => copies.includes(replicaId));
   const without = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
@@ -64,7 +65,11 @@ export function describeReceiptReplication(receipt: Receipt, present: readonly R
     receipt,
     present.filter(({ alive }) => alive),
   );
-  const others = without.filter(({ replicaId }) => !awaited.includes(replicaId));
+  const skipped = without.filter(({ replicaId }) =>
+    held.some(({ conditions }) => conditions.excluded?.includes(replicaId)),
+  );
+  if (skipped.length > 0) parts.push(`${formatReplicaNames(skipped)} left out of quorums`);
+  const others = without.filter((one) => !awaited.includes(one.replicaId) && !skipped.includes(one));
   if (awaited.length > 0) parts.push(`waiting for ${formatNames(awaited)}`);
   const areDropped = others.every(({ replicaId }) =>
     held.some(({ alive, dropped }) => alive && dropped?.includes(replicaId)),

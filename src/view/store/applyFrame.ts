@@ -176,6 +176,7 @@ export function extractFrameState(before: RunState & ShardSelection, whole: Fram
       whole.group && { ...whole.group, atFirst: getInitialMembersConfig(whole), asSet: whole.config.cluster },
     ),
     controller: keepIfEqual(before.controller, frame.controller),
+    metadata: keepIfEqual(before.metadata, frame.metadata),
     customers: keepIfEqual(before.customers, frame.customers),
     virtualNow: frame.virtualNow,
     travelled: keepIfEqual(before.travelled, frame.travelled),

@@ -20,6 +20,7 @@ export function getEventContext(state: RunState) {
     leaderships: state.lanes.leaderships,
     eventsAtRisk: selectEventsAtRisk(state),
     kind: selectClusterKind(state),
+    hasMachines: state.sharded !== undefined,
     hasController: selectHasController(state),
   };
 }

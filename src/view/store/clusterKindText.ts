@@ -74,7 +74,10 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
         "Without a leader, replicas cannot tell a retry from a new write. The retry gets a new timestamp and overwrites anything written since.",
     },
     copySign: { sign: undefined, words: "number: items on a replica" },
-    survives: () => "There is no leader. W and R determine how many replicas may fail.",
+    survives: ({ metadata }) =>
+      metadata
+        ? "Whatever W is, writes need a majority of the machines, which elects the metadata's leader."
+        : "There is no leader. W and R determine how many replicas may fail.",
     series: {
       lag: "How long this replica has been missing the latest version of some item.",
       queue: "Items whose latest version this replica is missing.",

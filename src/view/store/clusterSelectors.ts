@@ -1,6 +1,7 @@
 /**
  * Selectors for leadership, connectivity and risky quorum settings, shared by narration, controllers and components.
  */
+
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
@@ -10,7 +11,7 @@ import {
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/effectiveConfig.ts";
-import { countGuaranteedCopies, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
+import { countGuaranteedCopies, findSmallestQuorum, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import type { ReplicaSummary, RunState } from "./runState.ts";
 
 /** Live replicas that believe they lead, the highest term first. */
@@ -60,12 +61,19 @@ export function reachableFrom(facts: ConnectivityState, from: ReplicaId): readon
     .map(({ replicaId }) => replicaId);
 }
 
+/** True if W and R overlap as they are set, but need not once they leave out unreachable replicas. */
+export function mayQuorumsShrinkApart(config: ClusterConfig): boolean {
+  const { writeQuorum, readQuorum, replicaCount } = config;
+  const smallest = findSmallestQuorum(config, writeQuorum) + findSmallestQuorum(config, readQuorum);
+  return writeQuorum + readQuorum > replicaCount && smallest <= replicaCount;
+}
+
 function warnIfQuorumsDisjoint(config: ClusterConfig): string | undefined {
   const { readQuorum, replicaCount } = config;
   if (hasController(config) && replicaCount > 1) return "The in-sync set can change: quorum reads may be stale";
-  return replicasToAcknowledge(config) + readQuorum <= replicaCount
-    ? `W + R does not exceed ${replicaCount}: reads may be stale`
-    : undefined;
+  if (replicasToAcknowledge(config) + readQuorum <= replicaCount)
+    return `W + R does not exceed ${replicaCount}: reads may be stale`;
+  return mayQuorumsShrinkApart(config) ? "Quorums can shrink in a failure: reads may be stale" : undefined;
 }
 
 /** The warning for reads, which depends on how many replicas answer under the current read policy. */

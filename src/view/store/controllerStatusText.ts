@@ -60,16 +60,37 @@ export function findMemberRole(
 }
 
 /** The role of the member that shares a machine with this replica. With shards, the replica is in the shown shard. */
-export function findMemberRoleBeside({ controller, sharded }: Frame, id: ReplicaId): MemberRole | undefined {
-  return findMemberRole(controller?.group, sharded ? sharded.shards[sharded.shown]?.copies[slotOf(id)]?.machine : id);
+export function findMemberRoleBeside(frame: Frame, id: ReplicaId): MemberRole | undefined {
+  const { sharded } = frame;
+  return findMemberRole(findGroup(frame), sharded ? sharded.shards[sharded.shown]?.copies[slotOf(id)]?.machine : id);
 }
 
-export const MEMBER_ROLE_LABELS: Readonly<Record<MemberRole, string>> = {
+export type RoleLabels = Readonly<Record<MemberRole, string>>;
+
+export const MEMBER_ROLE_LABELS: RoleLabels = {
   leading: "leads the controller",
   successor: "will lead the controller",
   voting: "controller member",
   away: "unavailable member",
 };
+
+const METADATA_ROLE_LABELS: RoleLabels = {
+  leading: "leads the metadata",
+  successor: "will lead the metadata",
+  voting: "metadata voter",
+  away: "unavailable voter",
+};
+
+type GroupOwner = Pick<Frame, "controller" | "metadata">;
+
+/** The members of the controller, or the voters of the metadata. A cluster has at most one of the two. */
+export function findGroup({ controller, metadata }: GroupOwner = {}): ControllerGroupView | undefined {
+  return (controller ?? metadata)?.group;
+}
+
+export function getRoleLabels({ metadata }: GroupOwner = {}): RoleLabels {
+  return metadata ? METADATA_ROLE_LABELS : MEMBER_ROLE_LABELS;
+}
 
 /** For example "members r1 (leading), r2 (down), #3". */
 export function describeMembers({ members, leader }: ControllerGroupView, isSharded: boolean): string {

@@ -11,11 +11,13 @@ const MESSAGES_UNTIL_EFFECT = 8;
 /** A wait that the user can skip: a countdown, an election among the controller's members or a takeover. */
 export type Wait = Pick<Countdown, "endsAt">;
 
-/** The controller's countdown or election that ends first, in any shard. */
+/** The countdown or election that ends first, in any shard. */
 export function findNextCountdown({
   controller,
+  metadata,
   sharded,
-}: Partial<Pick<RunState, "controller" | "sharded">>): Wait | undefined {
+}: Partial<Pick<RunState, "controller" | "metadata" | "sharded">>): Wait | undefined {
+  if (metadata !== undefined) return metadata.group.election;
   return (sharded?.shards ?? [{ controller }])
     .flatMap(({ controller: one }) => [...(one?.countdowns ?? []), one?.group?.election ?? []].flat())
     .sort((a, b) => a.endsAt - b.endsAt)[0];

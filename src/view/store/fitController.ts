@@ -1,4 +1,4 @@
-/** Keeps a controller's options valid when its cluster loses replicas, machines or zones. */
+/** Keeps the options of a controller or of the metadata valid when its cluster loses replicas, machines or zones. */
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
 import type { ControllerConfig, MemberSite } from "../../model/protocol/controller.ts";
 
@@ -12,6 +12,10 @@ function fitMembers(members: Members, exists: (site: MemberSite) => boolean): Me
 
 export function fitController(config: RunConfig): RunConfig {
   const { cluster, shards } = config;
+  if (cluster.metadata !== undefined && (cluster.metadata.firstMember ?? 0) > memberCount(config)) {
+    const { firstMember: _, ...metadata } = cluster.metadata;
+    return fitController({ ...config, cluster: { ...cluster, metadata } });
+  }
   if (cluster.controller === undefined) return config;
   const { region, members: listed, firstMember, minFollowers = 0, ...others } = cluster.controller;
   const zones = shards?.zones ?? cluster.regions;

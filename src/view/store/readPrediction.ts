@@ -146,8 +146,11 @@ function tallyReadQuorum(
 ): QuorumTally & { readonly answering: readonly ReplicaFrame[] } {
   const { config, replicas } = facts;
   const reachable = replicas.filter((replica) => canServe(replica) && reaches(facts, coordinator, replica.replicaId));
-  const awaited = replicas.find(({ replicaId }) => replicaId === coordinator)?.status.awaited;
-  const quorum = quorumRulesAmong(config.cluster, listReplicaIds(replicas), { awaited }).readQuorum(coordinator);
+  const { awaited, conditions } = replicas.find(({ replicaId }) => replicaId === coordinator)?.status ?? {};
+  const quorum = quorumRulesAmong(config.cluster, listReplicaIds(replicas), {
+    awaited,
+    excluded: conditions?.excluded,
+  }).readQuorum(coordinator);
   const tally = tallyQuorum(quorum, listReplicaIds(reachable));
   return { ...tally, answering: reachable.filter(({ replicaId }) => tally.among.includes(replicaId)) };
 }

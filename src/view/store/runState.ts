@@ -33,6 +33,7 @@ import type {
 } from "../../model/protocol/frame.ts";
 import type { Version } from "../../model/protocol/item.ts";
 import type { Members, Membership } from "../../model/protocol/membership.ts";
+import type { MetadataFrame } from "../../model/protocol/metadata.ts";
 import type { ModeResult } from "../../model/protocol/modeCounts.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
@@ -193,6 +194,7 @@ export interface RunState {
    */
   readonly group: (MembershipFrame & { readonly atFirst: RunConfig; readonly asSet: ClusterConfig }) | undefined;
   readonly controller: ControllerFrame | undefined;
+  readonly metadata: MetadataFrame | undefined;
   readonly counters: Counters | undefined;
   /** Like `counters`, this covers the whole cluster, or only the shard that is open. */
   readonly requests: RequestsFrame | undefined;
@@ -266,6 +268,7 @@ export function createEmptyRunState(): RunState {
     config: undefined,
     group: undefined,
     controller: undefined,
+    metadata: undefined,
     counters: undefined,
     requests: undefined,
     doomedWrites: 0,

@@ -3,7 +3,7 @@
 import { CONTROLLER, slotOf } from "../../base/ids.ts";
 import type { ControllerGroupView, ControllerStatus, Countdown } from "../../model/protocol/controller.ts";
 import { conditionOf } from "../../model/protocol/controllerMembers.ts";
-import { type SupposedChange, supposeController } from "../../model/protocol/controllerPrediction.ts";
+import { type SupposedChange, supposeController, supposeMetadata } from "../../model/protocol/controllerPrediction.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import { isConnected } from "./clusterSelectors.ts";
@@ -42,13 +42,14 @@ export function summarizeController({
   };
 }
 
-/** The cluster with the controller as it would be after `change`. The replicas stay as they are. */
+/** The cluster with its controller or metadata as it would be after `change`. The replicas stay as they are. */
 export function supposeShardedController<Shards extends Pick<ShardedClusterFrame, "shards">>(
   sharded: Shards,
   change: SupposedChange,
 ): Shards {
   const shards = sharded.shards.map((shard) => {
     const machines = shard.copies.map(({ machine }) => machine);
+    if (shard.metadata) return { ...shard, metadata: supposeMetadata(shard.metadata, machines, change) };
     return shard.controller ? { ...shard, controller: supposeController(shard.controller, machines, change) } : shard;
   });
   return { ...sharded, shards };

@@ -7,12 +7,7 @@ import { centreOf } from "../../../layout/geometry.ts";
 import type { ControllerBox } from "../../../layout/stageInput.ts";
 import type { ReplicaLayout, StageLayout } from "../../../layout/stageLayout.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import {
-  findMemberRoleBeside,
-  labelMember,
-  MEMBER_ROLE_LABELS,
-  roleOfMember,
-} from "../../../store/controllerStatusText.ts";
+import { findMemberRoleBeside, getRoleLabels, labelMember, roleOfMember } from "../../../store/controllerStatusText.ts";
 import { isColocated } from "./controllerText.ts";
 import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
@@ -61,7 +56,7 @@ function createBadge(parent: Element) {
   return { element, drawMark: createMemberMark(element), remove: () => element.remove() };
 }
 
-/** A mark sits where the replica's link to the controller begins, which the layout keeps free. */
+/** A mark sits where the replica's link to the controller begins, which the layout keeps free, or else at its top right. */
 export function createMemberBadges(parent: Element) {
   const badges = new FigureSet(
     ({ replicaId }: ReplicaLayout) => replicaId,
@@ -69,11 +64,11 @@ export function createMemberBadges(parent: Element) {
   );
   let placed: StageLayout | undefined;
   return (frame: Frame, layout: StageLayout, box: ControllerBox | undefined) => {
-    const wanted = frame.controller?.group && box && layout;
+    const wanted = (frame.metadata ?? (frame.controller?.group && box)) && layout;
     if (wanted !== placed)
       badges.placeAll(wanted?.replicas ?? [], ({ element }, { x, y, own }) => {
         const { disc, reach } = own ?? layout.sizes;
-        const target = box === undefined ? { x, y } : centreOf(box);
+        const target = box === undefined ? { x: x + 1, y: y - 1 } : centreOf(box);
         const size = Math.round(Math.max(16, 0.55 * disc));
         const share = (reach + size / 4) / Math.hypot(target.x - x, target.y - y);
         writeBox(element, {
@@ -90,7 +85,7 @@ export function createMemberBadges(parent: Element) {
       setVisible(badge.element, role !== undefined);
       if (role === undefined) continue;
       badge.drawMark(role);
-      writeAttribute(badge.element, "aria-label", `${shownName(replicaId)}’s machine: ${MEMBER_ROLE_LABELS[role]}`);
+      writeAttribute(badge.element, "aria-label", `${shownName(replicaId)}’s machine: ${getRoleLabels(frame)[role]}`);
     }
   };
 }

@@ -24,8 +24,10 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
   };
 
   /** Draws the replica. `marked` is the id of the item that has a frame on every replica. */
-  const draw = (story: LeaderlessViewModel, marked: string | undefined, attention: ReplicaUiState) => {
+  const draw = (model: LeaderlessViewModel, marked: string | undefined, attention: ReplicaUiState) => {
     if (sizes === undefined) return;
+    const role = model.isDown || model.apart ? undefined : model.metadataRole;
+    const story = role ? { ...model, state: sizes.isTerse ? role.terse : role.words } : model;
     const { realNow, isUnhurried, glides, isOpen } = attention;
     const isBehind = gapDwell.isSettled(story.lacks > 0, realNow, isUnhurried);
     const isUnsettled = writeDwell.isSettled(

@@ -11,9 +11,11 @@ import type {
   ReplicaFrame,
   WrittenItem,
 } from "../../../../model/protocol/frame.ts";
+import { leaderlessThreshold } from "../../../../model/protocol/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
+import { findMemberRoleBeside } from "../../../store/controllerStatusText.ts";
 import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
-import { filterVoters } from "../../../store/membershipView.ts";
+import { filterVoters, listReplicaIds } from "../../../store/membershipView.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { coordinatorHue } from "./coordinatorHues.ts";
 import type { ItemCellState } from "./itemShapes.ts";
@@ -29,7 +31,10 @@ export interface ReplicationProgress {
   readonly needed: number | undefined;
 }
 
+type MetadataRole = Readonly<Record<"words" | "terse" | "spoken", string>>;
+
 export interface LeaderlessViewModel {
+  readonly metadataRole?: MetadataRole | undefined;
   readonly name: string;
   readonly isDown: boolean;
   readonly lacks: number;
@@ -58,6 +63,7 @@ export interface LeaderlessViewModel {
 
 /** Facts about the whole cluster, computed once for each frame. */
 interface LeaderlessContext {
+  readonly frame: Frame;
   readonly cluster: ClusterConfig;
   readonly written: readonly WrittenItem[];
   readonly replicaCount: number;
@@ -83,14 +89,42 @@ export function buildLeaderlessContext(frame: Frame): LeaderlessContext {
       asking.set(last.target, shownName(clientId));
   }
   return {
+    frame,
     cluster,
     written,
     replicaCount: replicas.length,
-    needed: leaderlessConfigOf(cluster).quorumOf === "all" ? cluster.writeQuorum : undefined,
+    needed: leaderlessConfigOf(cluster).quorumOf === "all" ? findWriteQuorum(frame) : undefined,
     newest: newestOf(written.filter(({ copies }) => copies < replicas.length)),
     cutOff: isolatedReplicas(frame),
     asking,
   };
+}
+
+/** W, as it applies without the replicas that quorums leave out. */
+function findWriteQuorum({ config: { cluster }, replicas, metadata }: Frame): number {
+  const coordinator = metadata?.connected[0];
+  if (coordinator === undefined) return cluster.writeQuorum;
+  return leaderlessThreshold(
+    cluster,
+    coordinator,
+    listReplicaIds(filterVoters(replicas)),
+    "writeQuorum",
+    metadata?.excluded,
+  ).needed;
+}
+
+/** What the metadata means for a replica: for its card, for a narrow card and for its accessible name. */
+function describeMetadataRole(
+  { replicaId, alive, status: { conditions } }: ReplicaFrame,
+  frame: Frame,
+): MetadataRole | undefined {
+  if (frame.metadata === undefined) return undefined;
+  if (alive && !conditions.paused && conditions.lacksMetadata)
+    return { words: "refuses writes", terse: "no writes", spoken: "refuses writes without the metadata's leader" };
+  if (frame.metadata.excluded.includes(replicaId))
+    return { words: "left out", terse: "left out", spoken: "left out of quorums" };
+  if (findMemberRoleBeside(frame, replicaId) !== "leading") return undefined;
+  return { words: "leads metadata", terse: "metadata", spoken: "leads the metadata" };
 }
 
 function newestOf(items: readonly WrittenItem[]): WrittenItem | undefined {
@@ -145,6 +179,7 @@ export function buildLeaderlessViewModel(
     hue: coordinatorHue(replicaId, cluster),
     unsettledHue: findUnsettledHue(peer, written, cluster),
     state: !alive ? "down" : isCutOff ? "isolated" : apart === undefined ? "" : apart.isRemoved ? "removed" : "joining",
+    metadataRole: describeMetadataRole(replica, context.frame),
     lastTask: lastTaskOf(replicaId, own, context),
     copies: own === undefined ? undefined : { held: own.copies, all: replicaCount, needed: context.needed },
     hints: hintCount === 0 ? undefined : { count: hintCount, whose: receiversOf(peer) },
@@ -203,6 +238,7 @@ function accessibleName(
   const parts = [`replica ${story.name}`];
   if (story.isDown) parts.push("down");
   if (isCutOff) parts.push("isolated");
+  if (story.metadataRole) parts.push(story.metadataRole.spoken);
   parts.push(story.lacks === 0 ? "up to date" : `missing the newest version of ${plural(story.lacks, "item")}`);
   const differing = ranges.filter((agrees) => !agrees).length;
   if (differing > 0) parts.push(`differs in ${differing} of ${ranges.length} hash ranges`);

@@ -15,6 +15,7 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
   ["the minimum in-sync set", ({ cluster }) => cluster.controller?.minInSync],
   ["the controller’s zone", ({ cluster }) => cluster.controller?.region],
   ["the controller’s first leader", ({ cluster }) => cluster.controller?.firstMember],
+  ["the metadata’s first leader", ({ cluster }) => cluster.metadata?.firstMember],
   [
     "the controller’s other options",
     ({ cluster: { controller: own } }) =>

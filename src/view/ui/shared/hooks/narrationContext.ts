@@ -32,9 +32,10 @@ export function useNarrationContext(): NarrationContext {
   const leaderships = useView((state) => state.lanes.leaderships);
   const kind = useView(selectClusterKind);
   const hasController = useView(selectHasController);
+  const hasMachines = useView(({ sharded }) => sharded !== undefined);
   const eventsAtRisk = useView(selectEventsAtRisk);
   return useMemo(
-    () => ({ ...createNarrationContext(store.getState), leaderships, kind, hasController, eventsAtRisk }),
-    [store, leaderships, kind, hasController, eventsAtRisk],
+    () => ({ ...createNarrationContext(store.getState), leaderships, kind, hasController, hasMachines, eventsAtRisk }),
+    [store, leaderships, kind, hasController, hasMachines, eventsAtRisk],
   );
 }

@@ -76,6 +76,13 @@ const SETTINGS: readonly Setting[] = [
   ["Anti-entropy", "Compare and repair replicas in the background", ["eventual consistency"], "leaderlessSettings"],
   ["Confirm search results", "Check each result with other replicas", [], "leaderlessSettings"],
   ["Tombstone lifetime", "How long deletes are remembered", ["grace period"], "leaderlessSettings"],
+  [
+    "Metadata",
+    "Make writes depend on an elected leader of the schema",
+    ["shrink quorums"],
+    "noPuzzle",
+    "leaderlessSettings",
+  ],
   ["Search index", "Exact or approximate search", ["HNSW", "recall", "efConstruction", "rebuild"]],
   ["Embedding model", "Migrate to another model", ["re-embedding"], "reembedding"],
   [

@@ -79,7 +79,7 @@ function Row({ address, detail, side, sides, onChoose }: RowProps) {
   );
 }
 
-function describeMember(address: Address, { replicas, clients, controller }: Participants): string {
+function describeMember(address: Address, { replicas, clients, controller, metadataLeader }: Participants): string {
   if (address === CONTROLLER) return controller?.status ?? "";
   const own = listOwnMembers(controller?.group).find((member) => member.address === address);
   if (own !== undefined) return own.status;
@@ -89,7 +89,7 @@ function describeMember(address: Address, { replicas, clients, controller }: Par
   if (replica?.membership === "removed") return "removed";
   if (replica === undefined || !replica.alive) return "down";
   if (!isVotingMember(replica)) return "learner";
-  if (replica.role === "peer") return "";
+  if (replica.role === "peer") return address === metadataLeader ? "leads the metadata" : "";
   return replica.role === "preCandidate" ? "candidate" : replica.role;
 }
 
@@ -140,7 +140,8 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
   const replicas = useView((state) => state.replicas);
   const clients = useView((state) => state.clients);
   const controller = useView((state) => state.controller);
-  const members = { replicas, clients, controller };
+  const metadataLeader = useView((state) => state.metadata?.group.leader);
+  const members = { replicas, clients, controller, metadataLeader };
   const cluster = useView((state) => state.config?.cluster);
   const isPuzzle = useView(isPuzzleOpen);
   const hasStage = useView(({ picture }) => picture === "stage");

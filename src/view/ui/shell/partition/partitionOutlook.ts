@@ -3,12 +3,13 @@
 import { plural } from "../../../../base/formatText.ts";
 import { type Address, isClient, type ReplicaId, replicaId } from "../../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config.ts";
-import { supposeController } from "../../../../model/protocol/controllerPrediction.ts";
+import { supposeController, supposeMetadata } from "../../../../model/protocol/controllerPrediction.ts";
 import { usesRegionalQuorums } from "../../../../model/protocol/effectiveConfig.ts";
 import type { ShardFrame } from "../../../../model/protocol/frame.ts";
 import {
   canSustainWrites,
   countGuaranteedCopies,
+  countVotesToElect,
   mayDegrade,
   meetsQuorum,
   type QuorumRules,
@@ -62,6 +63,8 @@ const describeLeaderlessSide: DescribeSide = (config, rules, { running, storing 
   const canRead = running.some((id) => rules.canRead(id, running));
   const needsCopies = `a write needs ${describeSize(config.writeQuorum)}`;
   const needsAnswers = `a search needs ${describeSize(config.readQuorum)}`;
+  if (config.metadata && running.length < countVotesToElect(config.replicaCount))
+    return `${canRead ? "can search, but" : "cannot search, and"} refuses writes without a majority for the metadata`;
   if (running.some((id) => rules.canAcknowledge(id, running, storing))) {
     return canRead ? "can write and search" : `can write, but ${needsAnswers}`;
   }
@@ -111,10 +114,10 @@ export function describePartitionSide(
 /** The names of the shards that would keep acknowledging writes if this side were separated from the rest. */
 export function findWritableShards(
   config: ClusterConfig,
-  shards: readonly Pick<ShardFrame, "copies" | "controller">[],
+  shards: readonly Pick<ShardFrame, "copies" | "controller" | "metadata">[],
   side: readonly Address[],
 ): readonly string[] {
-  return shards.flatMap(({ copies, controller }, shard) => {
+  return shards.flatMap(({ copies, controller, metadata }, shard) => {
     const voters = filterVoters(
       copies.map((copy, slot) => ({ ...copy.status, ...copy, replicaId: replicaId(slot + 1) })),
     );
@@ -128,7 +131,16 @@ export function findWritableShards(
         { groups: [side] },
       );
     const connected = running.filter((id) => after?.connected.includes(id));
-    const rules = quorumRulesAmong(config, listReplicaIds(voters), { controller: after && { ...after, connected } });
+    const rules = quorumRulesAmong(config, listReplicaIds(voters), {
+      controller: after && { ...after, connected },
+      metadata:
+        metadata &&
+        supposeMetadata(
+          metadata,
+          copies.map(({ machine }) => machine),
+          { groups: [side] },
+        ),
+    });
     const appointed = voters.find(({ replicaId: id }) => id === controller?.assignment.leader);
     // Sticky clients do not follow a failover while their leader is only silent.
     if (config.controller?.client === "sticky" && appointed?.alive && !onSide.includes(appointed)) return [];

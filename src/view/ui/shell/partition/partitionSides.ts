@@ -26,6 +26,7 @@ export interface Participants {
   readonly replicas: readonly ReplicaSummary[];
   readonly clients: readonly ClientSummary[];
   readonly controller?: Pick<ControllerFrame, "status" | "group"> | undefined;
+  readonly metadataLeader?: Address | undefined;
 }
 
 /** What a partition can place of the controller. A member on a data machine goes with that machine. */

@@ -2,7 +2,7 @@
 
 import { Minus, Plus, TriangleAlert } from "lucide-react";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
-import { replicasToAcknowledge, waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { metadataOf, replicasToAcknowledge, waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
@@ -59,7 +59,10 @@ function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }
   );
 }
 
-function writeTip({ mode, replicaCount, controller }: ClusterConfig): string {
+function writeTip(cluster: ClusterConfig): string {
+  const { mode, replicaCount, controller } = cluster;
+  if (metadataOf(cluster)?.excludeAfter)
+    return "W: how many replicas must store a write. It can shrink while replicas are unreachable.";
   switch (mode) {
     case "asynchronous":
       return "W does not apply in asynchronous mode. The leader acknowledges a write without waiting for followers.";
@@ -168,7 +171,8 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
 
 /** Warnings when the write quorum W or the read quorum R is unsafe; empty otherwise. */
 export function QuorumWarningList({ cluster }: { readonly cluster: ClusterConfig }) {
-  const { loss, overlap } = getQuorumWarnings(cluster);
+  const shard = useView(({ sharded }) => sharded?.shown);
+  const { loss, overlap } = getQuorumWarnings(shard === undefined ? cluster : { ...cluster, shard });
   const warnings = [loss, overlap].filter((warning) => warning !== undefined);
   if (warnings.length === 0) return null;
   return (

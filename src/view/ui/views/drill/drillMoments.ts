@@ -19,6 +19,8 @@ const PHASE_ENDINGS: Readonly<Partial<Record<PhaseKind, string>>> = {
   followerTimeout: "the timeout ends",
   followerLag: "the timeout ends",
   controllerElection: "the election ends",
+  metadataElection: "the election ends",
+  exclusion: "the quorum shrinks",
   election: "the election ends",
   promotion: "the promotion ends",
   handover: "the handover ends",

@@ -3,7 +3,7 @@
  * trade-off.
  */
 
-import { seconds, toSeconds } from "../../../../../base/units.ts";
+import { seconds, toSeconds, ZERO } from "../../../../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config.ts";
 import { leaderlessConfigOf } from "../../../../../model/protocol/effectiveConfig.ts";
 import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../../../model/protocol/leaderless.ts";
@@ -97,6 +97,16 @@ function numberSetting(name: "antiEntropyInterval" | "tombstoneGrace", label: st
 
 const INTERVAL = numberSetting("antiEntropyInterval", "Compare every");
 const GRACE = numberSetting("tombstoneGrace", "Tombstone lifetime");
+const REPAIR_DELAY: NumberSetting = {
+  label: "Skip writes newer than",
+  ...inSeconds(LIMITS.delay),
+  read: ({ cluster }) => toSeconds(leaderlessConfigOf(cluster).repairDelay ?? ZERO),
+  change: ({ cluster }, value) => {
+    const { repairDelay: _, ...others } = leaderlessConfigOf(cluster);
+    const repairDelay = seconds(value);
+    return { kind: "setLeaderless", settings: { ...others, ...(repairDelay > 0 && { repairDelay }) } };
+  },
+};
 
 /** True when quorums within a region are possible: every replica has a region, and each region has at least two. */
 function hasRegionQuorums({ regions, replicaCount }: ClusterConfig): boolean {
@@ -139,6 +149,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         <SwitchField key={name} label={label} note={note} on={settings[name]} onChange={(on) => set({ [name]: on })} />
       ))}
       {settings.antiEntropy ? <NumberSettingField setting={INTERVAL} config={config} /> : null}
+      {settings.antiEntropy ? <NumberSettingField setting={REPAIR_DELAY} config={config} /> : null}
       <NumberSettingField setting={GRACE} config={config} />
       <p className="note">A replica that is offline for longer than this can resurrect a deleted item.</p>
       {hasRegionQuorums(cluster) || isRegional ? (

@@ -1,4 +1,5 @@
 /** The Settings panel. Changes apply immediately, except for those that start a new run. */
+
 import { plural } from "../../../../../base/formatText.ts";
 import { micros } from "../../../../../base/units.ts";
 import { electsLeader } from "../../../../../model/protocol/clusterTraits.ts";
@@ -16,6 +17,7 @@ import { LinkQualityFields } from "./LinkQualityFields.tsx";
 import { LinkSection } from "./LinkSection.tsx";
 import { NETWORK_SCOPE } from "./linkQualitySettings.ts";
 import { MembershipSection } from "./MembershipSection.tsx";
+import { MetadataSection } from "./MetadataSection.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import {
   COST_SETTINGS,
@@ -106,6 +108,7 @@ export default function SettingsPanel() {
       </SettingsSection>
       <LinkSection config={config} />
       {isPuzzle ? null : <ControllerSection config={config} />}
+      {isPuzzle ? null : <MetadataSection config={config} />}
       <Own.Replication config={config} />
       {isPuzzle ? null : (
         <SettingsSection title="Workload" summary={summarizeWorkload(config.workload)}>

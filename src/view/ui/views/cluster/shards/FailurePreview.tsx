@@ -10,6 +10,7 @@ const IMPACT_LABELS: Readonly<Record<ShardImpact, string>> = {
   elects: "elects a leader",
   appoints: "fails over",
   adapts: "drops a follower",
+  pauses: "writes pause",
   stuck: "writes stop",
   silent: "no replica left",
 };

@@ -5,7 +5,7 @@ import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts
 import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
 import { canAddMachine } from "../../../../narration/rebalancePlan.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
-import { MEMBER_ROLE_LABELS, roleOfMember } from "../../../../store/controllerStatusText.ts";
+import { findGroup, getRoleLabels, roleOfMember } from "../../../../store/controllerStatusText.ts";
 import { hasOpenQuestion, isLessonOpen, selectLessonProgress } from "../../../../store/lessonProgress.ts";
 import { getRunningMachinesInZone } from "../../../../store/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../../../store/uiState.ts";
@@ -81,7 +81,7 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
   const { hasVotes, hasPieces, mostCounted } = useMessageLegend();
   const hasCandidate = sharded.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
   const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
-  const group = sharded.shards[0]?.controller?.group;
+  const group = findGroup(sharded.shards[0]);
   const roles = new Set(group?.members.map((member) => roleOfMember(group, member)));
   const signs = [
     [copySign.sign, copySign.words, true],
@@ -113,7 +113,7 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
         )}
         {[...roles].sort().map((role) => (
           <li key={role}>
-            <MemberMark member={role} /> {MEMBER_ROLE_LABELS[role]}
+            <MemberMark member={role} /> {getRoleLabels(sharded.shards[0])[role]}
           </li>
         ))}
         {supposed === "dies" || supposed === "leaves" ? <li>select another machine</li> : null}

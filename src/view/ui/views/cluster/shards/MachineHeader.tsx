@@ -4,7 +4,7 @@ import { Hourglass, Pause, Snail, TriangleAlert, Unplug, X } from "lucide-react"
 import { machineName, shardName } from "../../../../../model/protocol/shards.ts";
 import { canRemoveMachine } from "../../../../narration/rebalancePlan.ts";
 import { secondsUntilRepair } from "../../../../narration/shardRepairText.ts";
-import { findMemberRole, MEMBER_ROLE_LABELS } from "../../../../store/controllerStatusText.ts";
+import { findGroup, findMemberRole, getRoleLabels } from "../../../../store/controllerStatusText.ts";
 import type { MachineSummary } from "../../../../store/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../../../store/uiState.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
@@ -87,7 +87,8 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
   );
   // Beside the controller's countdown, a bare number would be mistaken for the time until failover.
   const showsLeft = useView(({ sharded }) => !isHidden && sharded?.shards[0]?.controller === undefined);
-  const member = useView(({ sharded }) => findMemberRole(sharded?.shards[0]?.controller?.group, machine.id));
+  const member = useView(({ sharded }) => findMemberRole(findGroup(sharded?.shards[0]), machine.id));
+  const roleLabels = useView(({ sharded }) => getRoleLabels(sharded?.shards[0]));
   const name = machineName(machine.id);
   const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;
   const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
@@ -117,7 +118,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
       ) : (
         <FaultTag trouble={trouble} left={showsLeft ? left : undefined} />
       )}
-      {member && <span className="only-read">, {MEMBER_ROLE_LABELS[member]}</span>}
+      {member && <span className="only-read">, {roleLabels[member]}</span>}
       {square === undefined ? null : <MachineQueue machine={machine} size={square} />}
     </HeaderMenuButton>
   );

@@ -208,7 +208,11 @@ function Entries({ use, shown = Number.POSITIVE_INFINITY, isBrief = false }: Ent
         {sign}
       </Icon>
     );
-    return { key: mark, icon, name: mark === "folded" && !isBrief ? `hidden: ${use.leftOut}` : name };
+    return {
+      key: mark,
+      icon,
+      name: mark === "folded" && !isBrief ? `hidden: ${use.leftOut}` : (use.names?.[mark] ?? name),
+    };
   });
   // Message shapes normally come first. In a leaderless cluster, the item cells need explaining more.
   const entries = isBrief || use.marks.some(isLeaderlessMark) ? [...marks, ...shapes] : [...shapes, ...marks];

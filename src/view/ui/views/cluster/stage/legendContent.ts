@@ -6,7 +6,7 @@ import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../../../model/protocol/messages.ts";
 import { isInFlight } from "../../../../layout/messagePositions.ts";
 import { describeOmittedEntries } from "../../../../narration/logGapText.ts";
-import { type MemberRole, roleOfMember } from "../../../../store/controllerStatusText.ts";
+import { findGroup, getRoleLabels, type MemberRole, roleOfMember } from "../../../../store/controllerStatusText.ts";
 import { classifyLosses } from "../../../../store/lostWrites.ts";
 import { withCurrentMembers } from "../../../../store/membershipView.ts";
 import { messageHue } from "../../../drawing/figures/coordinatorHues.ts";
@@ -63,6 +63,8 @@ export interface LegendContent {
   readonly hue: number;
   /** For each kind of log cell, the most common hue among such cells on the stage. */
   readonly cellHues?: Readonly<Partial<Record<LegendMark, number>>>;
+  /** Replaces the usual names of some marks. */
+  readonly names?: Readonly<Partial<Record<LegendMark, string>>>;
   /** A text about the entries that the drawn logs omit; empty when there are none. */
   readonly leftOut: string;
 }
@@ -106,12 +108,19 @@ export function buildLegendContent(
   if (frame.written !== undefined) {
     const marks = [
       ...(tooQuick && frame.playing ? (["traffic"] as const) : []),
+      ...listMemberRoles(frame),
       ...listLeaderlessMarks(frame),
       ...listIndexMarks(frame),
     ];
     // An envelope is explained only once.
     const others = shapes.filter(({ shape }) => shape !== "letter" || !marks.includes("kept"));
-    return { shapes: others, marks, hue: pendingWriteHue(frame), leftOut: "" };
+    return {
+      shapes: others,
+      marks,
+      hue: pendingWriteHue(frame),
+      leftOut: "",
+      ...(frame.metadata && { names: getRoleLabels(frame) }),
+    };
   }
   // Grey has its own entry in the legend.
   const isColoured = (term: number) => stageHues(frame)(term) !== GREY_HUE;
@@ -129,7 +138,12 @@ export function buildLegendContent(
     leader: hueOfRole("leader"),
     candidate: hueOfRole("candidate"),
   };
-  const marks = [...rolesOf(frame), ...listIndexMarks(frame), ...marksOf(frame, tooQuick && frame.playing, isDetailed)];
+  const marks = [
+    ...rolesOf(frame),
+    ...listMemberRoles(frame),
+    ...listIndexMarks(frame),
+    ...marksOf(frame, tooQuick && frame.playing, isDetailed),
+  ];
   return { shapes, marks, hue: cellHues.committed || 1, cellHues, leftOut: describeOmittedEntries(frame.stripIndices) };
 }
 
@@ -137,11 +151,13 @@ function rolesOf({ replicas, controller }: Frame): readonly LegendMark[] {
   // Where nobody votes, the lack of a vote does not describe a learner.
   const learner = controller ? "joining" : "learner";
   const roles = replicas.map((one) => (one.alive && one.membership === "learner" ? learner : shapeOfRole(one)));
-  const group = controller?.group;
-  const shown = [...roles, ...(group?.members.map((member) => roleOfMember(group, member)) ?? [])];
-  return (["leader", "candidate", learner, "leading", "successor", "voting", "away"] as const).filter((role) =>
-    shown.includes(role),
-  );
+  return (["leader", "candidate", learner] as const).filter((role) => roles.includes(role));
+}
+
+function listMemberRoles(frame: Frame): readonly MemberRole[] {
+  const group = findGroup(frame);
+  const shown = group?.members.map((member) => roleOfMember(group, member));
+  return (["leading", "successor", "voting", "away"] as const).filter((role) => shown?.includes(role));
 }
 
 /** The bars of the index indicator. Refreshes come and go with every write, so their mark is listed permanently. */

@@ -1,18 +1,21 @@
 /** What the compact cluster shows of each replica, machine and controller. Nothing here changes with every write. */
 
 import { type Address, CONTROLLER } from "../../../../../base/ids.ts";
-import type { ControllerFrame, ControllerGroupView } from "../../../../../model/protocol/controller.ts";
+import type { ControllerFrame } from "../../../../../model/protocol/controller.ts";
 import { conditionOf } from "../../../../../model/protocol/controllerMembers.ts";
-import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
+import type { Frame, ReplicaFrame, ShardedClusterFrame, ShardFrame } from "../../../../../model/protocol/frame.ts";
 import { getInSyncStatus } from "../../../../../model/protocol/inSyncStatus.ts";
 import { machineName, shardName } from "../../../../../model/protocol/shards.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import {
   CONDITION_LABELS,
+  findGroup,
   findMemberRole,
   findMemberRoleBeside,
+  getRoleLabels,
   MEMBER_ROLE_LABELS,
   type MemberRole,
+  type RoleLabels,
 } from "../../../../store/controllerStatusText.ts";
 import { REBUILDING_LABEL } from "../../../../store/indexState.ts";
 import { filterVoters, isVotingMember } from "../../../../store/membershipView.ts";
@@ -37,8 +40,9 @@ export interface ClusterMember {
   readonly hue?: number | undefined;
   readonly role: string;
   readonly term?: number | undefined;
-  /** Set if a member of the controller runs on this machine. */
+  /** Set if a member of the controller, or a voter of the metadata, runs on this machine. */
   readonly controllerRole?: MemberRole | undefined;
+  readonly roleLabels?: RoleLabels;
   /** The most important first. */
   readonly faults: readonly MemberFault[];
 }
@@ -91,10 +95,12 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
     hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
     role: describeRole(replica, frame),
     controllerRole: findMemberRoleBeside(frame, id),
+    roleLabels: getRoleLabels(frame),
     term: alive ? term : undefined,
     faults: alive
       ? [
           ...faults,
+          ...(status.conditions.lacksMetadata ? [{ words: "no writes" }] : []),
           ...(status.takeover ? [{ words: "taking over" }] : []),
           ...(status.indexRebuild ? [{ words: REBUILDING_LABEL }] : []),
           ...(inSync === "not in sync" ? [{ words: inSync }] : []),
@@ -110,7 +116,7 @@ function describeMachineRole({ isUp, isLeaving, shards, leads }: MachineSummary)
   return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
 }
 
-function summarizeMachine(machine: MachineSummary, group: ControllerGroupView | undefined): ClusterMember {
+function summarizeMachine(machine: MachineSummary, shard: ShardFrame | undefined): ClusterMember {
   const { id, isUp, isPaused, slowFactor, leads } = machine;
   const slow: readonly MemberFault[] = slowFactor > 1 ? [{ kind: "slow", words: `slow ×${slowFactor}` }] : [];
   const shape = leads.length > 0 ? "leader" : "follower";
@@ -120,7 +126,8 @@ function summarizeMachine(machine: MachineSummary, group: ControllerGroupView | 
     name: machineName(id),
     shape: isUp ? shape : "dead",
     role: describeMachineRole(machine),
-    controllerRole: findMemberRole(group, id),
+    controllerRole: findMemberRole(findGroup(shard), id),
+    roleLabels: getRoleLabels(shard),
     faults: isUp ? [...(isPaused ? [PAUSED] : []), ...slow] : [],
   };
 }
@@ -149,19 +156,26 @@ export function listReplicaMembers(frame: Frame): readonly ClusterMember[] {
 export function listMachineMembers(sharded: ShardedClusterFrame): readonly ClusterMember[] {
   const controller = sharded.shards[0]?.controller;
   return [
-    ...summarizeMachines(sharded).map((machine) => summarizeMachine(machine, controller?.group)),
+    ...summarizeMachines(sharded).map((machine) => summarizeMachine(machine, sharded.shards[0])),
     ...listController(controller),
   ];
 }
 
 /** For example "r1, leader, term 2, paused". */
-export function describeMember({ name, role, term, faults, controllerRole }: ClusterMember): string {
+export function describeMember({
+  name,
+  role,
+  term,
+  faults,
+  controllerRole,
+  roleLabels = MEMBER_ROLE_LABELS,
+}: ClusterMember): string {
   return [
     name,
     role,
     term === undefined ? "" : `term ${term}`,
     ...faults.map(({ words }) => words),
-    controllerRole ? MEMBER_ROLE_LABELS[controllerRole] : "",
+    controllerRole ? roleLabels[controllerRole] : "",
   ]
     .filter((part) => part !== "")
     .join(", ");
