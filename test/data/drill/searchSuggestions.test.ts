@@ -29,7 +29,8 @@ describe("Weaviate without repair", () => {
   );
 
   it("gets suggestions for a cell that harms only searches", async () => {
-    const column = await runCell(NO_REPAIR, "leader-isolated");
+    const cluster = { ...NO_REPAIR.cluster, metadata: { enabled: false } };
+    const column = await runCell({ cluster }, "leader-isolated");
     expect(findResult(column, "leader-isolated")).toMatchObject({ hasOutage: false, risks: [] });
     expect(isBadCell(column, "leader-isolated")).toBe(true);
   });

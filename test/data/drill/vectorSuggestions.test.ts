@@ -1,12 +1,34 @@
 // A stricter write setting comes with a spare replica, and no advice promises what real vector databases do not deliver.
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { presetNamed } from "../../../src/data/databases/presets.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
+import type { FailureId } from "../../../src/data/drill/failures.ts";
+import { tryChange } from "../../../src/data/drill/suggestions/findSuggestions.ts";
 import { listChanges } from "../../../src/data/drill/suggestions/listChanges.ts";
+import { listGains } from "../../../src/data/drill/suggestions/rankSuggestions.ts";
 import { listSetArguments } from "../../../src/data/drill/suggestions/suggestionText.ts";
-import { suggest } from "../../support/suggestions.ts";
+import { rememberingRunner, suggest } from "../../support/suggestions.ts";
 
 const plan = (setup: ClusterSetup) => planColumn({ name: "Ours", setup });
+
+async function listLevelGains(setup: ClusterSetup, level: string, failure: FailureId) {
+  const change = present(
+    listChanges(plan(setup)).find(({ title }) => title.endsWith(` ${level}`)),
+    "the change of level",
+  );
+  return listGains(await tryChange(plan(setup), change, failure, 1, rememberingRunner), failure).map(
+    ({ aspect }) => aspect,
+  );
+}
+
+it.each(["qdrant", "weaviate"] as const)("leaves the fitted options of %s alone", (preset) => {
+  for (const cluster of [{ preset }, presetNamed(preset).cluster])
+    expect(listChanges(plan({ cluster })).flatMap(listSetArguments).join()).not.toMatch(
+      /metadata|repairDelay|dropFollowerAfter|keepsTimers/,
+    );
+});
 
 it.each<[ClusterSetup, readonly string[]]>([
   [
@@ -34,4 +56,21 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     expect(best?.price).toContain("replicas can differ until you repeat the failed writes");
     expect(best?.price).not.toContain("more machine");
   });
+
+  describe.each(["leader-crash", "leader-pause", "leader-isolated", "leader-restart", "rolling-restart"] as const)(
+    "in %s",
+    (failure) => {
+      it("does not claim that ALL keeps Weaviate's replicas equal", async () => {
+        expect(await listLevelGains({ cluster: { preset: "weaviate" }, shards }, "ALL", failure)).toEqual([]);
+      });
+
+      it("does not claim that ONE keeps two Weaviate nodes writable", async () => {
+        const setup: ClusterSetup = {
+          cluster: { preset: "weaviate", replicas: 2 },
+          shards: shards && { ...shards, machines: 2 },
+        };
+        expect(await listLevelGains(setup, "ONE", failure)).toEqual([]);
+      });
+    },
+  );
 });

@@ -4,7 +4,7 @@ import { deepEqual } from "../../../base/equality.ts";
 import { toSeconds } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../../model/protocol/effectiveConfig.ts";
+import { leaderlessConfigOf, metadataOf } from "../../../model/protocol/effectiveConfig.ts";
 import { areSearchesOnlyLate } from "../cellResult.ts";
 import type { CellResult, Range } from "../drillTypes.ts";
 import {
@@ -115,6 +115,12 @@ function refusesMoreWrites({ before, after }: CellPair, { recovery, outage }: Ga
   return Math.min(recovery, outage, accepted) < 0;
 }
 
+/** A quorum that leaves out failed replicas keeps them up to date only by chance, such as when a fault is very short. */
+function raisesShrinkingQuorum({ original: { cluster: before }, changed: { cluster: after } }: CellPair): boolean {
+  const countSpare = ({ replicaCount, writeQuorum }: RunConfig["cluster"]): number => replicaCount - writeQuorum;
+  return metadataOf(after)?.excludeAfter !== undefined && countSpare(after) < countSpare(before);
+}
+
 export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gains<SearchAspect> {
   const { before, after, original, changed } = pair;
   const searchInterval = Math.max(
@@ -124,7 +130,7 @@ export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gai
   const timerSeconds = repairAlike(pair) ? Math.min(readRepairSeconds(original), readRepairSeconds(changed)) : 0;
   // A replica cannot fall behind writes that are refused, and no answer has to show a write that is lost.
   const mostAvailability = refusesMoreWrites(pair, writes) ? 0 : 1;
-  const mostCorrectness = writes.loss < 0 ? 0 : mostAvailability;
+  const mostCorrectness = writes.loss < 0 || raisesShrinkingQuorum(pair) ? 0 : mostAvailability;
   const wrongAnswers = Math.min(mostCorrectness, compareDurations(pair, "wrongSeconds", timerSeconds));
   const agreement = Math.min(mostCorrectness, compareDurations(pair, "agreementSeconds", timerSeconds));
   const recovery = measureRecoveryGain(before?.searches.recovery, after.searches.recovery);
