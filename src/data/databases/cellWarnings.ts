@@ -31,7 +31,7 @@ const ERRORS: Readonly<Record<WarnedError, { readonly side: "writes" | "searches
   loss: { side: "writes", phrase: "lose writes" },
   time: { side: "writes", phrase: "take longer" },
   searches: { side: "searches", phrase: "fail searches" },
-  answers: { side: "searches", phrase: "miss items" },
+  answers: { side: "searches", phrase: "answer wrongly" },
   agreement: { side: "searches", phrase: "stay out of sync" },
 };
 

@@ -52,7 +52,7 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
   it("first suggests three copies and a factor of 2 for Qdrant's lost writes", async () => {
     const [best] = (await suggest({ cluster: { preset: "qdrant" }, shards }, "leader-isolated")).texts;
     expect(best?.set).toBe("cluster.replicas=3 write_consistency_factor=2");
-    expect(best?.gain).toMatch(/^No writes are lost/);
+    expect(best?.gain).toMatch(/^No writes are lost\./);
     expect(best?.price).toContain("replicas can differ until you repeat the failed writes");
     expect(best?.price).not.toContain("more machine");
   });

@@ -140,7 +140,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
       : []),
     ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
     ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
-    ...(mayStayWrong ? ["Real searches may still miss items."] : []),
+    ...(mayStayWrong ? ["Real searches may still be wrong."] : []),
     ...(isSameOutage
       ? [
           after.recovery === "alone"

@@ -42,7 +42,7 @@ function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): R
     <>
       {explain(leading)}
       {text.warnings?.map((warning) => (
-        <p key={warning} className="warning">
+        <p key={warning} className="small warning">
           {warning}
         </p>
       ))}

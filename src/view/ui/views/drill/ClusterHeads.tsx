@@ -38,7 +38,6 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
       <td className="drill-corner" />
       {columns.map((column, index) => {
         const { size, changes, warnings } = describeColumn(column, columns);
-        const assumption = presetOfSetup(column.setup)?.keyAssumption;
         const name = <span className="only-read"> {column.name}</span>;
         return (
           <td key={index}>
@@ -52,7 +51,6 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
               )}
             </p>
             {changes.length === 0 ? null : <p className="ink">{changes.join(" ")}</p>}
-            {assumption === undefined ? null : <p>{assumption}</p>}
             {warnings.map((warning) => (
               <p key={warning} className="warning">
                 Warning: {warning}
@@ -61,6 +59,20 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
           </td>
         );
       })}
+    </tr>
+  );
+}
+
+/** Unlike the other facts, these precede the results even on a phone. */
+export function KeyAssumptions({ columns }: Pick<ColumnsProps, "columns">): ReactNode {
+  const assumptions = columns.map(({ setup }) => presetOfSetup(setup)?.keyAssumption);
+  if (assumptions.every((text) => text === undefined)) return null;
+  return (
+    <tr className="drill-facts small quiet">
+      <td className="drill-corner" />
+      {assumptions.map((text, index) => (
+        <td key={index}>{text}</td>
+      ))}
     </tr>
   );
 }

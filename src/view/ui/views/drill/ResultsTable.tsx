@@ -6,7 +6,7 @@ import { FAILURE_IDS } from "../../../../data/drill/failures.ts";
 import { nameFailure } from "../../../../data/drill/failureTable.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { CellDetail } from "./CellDetail.tsx";
-import { ClusterFacts, ClusterNames, type ColumnActions, FigureLabels } from "./ClusterHeads.tsx";
+import { ClusterFacts, ClusterNames, type ColumnActions, FigureLabels, KeyAssumptions } from "./ClusterHeads.tsx";
 import { identifyCell } from "./cellSelection.ts";
 import { getDrillSession } from "./drillSession.ts";
 import { type Searches, type SelectedCell, searchKey } from "./drillState.ts";
@@ -40,6 +40,7 @@ export function ResultsTable({
       <thead>
         <ClusterNames columns={columns} onEdit={actions.onEdit} />
         {isPhone ? null : facts}
+        <KeyAssumptions columns={columns} />
         <FigureLabels count={columns.length} />
       </thead>
       <tbody>
