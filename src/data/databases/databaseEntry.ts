@@ -97,7 +97,9 @@ export interface PresetEntry {
   readonly alias?: string;
   /** Other names under which users look for the preset. */
   readonly keywords: readonly string[];
-  /** How the drill fares against recordings of the real database. Absent if the preset was never run for real. */
+  /** The server, such as "Qdrant 1.18.3", to whose runs a preset without a `realScore` was fitted. */
+  readonly fittedTo?: string;
+  /** How the drill fares against recordings of the real database. Absent if the repository has none. */
   readonly realScore?: { readonly predicted?: Score; readonly calibrated: Score };
   /**
    * The median time from a real server's launch to its first answer, to one digit. A test checks it against the

@@ -42,7 +42,9 @@ export function selectVariant(preset: Preset, values: SettingValues): Preset {
 }
 
 /** Says how far a preset can be trusted. */
-export function presetLabel({ realScore }: Preset): string {
+export function presetLabel({ realScore, fittedTo }: Preset): string {
+  if (realScore === undefined && fittedTo !== undefined)
+    return `Fitted to runs of ${fittedTo}, but not tested on new cases`;
   if (realScore === undefined) return "Taken from documentation, and not scored against real servers";
   const { predicted, calibrated } = realScore;
   const predictions = predicted === undefined ? "" : `, and in ${predicted.join(" of ")} new ones`;

@@ -158,7 +158,8 @@ describe("cluster.preset", () => {
     expect(presetLabel(presetNamed("patroni-sync"))).toMatch(
       /^Writes matched real servers in \d+ of \d+ tests used to tune the model\. Searches were not scored$/,
     );
-    expect(presetLabel(presetNamed("qdrant"))).toBe("Taken from documentation, and not scored against real servers");
+    expect(presetLabel(presetNamed("qdrant"))).toBe("Fitted to runs of Qdrant 1.18.3, but not tested on new cases");
+    expect(presetLabel(presetNamed("cassandra"))).toBe("Taken from documentation, and not scored against real servers");
     expect(presetNamed("qdrant").differences[0]).toContain("“the leader” stands for any replica");
   });
 });
