@@ -70,7 +70,11 @@ export function encodeEveryOption(config: RunConfig, preset: PresetName | undefi
     };
   return copyPlain({
     cluster: { preset, ...waits, ...copyPlain(all), ...leaderless, rules: config.cluster.rules, controller },
-    shards: hasEvenZones ? { ...shards, zones: zones.length } : shards,
+    shards: shards && {
+      ...(preset && { omitAfter: "0s" }),
+      ...copyPlain(shards),
+      ...(hasEvenZones && { zones: zones.length }),
+    },
   });
 }
 

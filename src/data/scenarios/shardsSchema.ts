@@ -2,6 +2,7 @@
 
 import * as z from "zod/mini";
 import { replicaIds } from "../../base/ids.ts";
+import { LIMITS } from "../../model/protocol/limits.ts";
 import {
   DEFAULT_SHARDS,
   MAX_SHARDS,
@@ -14,6 +15,7 @@ import {
 } from "../../model/protocol/shards.ts";
 import { spellingIn } from "./aliases.ts";
 import { aliasedField, defineCodec, objectCodec, optionalField } from "./codecs.ts";
+import { serializeDuration } from "./duration.ts";
 import { findFirstProblem, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";
 import { flag, integerWithin, listSchema, oneOf, orMissing } from "./validators.ts";
@@ -53,7 +55,7 @@ export const shardsCodec = objectCodec({
   routing: z.optional(oneOf(ROUTINGS)),
   /** False: a search fails when one of its shards does not answer. True: it returns what the others found. */
   partialAnswers: z.optional(flag),
-  /** How long a shard can be unreachable before searches silently leave it out. By default they never do. */
+  /** How long a shard can be unreachable before searches silently leave it out. Absent or "0s": they never do. */
   omitAfter: optionalField(durationCodec),
   /** How long a leader waits before it replaces an unresponsive replica. By default it never does. */
   healAfter: optionalField(durationCodec),
@@ -68,8 +70,13 @@ export const shardsCodec = objectCodec({
 export type ShardsFile = z.output<typeof shardsCodec.check>;
 
 export function buildShardsConfig(given: ShardsFile): ShardsConfig {
-  const { onJoin = "rebuild", zones: layout, ...options } = shardsCodec.read(given);
-  const config = { ...DEFAULT_SHARDS, ...options, onJoin: onJoin === "wait" ? undefined : onJoin };
+  const { onJoin = "rebuild", zones: layout, omitAfter, ...options } = shardsCodec.read(given);
+  const config = {
+    ...DEFAULT_SHARDS,
+    ...options,
+    ...(Boolean(omitAfter) && { omitAfter }),
+    onJoin: onJoin === "wait" ? undefined : onJoin,
+  };
   if (layout === undefined) return config;
   return {
     ...config,
@@ -125,6 +132,12 @@ export function validateShards(
       nprobe,
     );
   }
+  if ((config.omitAfter ?? 0) > LIMITS.delay.max)
+    return problemAt(
+      ["shards", "omitAfter"],
+      `must be at most ${serializeDuration(LIMITS.delay.max)}. Use "0s" for never.`,
+      given.omitAfter,
+    );
   if (nprobe > count) {
     return problemAt(["shards", "nprobe"], `must be at most ${count} (the number of shards)`, nprobe);
   }

@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
+import { checkSetup, configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { explainSearches } from "../../../src/data/drill/searches/searchCauseText.ts";
+import { setupOfConfig } from "../../../src/data/scenarios/setupOfConfig.ts";
 import { findTolerance } from "../../real/scoring/scoringRule.ts";
 import { planSetups } from "../../support/drills.ts";
 
@@ -47,4 +49,11 @@ describe("Weaviate with one copy of three shards", () => {
   it("blames the empty disk for answers that stay wrong", () => {
     expect(runTrial("disk-loss").searches.causes).toMatchObject({ wrong: "emptyDisk", ending: "allCopiesGone" });
   });
+});
+
+it("lets a setup turn off its preset's omitAfter, and rejects an excessive value", () => {
+  const setup = { cluster: { preset: "weaviate" }, shards: { omitAfter: "0s" } } as const;
+  expect(configOfSetup(setup).shards).not.toHaveProperty("omitAfter");
+  expect(setupOfConfig(configOfSetup(setup), "weaviate")).toMatchObject(setup);
+  expect(JSON.stringify(checkSetup({ shards: { omitAfter: "100000s" } }))).toContain("must be at most");
 });
