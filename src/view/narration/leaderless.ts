@@ -85,11 +85,12 @@ function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] 
 
 function explainWriteFailure({ config, health }: StoryContext, { best }: ClientAvailability): string {
   const { readQuorum } = config;
-  const writeQuorum = findShrunkenQuorum(health) ?? config.writeQuorum;
+  const shrunken = findShrunkenQuorum(health);
+  const writeQuorum = shrunken ?? config.writeQuorum;
   if (best === undefined) return "The clients cannot reach any replica.";
   const who = shownName(best.replicaId);
   if (health.facts.metadata?.connected.includes(best.replicaId) === false)
-    return `${who} refuses writes, because it cannot reach the metadata's leader.`;
+    return `${who} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
   if (best.copies < writeQuorum) {
     return `A write needs ${formatReplicaCount(writeQuorum)}, and ${who} ${best.copies === 0 ? "cannot write to any" : `can only write to ${spellNumber(best.copies)}`}.`;
   }

@@ -352,7 +352,7 @@ function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, facts }
   return {
     ...story,
     sentence,
-    reason: `${story.sentence} Searches lack items, but report no error.`,
+    reason: `Clients are not told that items are missing. ${story.sentence}`,
   };
 }
 

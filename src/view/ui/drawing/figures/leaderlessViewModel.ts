@@ -101,7 +101,7 @@ export function buildLeaderlessContext(frame: Frame): LeaderlessContext {
 }
 
 /** W, as it applies without the replicas that quorums leave out. */
-function findWriteQuorum({ config: { cluster }, replicas, metadata }: Frame): number {
+export function findWriteQuorum({ config: { cluster }, replicas, metadata }: Frame): number {
   const coordinator = metadata?.connected[0];
   if (coordinator === undefined) return cluster.writeQuorum;
   return leaderlessThreshold(

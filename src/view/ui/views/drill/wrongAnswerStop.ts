@@ -27,13 +27,9 @@ function markAsExample(query: SearchQuery): SearchQuery {
 async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Promise<void> {
   const { store, session } = services;
   if (wrong.isOmitted) {
+    // The overview shows the omission, and a panel there would cover the button that continues the run.
     store.getState().showShard(undefined);
-    store.setState(({ question }) => ({
-      question: markAsExample(question),
-      panel: "search",
-      sheetOpen: true,
-      showsRanks: false,
-    }));
+    store.setState({ sheetOpen: false });
     return;
   }
   if (store.getState().sharded !== undefined) {

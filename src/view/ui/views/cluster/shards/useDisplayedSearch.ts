@@ -2,7 +2,6 @@
 
 import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
-import { omitsShards } from "../../../../narration/shardedSearchText.ts";
 import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
 import { isLessonOpen } from "../../../../store/lessonProgress.ts";
 import type { ShardedSearchState } from "../../../../store/uiState.ts";
@@ -44,7 +43,7 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
     const answer = own.answer ?? found;
     return answer !== undefined && answer.endedAt <= now ? answer : undefined;
   }
-  const omission = showsOmission && answers?.findLast(omitsShards);
+  const omission = showsOmission && answers?.findLast(({ missing }) => missing?.some(({ why }) => why === "omitted"));
   if (omission) return omission;
   return held !== undefined && held.endedAt <= now ? held : findLatestSearch(answers);
 }

@@ -1,7 +1,9 @@
 /** The legend entries for leaderless clusters, and which of them a frame needs. */
+
 import type { Frame, ItemStatus } from "../../../../../model/protocol/frame.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import type { ItemCell } from "../../../drawing/figures/itemShapes.ts";
+import { findWriteQuorum } from "../../../drawing/figures/leaderlessViewModel.ts";
 import { HUE_COUNT } from "../../../drawing/figures/termHues.ts";
 
 /** In display order, with problems first. */
@@ -35,8 +37,9 @@ export const MARK_CELLS: Partial<Readonly<Record<LeaderlessMark, Partial<ItemCel
 };
 
 /** The marks that a frame uses, beginning with the marks for problems. */
-export function listLeaderlessMarks({ written = [], replicas, config }: Frame): readonly LeaderlessMark[] {
-  const { cluster } = config;
+export function listLeaderlessMarks(frame: Frame): readonly LeaderlessMark[] {
+  const { written = [], replicas } = frame;
+  const writeQuorum = findWriteQuorum(frame);
   const peers = replicas.flatMap(({ peer, alive }) => (peer === undefined ? [] : [{ ...peer, alive }]));
   const stands = (standing: ItemStatus) => peers.some(({ standings }) => standings.includes(standing));
   const isUsed: Readonly<Record<LeaderlessMark, boolean>> = {
@@ -49,7 +52,7 @@ export function listLeaderlessMarks({ written = [], replicas, config }: Frame): 
     deleted: written.some(({ isDeleted }) => isDeleted),
     unsettled: stands("newest") && replicas.length <= HUE_COUNT,
     unsettledInRegion: stands("newest") && replicas.length > HUE_COUNT,
-    fewCopies: stands("newest") && written.some(({ copies }) => copies < cluster.writeQuorum),
+    fewCopies: stands("newest") && written.some(({ copies }) => copies < writeQuorum),
     settled: stands("everywhere"),
   };
   return Object.keys(LEADERLESS_MARK_LABELS)
