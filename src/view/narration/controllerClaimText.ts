@@ -50,7 +50,7 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "atMinimum":
       return "the in-sync set was already at its minimum size";
     case "droppedFollower":
-      return `${who} stopped waiting for ${shownName(statement.follower)} after ${describeDuration(statement.silence)} of silence, without the controller's consent`;
+      return `${shownName(statement.follower)} had been silent for ${describeDuration(statement.silence)}, after which ${who} may skip it without the controller's consent`;
     case "removalNotDue":
       return `${who} gives up on a follower only once it is declared down or lags by ${describeDuration(statement.maxLag)}`;
   }
@@ -70,7 +70,7 @@ export function referBackToStatement(statement: ControllerStatement): string {
     case "timeoutsRestarted":
       return "the election was held";
     case "droppedFollower":
-      return `${shownName(statement.who)} stopped waiting for ${shownName(statement.follower)}`;
+      return `${shownName(statement.follower)} seemed silent`;
     case "notAwaited":
       return "the set had shrunk";
     case "waited":

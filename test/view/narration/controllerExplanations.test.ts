@@ -57,7 +57,9 @@ describe("an explanation with a controller", () => {
 
   it("traces a loss to a leader that may drop followers", () => {
     const isolation = { at: "1s", do: "partition", groups: [["r1", "c1"]], for: "1500ms" };
-    expect(why("writeLost", [isolation], { dropFollowerAfter: "500ms" })).toMatchInlineSnapshot(`"The acknowledged write of p-187 is lost, because c1 received the acknowledgement after 514 ms, the replicated write from r1 to r2 was lost and r2 became leader in term 2. c1 received it because r1 waited 486 ms for r2 before giving up on it and r1 needed no other replica. r1 stopped waiting for r2 because r1 stopped waiting for r2 after 500 ms of silence, without the controller's consent; r1 stopped waiting for r2 because 12 messages from r1 to r2 were lost and 2 messages from r2 to r1 were lost: the link is down. The messages to r2 were lost because you partitioned the network: r1, c1 and c3 | r2, the controller and c2. r1 committed it because r1 stored entry 11 of term 1. r2 became leader because the controller appointed r2 as the leader of term 2."`);
+    expect(why("writeLost", [isolation], { dropFollowerAfter: "500ms" })).toMatchInlineSnapshot(
+      `"The acknowledged write of p-187 is lost, because c1 received the acknowledgement after 514 ms, the replicated write from r1 to r2 was lost and r2 became leader in term 2. c1 received it because r1 waited 486 ms for r2 before giving up on it and r1 needed no other replica. r1 stopped waiting for r2 because r2 had been silent for 500 ms, after which r1 may skip it without the controller's consent; r2 seemed silent because 12 messages from r1 to r2 were lost and 2 messages from r2 to r1 were lost: the link is down. The messages to r2 were lost because you partitioned the network: r1, c1 and c3 | r2, the controller and c2. r1 committed it because r1 stored entry 11 of term 1. r2 became leader because the controller appointed r2 as the leader of term 2."`,
+    );
   });
 
   it("tells a silent replica from a closed connection", () => {
