@@ -128,7 +128,7 @@ export const QDRANT: Database = {
         "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",
       ],
       differences: [
-        "The default ordering, weak, has no leader, so “the leader” stands for any replica: isolating a real “follower” with a client loses writes too. Conflicting writes are not simulated, and neither is ordering=strong, which never fails over.",
+        "The default ordering, weak, has no leader, so “the leader” stands for any replica: a real isolated node can lose writes in every shard that it stores, even as a “follower”. Conflicting writes are not simulated, and neither is ordering=strong, which never fails over.",
         "The simulation assumes that waiting writes never use up update_rate_limit, as with a limit of 64. With the default on two cores, an isolated node of version 1.18.3 began to lose writes only after about 39 s.",
         "Two simulated replicas that are cut off together can lose writes even with write_consistency_factor=2. This was not tried on real servers.",
         "A real node cannot rejoin with an empty disk. The simulation assumes that an operator replaces it at once.",

@@ -60,7 +60,8 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   // Above the search panel, there is room only for a few words, and the run's card has the cause.
   const isOfSearch = isPreviewShown(state);
   if (next === undefined) {
-    const reason = isOfSearch ? "The tabs show each replica’s answer now." : (cause ?? lesson?.about ?? "");
+    const conclusion = story.namesRemedy && result.wrongAnswer === undefined ? story.reason : cause;
+    const reason = isOfSearch ? "The tabs show each replica’s answer now." : (conclusion ?? lesson?.about ?? "");
     return { sentence: headline, reason, ...link, step };
   }
   if (now >= agreesAt) return { ...AGREEMENT_STORY, ...link, step };

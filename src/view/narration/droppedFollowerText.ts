@@ -1,9 +1,12 @@
 /** What the stories say about a leader that has stopped waiting for followers without the controller's consent. */
 
 import { nameOf } from "../../base/ids.ts";
+import type { ClusterConfig } from "../../model/protocol/config.ts";
+import { countGuaranteedCopies } from "../../model/protocol/quorumRules.ts";
 import { formatNames } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { formatReplicaCount } from "./storyPhrases.ts";
+import type { Story } from "./storyTypes.ts";
 
 const MAX_NAMED_FOLLOWERS = 2;
 
@@ -14,4 +17,17 @@ export function describeDropped({ replicaId, dropped }: ReplicaSummary): string 
   return `${nameOf(replicaId)} has stopped waiting for ${followers}`;
 }
 
-export const DROPPING_REMEDY = "To prevent this, raise “Minimum in sync” (in Qdrant, write_consistency_factor).";
+/** The remedy follows `cause` in the reason, because a phone has no room for the note. */
+export function withDroppingRemedy(
+  cause: string,
+  config: ClusterConfig,
+): Pick<Story, "reason" | "note" | "namesRemedy"> {
+  const wouldNeedAll = countGuaranteedCopies(config) + 1 === config.replicaCount;
+  return {
+    reason: `${cause}. Raise “Minimum in sync” (Qdrant: write_consistency_factor).`,
+    namesRemedy: true,
+    ...(wouldNeedAll && {
+      note: "With a higher minimum, one failure stops all writes, unless you also add a replica.",
+    }),
+  };
+}

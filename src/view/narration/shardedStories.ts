@@ -19,7 +19,7 @@ import type { ViewState } from "../store/viewStore.ts";
 import { narratePowerOutage } from "./allDownStory.ts";
 import { describeNprobe } from "./commandText.ts";
 import { createSkipButton } from "./controllerButtons.ts";
-import { DROPPING_REMEDY } from "./droppedFollowerText.ts";
+import { withDroppingRemedy } from "./droppedFollowerText.ts";
 import { describeDelayedRepair } from "./leaderlessSettingsText.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
 import { describeExclusion, explainAwaitedExclusion, narrateMetadataOutage } from "./metadataStories.ts";
@@ -263,17 +263,15 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
   return {
     sentence: `${where} ${verb} ${many}.`,
     reason: withLateLosses(
-      mayDrop
-        ? "An isolated leader can stop waiting for followers."
-        : others === 0
-          ? lossy.length === lost.length
-            ? `Every shard ${verb} writes.`
-            : "Every other shard has lost writes already."
-          : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
+      others === 0
+        ? lossy.length === lost.length
+          ? `Every shard ${verb} writes.`
+          : "Every other shard has lost writes already."
+        : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
       context.sharded.requests,
       total,
     ),
-    ...(mayDrop && { note: DROPPING_REMEDY }),
+    ...(mayDrop && withDroppingRemedy("Leaders may skip followers", context.cluster)),
     ...compareModes(context.facts),
     question: "What is happening inside a shard?",
     step: createShowShardButton(first),

@@ -88,6 +88,8 @@ export interface Story {
   readonly trace?: StoryTrace;
   /** True if the sentence says that writes are at risk. The counters are then amber even before the first such write. */
   readonly warnsOfLoss?: true;
+  /** True if the reason says how to prevent a loss. A run from the drill then ends with it. */
+  readonly namesRemedy?: true;
   /** A line under the button: a side effect, or the reason why nothing needs to be done. */
   readonly note?: string;
   /** A link after the note: another way to continue. */

@@ -2,7 +2,7 @@
 import { nameOf } from "../../base/ids.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { type ControllerContext, findAppointment } from "./controllerContext.ts";
-import { DROPPING_REMEDY } from "./droppedFollowerText.ts";
+import { withDroppingRemedy } from "./droppedFollowerText.ts";
 import { narrateLostWrites } from "./lostWriteStories.ts";
 import { createCommandButton, createGuaranteesButton, suggestExplainingLoss } from "./storyButtons.ts";
 import { findRecentLoss } from "./storyHistory.ts";
@@ -29,18 +29,15 @@ function suggestRemedy(context: ControllerContext): StorySuggestion {
 
 /** Undefined unless an earlier leader's last change was to stop waiting for `leader`. */
 function explainDroppedSuccessor(
-  { past }: ControllerContext,
+  { past, config }: ControllerContext,
   { replicaId }: ReplicaSummary,
-): Pick<Story, "reason" | "note"> | undefined {
+): Partial<Story> | undefined {
   const change = past.events.findLast(
     (event) => event.source === "replica" && event.replicaId !== replicaId && event.fact.kind === "waitsFor",
   );
   if (change?.source !== "replica" || change.fact.kind !== "waitsFor" || !change.fact.dropped?.includes(replicaId))
     return undefined;
-  return {
-    reason: `${nameOf(change.replicaId)} had stopped waiting for ${nameOf(replicaId)}, and the log of the new leader ${nameOf(replicaId)} wins.`,
-    note: DROPPING_REMEDY,
-  };
+  return withDroppingRemedy(`${nameOf(change.replicaId)} had stopped waiting for ${nameOf(replicaId)}`, config);
 }
 
 /** Returns undefined without a recent loss. */
