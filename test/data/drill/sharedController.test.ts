@@ -122,8 +122,13 @@ describe("the notes", () => {
     );
   });
 
-  it("do not guarantee Qdrant's writes in an isolation", async () => {
-    expect(textOf(await drillSetup({ cluster: { preset: "qdrant" } }), "leader-isolated")).toContain("not guaranteed");
+  it("do not guarantee Qdrant's writes in an isolation, even if the simulated leader is fenced", async () => {
+    expect(
+      textOf(
+        await drillSetup({ cluster: { preset: "qdrant", controller: { dropFollowerAfter: "0s" } } }),
+        "leader-isolated",
+      ),
+    ).toContain("not guaranteed");
   });
 });
 
