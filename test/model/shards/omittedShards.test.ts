@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
+import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
 import type { MergedAnswer } from "../../../src/model/protocol/shards.ts";
@@ -9,6 +10,7 @@ import { runInBatches } from "../../../src/model/shards/batchedRun.ts";
 import { listOmittingClients } from "../../../src/model/shards/omittedShards.ts";
 import { buildShardedFrame } from "../../../src/model/shards/shardedFrame.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
+import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { createMonitoredShardedRun, runAfter, shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -86,4 +88,19 @@ describe("shards.omitAfter", () => {
     runInBatches(batched, seconds(8));
     expect(batched.hash()).toBe(plain.hash());
   });
+});
+
+it("omits the same shards in workers", async () => {
+  const scenario = compileTestScenario({
+    format: "replicascope-scenario",
+    version: 1,
+    cluster: { replicas: 1 },
+    shards: { count: 3, machines: 3, omitAfter: "500ms" },
+    workload: { searchesPerSecond: 10 },
+    actions: [{ at: "1s", do: "pause", machine: "m2", for: "2s" }],
+    until: "4s",
+  });
+  const { runHash, answers } = runScenario(scenario).report;
+  expect(answers?.lacked.omitted).toBeGreaterThan(0);
+  expect((await runScenarioOverChannels(scenario)).report).toMatchObject({ runHash, answers });
 });
