@@ -146,6 +146,11 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     clause: `every write waited for a silent follower until ${context.cluster.controller ? describeSilence(context, "that follower") : "the leader gave up on it"}`,
     options: [context.cluster.controller ? "cluster.controller.failoverAfter" : "cluster.electionTimeout"],
   }),
+  followerDrop: ({ cluster }) => ({
+    label: "until the leader skips a silent follower",
+    clause: `every write waited for a silent follower, which the leader skips only after ${formatSetTime(cluster.controller?.dropFollowerAfter)}`,
+    options: ["cluster.controller.dropFollowerAfter"],
+  }),
   followerLag: ({ cluster }) => ({
     label: "waiting for a lagging follower",
     clause: `every write waited for a follower until that follower was ${formatSetTime(cluster.controller?.maxLag)} behind`,

@@ -8,7 +8,7 @@ import { pickResponsiveReplica } from "../client/replicaBackoff.ts";
 import type { ClientState } from "../client/state.ts";
 import { findReconnectTime } from "../client/stickyConnection.ts";
 import { listDown } from "../cluster/controller.ts";
-import { hasData, readControllerFacts } from "../cluster/controllerFacts.ts";
+import { hasData, isDisconnectNoticed, readControllerFacts } from "../cluster/controllerFacts.ts";
 import { committedMembers } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { HostedController, Member } from "../cluster/world.ts";
@@ -17,10 +17,11 @@ import { hasLeader } from "../protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import type { ControllerConfig, ControllerFacts } from "../protocol/controller.ts";
 import { electionTimeOf } from "../protocol/controllerMembers.ts";
-import { allowsUncleanElection } from "../protocol/effectiveConfig.ts";
+import { allowsUncleanElection, silenceLimitOf } from "../protocol/effectiveConfig.ts";
 import {
   countGuaranteedCopies,
   countVotesToElect,
+  mayDropFollowers,
   meetsQuorum,
   type QuorumRules,
   quorumRulesOf,
@@ -166,6 +167,26 @@ function findPendingSteps({ access, reached, leader }: Situation, controller: Ho
   return listIf(!(takesOver || handsOver) || awaited.some((id) => !present.includes(id)), "inSyncChange");
 }
 
+/** True if `dropFollowerAfter` ends the leader's wait before the controller does. */
+function isDropFirst(
+  { cluster, access, leader }: Situation,
+  config: ControllerConfig,
+  outage: readonly Obstacle[],
+): boolean {
+  const { dropFollowerAfter, maxLag } = config;
+  if (leader === undefined || dropFollowerAfter === undefined || !mayDropFollowers(cluster.config.cluster))
+    return false;
+  const { awaited = [] } = access.leadershipOf(leader) ?? {};
+  const missing = awaited.filter((id) => !access.listStoring(leader).includes(id));
+  if (missing.length === 0 || awaited.length - missing.length < countGuaranteedCopies(cluster.config.cluster))
+    return false;
+  if (outage.some(({ kind }) => kind !== "controllerTimeout")) return true;
+  return (
+    dropFollowerAfter < Math.min(silenceLimitOf(config), maxLag) &&
+    !missing.every((id) => isDisconnectNoticed(cluster, id))
+  );
+}
+
 function findControllerObstacles(
   given: Situation,
   controller: HostedController,
@@ -178,6 +199,7 @@ function findControllerObstacles(
   const own = listLeaderObstacles(situation, "promotion");
   const forbidding = reached.length === 0 ? NO_REPLICA : findForbiddingSettings(situation, config, facts);
   const outage = findControllerOutage(controller, config, facts, reached);
+  if (forbidding.length === 0 && isDropFirst(situation, config, outage)) return [...own, { kind: "followerDrop" }];
   const isBlocked = forbidding.length + outage.length > 0;
   // A step that the settings forbid, or that needs the absent controller, is not about to happen.
   const pending = findPendingSteps(situation, controller).filter(({ replica }) => replica !== undefined || !isBlocked);

@@ -31,6 +31,8 @@ export type PhaseKind =
   | "exclusion"
   | "leaderTimeout"
   | "followerTimeout"
+  /** The leader will stop waiting for a silent follower before the controller can remove it. */
+  | "followerDrop"
   | "followerLag"
   | "replicaRestart"
   | "catchUp"

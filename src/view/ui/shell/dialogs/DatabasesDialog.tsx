@@ -18,7 +18,7 @@ import {
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../../../model/protocol/effectiveConfig.ts";
-import { mayDegrade } from "../../../../model/protocol/quorumRules.ts";
+import { mayDegrade, mayDropFollowers } from "../../../../model/protocol/quorumRules.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";
@@ -186,6 +186,12 @@ export default function DatabasesDialog() {
         <p className="note">
           This cluster stops waiting for a replica that does not respond. OpenSearch and Patroni do that only after
           their controller has agreed. The settings shown here wait for every replica.
+        </p>
+      ) : null}
+      {mayDropFollowers(cluster) ? (
+        <p className="note">
+          This cluster stops waiting for a silent replica without its controller’s consent, as Qdrant does. OpenSearch
+          and Patroni wait for that consent.
         </p>
       ) : null}
       {groups.map(([whoWrites, title]) => (

@@ -43,6 +43,7 @@ const NO_OBSTACLE = "enough replicas were reachable, but no acknowledgement arri
 const OWN_CLAUSES: Readonly<Partial<Record<PhaseKind, string>>> = {
   election: "the client could reach no leader, and a new one had yet to be elected",
   findingLeader: "the client was still looking for the leader",
+  followerDrop: "writes were waiting for a silent follower",
   followerTimeout: "writes were waiting for a silent follower",
   writeInFlight: NO_OBSTACLE,
   nextWrite: NO_OBSTACLE,

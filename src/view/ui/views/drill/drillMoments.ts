@@ -17,6 +17,7 @@ const PHASE_ENDINGS: Readonly<Partial<Record<PhaseKind, string>>> = {
   controllerTimeout: "the timeout ends",
   leaderTimeout: "the timeout ends",
   followerTimeout: "the timeout ends",
+  followerDrop: "the timeout ends",
   followerLag: "the timeout ends",
   controllerElection: "the election ends",
   metadataElection: "the election ends",
