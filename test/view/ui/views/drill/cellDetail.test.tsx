@@ -123,17 +123,26 @@ it("leads with wrong searches, folds the writes, and returns from their run to t
   const setup = { cluster: { preset: "weaviate", replicas: 3, leaderless: { antiEntropy: false } } } as const;
   const { user, store } = await renderDrill([{ name: "Ours", setup }]);
   const cell = button(/^A machine and its disk die/);
-  expect(cell).toHaveTextContent(/Writes: Stop for [\d.]+ s Searches: Stay wrong \d+% missing$/);
+  expect(cell).toHaveTextContent(/Writes: Stop for [\d.]+–[\d.]+ s Searches: Stay wrong \d+% missing$/);
   await user.click(cell);
   expect(screen.getByText("asyncEnabled", { selector: ".drill-cause strong" })).toBeVisible();
   expect(screen.getByRole("figure")).toHaveTextContent(/Down from 0 s to .* Lacks up to \d+ of \d+ items from .* on\./);
   expect(screen.getByText("Never")).toHaveClass("lost");
   expect(screen.getByText("Outage")).not.toBeVisible();
-  await user.click(screen.getByText(/^Why writes stopped for [\d.]+ s$/));
+  await user.click(screen.getByText(/^Why writes stopped for [\d.]+–[\d.]+ s$/));
   await user.click(button("Watch the run for writes"));
   const back = await screen.findByRole("button", { name: "Back to the table" });
   expect(store.getState().lesson?.drillResult?.headline).toMatch(/^Writes stopped/);
   await user.click(back);
   await waitFor(() => expect(button("Watch the run for writes")).toHaveFocus());
   expect(screen.getByText("Outage")).toBeVisible();
+});
+
+it("shows Qdrant's assumption in the table, and promises no agreement for an emptied node", async () => {
+  const { user } = await renderDrill([{ name: "Ours", setup: { cluster: { preset: "qdrant" } } }]);
+  expect(screen.getByText(/assume writes with wait=true/, { selector: "thead td" })).toBeVisible();
+  await user.click(button(/^The leader’s machine and disk die.*Qdrant 1\.18\.3 may stay out of sync/));
+  await user.click(screen.getByText("Why searches failed"));
+  expect(screen.getByText("Possibly never")).toBeVisible();
+  expect(screen.getByRole("figure")).toHaveTextContent("The bars show the simulation.");
 });
