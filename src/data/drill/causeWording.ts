@@ -71,15 +71,20 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
       "every write needs the leader of the metadata, and too few nodes were left on the clients’ side to elect one",
     options: [shards ? "shards.machines" : "cluster.replicas"],
   }),
+  metadataTimeout: ({ cluster }) => ({
+    label: "until the metadata leader’s failure is noticed",
+    clause: `every write needs the leader of the metadata, so all nodes refused writes, and they began to elect another only after ${formatSetTime(cluster.metadata?.leaderTimeout)}`,
+    options: ["cluster.metadata.leaderTimeout"],
+  }),
   metadataElection: () => ({
-    label: "until another node leads the metadata",
-    clause: "every write needs the leader of the metadata, so all nodes refused writes until they had elected one",
-    options: ["cluster.metadata.leaderTimeout", "cluster.metadata.electionTime"],
+    label: "for the metadata’s election",
+    clause: "writes were refused until a leader of the metadata had been elected",
+    options: ["cluster.metadata.electionTime"],
   }),
   exclusion: ({ cluster }) => ({
     label: "waiting for an unreachable replica",
     clause: `every write waited for an unreachable replica, which quorums leave out only after ${formatSetTime(cluster.metadata?.excludeAfter)}`,
-    options: ["cluster.writeQuorum", "cluster.metadata.excludeAfter"],
+    options: ["cluster.metadata.excludeAfter"],
   }),
   noReplica: () => ({
     label: "without any replica",

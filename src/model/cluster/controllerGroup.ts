@@ -144,7 +144,8 @@ function openVacancy(group: ControllerGroup, now: Micros): Vacancy {
 function endProcess(group: ControllerGroup, now: Micros, isKilled: boolean): void {
   const vacancy = openVacancy(group, now);
   vacancy.canResume = false;
-  if (isKilled && group.config.detectsDisconnect) vacancy.noticedAt = earlier(vacancy.noticedAt, now);
+  const isOnlyVoter = group.config.runs === "metadata" && group.members.length === 1;
+  if (isOnlyVoter || (isKilled && group.config.detectsDisconnect)) vacancy.noticedAt = earlier(vacancy.noticedAt, now);
 }
 
 /** The metadata's leader hands over before it stops, so that no election is needed. */
@@ -289,6 +290,7 @@ export function reviewGroup(
     })),
     needed: countVotesToElect(members.length),
     leader: vacancy === undefined ? leader : undefined,
+    ...(group.config.runs === "metadata" && vacancy?.canResume === false && { lossNoticedAt: vacancy.noticedAt }),
     ...(group.exclusions.size > 0 && { unreachable: [...group.exclusions.keys()], excluded }),
     ...(vacancy &&
       successor !== undefined && { election: { successor, since: vacancy.since, endsAt: vacancy.endsAt } }),

@@ -30,8 +30,11 @@ function listStretches(changes: readonly ObstacleChange[], endings: readonly Wai
   return changes.flatMap(({ at, obstacles }, position) => {
     const end = changes[position + 1]?.at ?? NEVER;
     const cut = earlier(end, later(at, obstacles.find(({ until }) => until !== undefined)?.until ?? end));
-    const resolve = ({ kind, replica, isHeldUp, until = NEVER }: Obstacle, from: Micros): readonly PhaseKind[] => {
-      if (from >= until) return ["controllerElection"];
+    const resolve = (
+      { kind, replica, isHeldUp, until = NEVER, next }: Obstacle,
+      from: Micros,
+    ): readonly PhaseKind[] => {
+      if (from >= until) return next === undefined ? [] : [next];
       const ending = endings.find((one) => one.replica === replica && one.at > from);
       if (isHeldUp && ending?.wasProlonged !== false) return [];
       // A leader leaves the in-sync set only after it has been replaced.

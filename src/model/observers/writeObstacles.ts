@@ -35,8 +35,9 @@ export interface Obstacle {
   readonly replica?: ReplicaId;
   /** True while the controller does not work. The wait for `replica` then counts only if that did not prolong it. */
   readonly isHeldUp?: boolean;
-  /** For `controllerTimeout`: when the members notice, so that their election starts without any event. */
+  /** When the members of the controller or the metadata notice, which no event marks, and what follows then. */
   readonly until?: Micros;
+  readonly next?: PhaseKind;
 }
 
 interface Situation {
@@ -64,12 +65,25 @@ function awaitFollower(reached: readonly Member[], replica: ReplicaId): Obstacle
   return reached.some(({ id }) => id === replica) ? { kind: "catchUp" } : { kind: "followerTimeout", replica };
 }
 
+function findMetadataElection({ metadata, config }: ClusterView): readonly Obstacle[] {
+  const [election, options] = [metadata?.group.election, config.cluster.metadata];
+  return election && options
+    ? [{ kind: "metadataTimeout", until: between(options.electionTime, election.endsAt), next: "metadataElection" }]
+    : [];
+}
+
 function findLeaderlessObstacles({ cluster, access, reached }: Situation): readonly Obstacle[] {
   const { metadata } = cluster;
   const connected = metadata?.connectedAfterElection ?? metadata?.connected;
   const coordinators = reached.filter(({ id }) => connected?.includes(id) ?? true);
-  if (coordinators.length === 0) return [{ kind: "noMetadataMajority" }];
-  const election = listIf(metadata?.group.election !== undefined, "metadataElection");
+  if (coordinators.length === 0) {
+    // A majority would not help before the others have noticed that their leader is gone.
+    const until = metadata?.group.lossNoticedAt;
+    return until === undefined
+      ? [{ kind: "noMetadataMajority" }]
+      : [{ kind: "noMetadataMajority" }, { kind: "metadataTimeout", until }];
+  }
+  const election = findMetadataElection(cluster);
   const findRules = (excluded?: readonly ReplicaId[]): QuorumRules =>
     quorumRulesOf(cluster.config.cluster, committedMembers(cluster), { metadata, excluded });
   const canWrite = (rules: QuorumRules): boolean => coordinators.some((one) => access.hasQuorums(one, rules));
@@ -121,7 +135,15 @@ function findControllerOutage(
     return [{ kind: placement === undefined ? "controllerDown" : "noControllerMajority" }];
   const { election, leader } = placement?.group ?? {};
   if (placement && !election && leader === undefined) return [{ kind: "noControllerMajority" }];
-  return election ? [{ kind: "controllerTimeout", until: between(electionTimeOf(config), election.endsAt) }] : [];
+  return election
+    ? [
+        {
+          kind: "controllerTimeout",
+          until: between(electionTimeOf(config), election.endsAt),
+          next: "controllerElection",
+        },
+      ]
+    : [];
 }
 
 /** The settings that forbid writes among the reached replicas, even if the controller does its part. */

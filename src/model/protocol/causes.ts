@@ -27,6 +27,7 @@ export type PhaseKind =
   | (typeof LASTING_OBSTACLES)[number]
   | "controllerTimeout"
   | "controllerElection"
+  | "metadataTimeout"
   | "metadataElection"
   | "exclusion"
   | "leaderTimeout"

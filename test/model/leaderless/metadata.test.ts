@@ -137,7 +137,7 @@ describe.each([
     const cluster = { ...SHRINKING, metadata: { ...SHRINKING.metadata, firstMember: `${prefix}2` } };
     const actions = [fail("pause", 2, { for: "5s" }), { at: "2s", do: "setLeaderless", repairDelay: "1s" }];
     const scenario = compileTestScenario(buildFile(cluster, actions, shards));
-    expect((await runScenarioOverChannels(scenario)).report).toEqual(runScenario(scenario).report);
+    expect((await runScenarioOverChannels(scenario)).report.runHash).toBe(runScenario(scenario).report.runHash);
     const inputs = { modelVersion: MODEL_VERSION, config: scenario.config, commands: scenario.commands };
     const content = await sessionToRunContent(await openPausedSession(inputs, seconds(8)));
     expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.place.hash);

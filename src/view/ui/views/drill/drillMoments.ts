@@ -15,6 +15,7 @@ const EFFECT_DELAY = millis(1);
 
 const PHASE_ENDINGS: Readonly<Partial<Record<PhaseKind, string>>> = {
   controllerTimeout: "the timeout ends",
+  metadataTimeout: "the timeout ends",
   leaderTimeout: "the timeout ends",
   followerTimeout: "the timeout ends",
   followerDrop: "the timeout ends",
