@@ -13,7 +13,7 @@ it.each([
 ] as const)(
   "explains a frozen follower with a timeout of %s and a %s controller by %s",
   (dropFollowerAfter, members, kind) => {
-    const controller = { failoverAfter: "2s", dropFollowerAfter, members };
+    const controller = { failoverAfter: "2s", maxLag: "10s", dropFollowerAfter, members };
     const column = present(planSetups([{ cluster: { replicas: 2, mode: "sync", controller } }]).columns[0], "a column");
     const [task] = listCellTasks(column, { id: "follower-pause", status: "pending" }, 1);
     const { recovery, outage } = runFailureTrial(present(task, "a task"));
