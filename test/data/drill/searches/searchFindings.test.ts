@@ -36,7 +36,7 @@ describe("a replica that returns empty without repair", () => {
       tone: "loss",
       note: expect.stringMatching(/^9\d% missing$/),
     });
-    expect(listSearchFindings(result).slice(1)).toMatchObject([{ value: "From 10 s on" }, { value: "Never" }]);
+    expect(listSearchFindings(result).slice(1)).toMatchObject([{ value: "From 20 s on" }, { value: "Never" }]);
     expect(cause).toMatch(/^The replica r1 returned with an empty disk.*repair is off \(asyncEnabled\)\.$/);
     expect(headline).toMatch(/: searches stay wrong in 1 of 1 failure\.$/);
     expect(detail).toContain("No write was lost.");
