@@ -175,10 +175,10 @@ export function listPendingChanges(state: ClusterState, rebuild: Rebuild | undef
 }
 
 function describeBlockedRestart(
-  { config: { cluster }, controller }: ClusterState,
+  { config: { cluster }, controller, metadata }: ClusterState,
   { voters, availableVoters }: QuorumStatus,
 ): string {
-  if (controller !== undefined) return "Stopping another replica could stop writes.";
+  if (controller !== undefined || metadata !== undefined) return "Stopping another replica could stop writes.";
   const numbers = formatQuorum(voters.length, countRequiredReplicas(cluster, voters.length), availableVoters);
   return `Stopping another replica would leave no quorum${usesRegionalQuorums(cluster) ? " in any region" : ""} (${numbers}).`;
 }

@@ -136,7 +136,7 @@ export const QDRANT: Database = {
         "The real client knows one address, waits 300 s and does not retry. A node without an active replica asks two others at once, which is not simulated.",
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",
-        "A real write that finds a peer silent waits up to 30 s more for the consensus. Simulated writes that were waiting are acknowledged at once, so more are acknowledged late and lost.",
+        "A real write that finds a peer silent waits up to 30 s more for the consensus. A simulated one waits without a limit.",
         "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",
         "Real writes are acknowledged up to 5 s before they are on disk.",
       ],

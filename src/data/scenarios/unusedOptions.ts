@@ -164,7 +164,13 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     "leaderless",
     { isUsed: (config) => supports("leaderlessSettings", config), why: 'It applies only in mode "leaderless"' },
   ],
-  ["metadata", { isUsed: ({ cluster }) => !hasLeader(cluster), why: 'It applies only in mode "leaderless"' }],
+  [
+    "metadata",
+    {
+      isUsed: ({ cluster }) => !hasLeader(cluster) || cluster.metadata === undefined,
+      why: 'It applies only in mode "leaderless"',
+    },
+  ],
   [
     "quorumOf",
     {

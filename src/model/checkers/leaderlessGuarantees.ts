@@ -29,8 +29,7 @@ function joinReasons(...reasons: readonly string[]): string {
 function explainQuorumGap(cluster: ClusterConfig, replicas: number): string {
   const { writeQuorum, readQuorum } = cluster;
   if (findSmallestQuorum(cluster, writeQuorum) + findSmallestQuorum(cluster, readQuorum) > replicas) return "";
-  if (writeQuorum + readQuorum > replicas)
-    return "quorums shrink while replicas are unreachable, so they need not overlap";
+  if (writeQuorum + readQuorum > replicas) return "quorums that leave out unreachable replicas need not overlap";
   if (writeQuorum < 1) return "earlier writes may be missing from the replicas that now form a quorum";
   return `a read quorum of R=${readQuorum} need not overlap a write quorum of W=${writeQuorum}`;
 }

@@ -202,11 +202,13 @@ export function recordMemberFault(
  * its own instead, where it stays down if it was down. `before` is the view from the last review.
  */
 function followMachines(group: ControllerGroup, machines: Machines, before: ControllerGroupView | undefined): void {
-  if (group.vacancy !== undefined || deepEqual(group.machines, machines.ids)) return;
   const { config } = group;
+  // A leaderless cluster removes machines without a leader, and a vote that can never return must not count.
+  if ((group.vacancy !== undefined && config.runs === "controller") || deepEqual(group.machines, machines.ids)) return;
   const members = listControllerMembers(machines.config, machines.ids, config.oddMembers ? group.leader : undefined);
   const hasShrunk = group.machines.some((id) => !machines.ids.includes(id));
   // A newcomer that is down or cut off must not cost the leading member its majority.
+  if (!hasShrunk && group.vacancy !== undefined) return;
   if (!hasShrunk && !listCandidates({ ...group, members }, machines).includes(group.leader)) return;
   for (const [at, site] of (typeof config.members === "object" ? config.members : []).entries()) {
     const old = before?.members.find(({ address }) => "machine" in site && address === site.machine);

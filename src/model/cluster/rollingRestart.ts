@@ -35,6 +35,7 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
   const rules = restartRulesAmong(config, voters, {
     controller: controller && { ...controller, majority: undefined },
     metadata: cluster.metadata,
+    excluded: cluster.metadata?.excluded,
   });
   const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
   const others = voters.length - stopped.length;

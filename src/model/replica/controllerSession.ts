@@ -1,8 +1,8 @@
 /** What a replica knows of its controller. A crash loses all of it. */
-import type { ReplicaId } from "../../base/ids.ts";
+import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
 import type { Assignment, AssignmentRequest, ControllerConfig } from "../protocol/controller.ts";
-import type { Disk } from "../protocol/log.ts";
+import type { Disk, RequestId } from "../protocol/log.ts";
 
 export interface ControllerSession {
   readonly config: ControllerConfig;
@@ -25,9 +25,9 @@ export interface ControllerSession {
   awaited: readonly ReplicaId[];
   /** Silent followers that the leader no longer waits for, although the controller may hold them to be in sync. */
   dropped: readonly ReplicaId[];
-  /** With `dropFollowerAfter`: the first and the last step since this replica began to lead or last woke up. */
-  activeSince: Micros;
-  activeAt: Micros;
+  /** The writes that were waiting when the first of them was dropped. */
+  withheld: ReadonlyMap<LogIndex, { readonly client: Address; readonly requestId: RequestId; readonly term: Term }>;
+  leadsSince: Micros;
   /** When this leader first heard of a later term; `NEVER` until then. */
   deposedAt: Micros;
   /** When this replica last heard a failsafe round of its leader. */
@@ -59,8 +59,8 @@ export function createControllerSession(config: ControllerConfig, { restoredAt }
     joining: [],
     awaited: [],
     dropped: [],
-    activeSince: at,
-    activeAt: at,
+    withheld: new Map(),
+    leadsSince: at,
     deposedAt: NEVER,
     vouchedAt: undefined,
     loopAt: at,

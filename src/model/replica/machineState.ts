@@ -18,6 +18,8 @@ export interface MachineState {
   readonly id: ReplicaId;
   readonly config: SearchCosts & Pick<ClusterConfig, "processingCost" | "diskSync" | "queueTimeout" | "queueOrder">;
   conditions: FaultConditions;
+  /** When the last pause ended. */
+  resumedAt?: Micros;
   /** Inputs that wait until the replica is free, in the sequence in which it will process them. */
   readonly inbox: { readonly at: Micros; readonly input: ReplicaInput }[];
   /** Time until which the replica is busy; no new work begins before it. */

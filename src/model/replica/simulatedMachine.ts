@@ -62,6 +62,7 @@ function changeConditions(state: MachineState, conditions: FaultConditions, at: 
   if (indexRebuild !== undefined) indexRebuild.progress = applyPause(indexRebuild.progress, conditions.paused, at);
   // Effects that were due during the pause leave now.
   if (resumed) {
+    state.resumedAt = at;
     state.busyUntil = later(state.busyUntil, at);
     state.deferred = state.deferred.map((deferred) => ({ ...deferred, at: later(deferred.at, at) }));
   }

@@ -1,3 +1,4 @@
+/** Runs the controller's members or the metadata's voters on the machines. Every shard follows the same leader. */
 import { CONTROLLER, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { earlier, NEVER } from "../../base/units.ts";
 import { type Machines, reviewGroup } from "../cluster/controllerGroup.ts";

@@ -24,10 +24,10 @@ export function withDroppingRemedy(
 ): Pick<Story, "reason" | "note" | "namesRemedy"> {
   const wouldNeedAll = countGuaranteedCopies(config) + 1 === config.replicaCount;
   return {
-    reason: `${cause}. Raise “Minimum in sync” (Qdrant: write_consistency_factor).`,
+    reason: `${cause}. Raise “Minimum in sync” (Qdrant: write_consistency_factor)${wouldNeedAll ? " and add a replica" : ""}.`,
     namesRemedy: true,
     ...(wouldNeedAll && {
-      note: "With a higher minimum, one failure stops all writes, unless you also add a replica.",
+      note: "Without another replica, one failure would stop all writes.",
     }),
   };
 }

@@ -45,6 +45,21 @@ describe("an isolated leader", () => {
   });
 });
 
+it("drops a follower although slow work leaves gaps between the leader's steps", () => {
+  const slow = act(1, "setCosts", undefined, { processingCost: "120ms", fsyncTime: "0s" });
+  const run = runWithController([ISOLATE_LEADER, slow], { controller: DROPS });
+  expect(run.eventsOf("waitsFor")).toContainEqual(expect.objectContaining({ dropped: [2] }));
+});
+
+it("acknowledges the writes that met the silence only once the controller agrees", () => {
+  const actions = [act(1, "pause", "r2")];
+  const run = runWithController(actions, { controller: { ...DROPS, failoverAfter: "1500ms" } });
+  const delayed = run.eventsOf("writeAcknowledged").filter((event) => "latency" in event && event.latency > 200_000);
+  expect(delayed).not.toEqual([]);
+  expect(delayed.filter(({ second }) => second < 2.3)).toEqual([]);
+  expect(run.acknowledgedBetween(1.7, 2.2)).toBeGreaterThan(0);
+});
+
 it("does not count the time in which the leader was frozen", () => {
   const run = runWithController([act(1, "pause", "r1", { for: "2s" })], { controller: DROPS });
   expect(run.eventsOf("waitsFor").filter((event) => "dropped" in event)).toEqual([]);

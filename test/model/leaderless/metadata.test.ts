@@ -100,6 +100,15 @@ describe.each([
     expect(listTimes("metadataResumed")).not.toEqual([]);
   });
 
+  it("does not count on an exclusion that a rolling restart would have to wait for", () => {
+    const file = buildFile(
+      { ...SHRINKING, replicas: 5, writeQuorum: 4 },
+      [fail("crash", 5), { at: "4s", do: "restartAll" }],
+      shards && { count: 2, machines: 5 },
+    );
+    expect(play(file).listTimes("writeUnknown", 4)).toEqual([]);
+  });
+
   it("waits for all replicas only until the failed one is excluded", () => {
     const { listTimes, writes } = run(SHRINKING, fail("pause", 2, { for: "5s" }));
     expect([listTimes("memberExcluded"), listTimes("memberReadmitted")]).toEqual([[3], [6]]);
@@ -158,6 +167,15 @@ describe.each([
       { numRuns: caseCount(600, 15) },
     );
   });
+});
+
+it("writes again once a dead voter has been removed", () => {
+  const actions = [
+    { at: "1s", do: "crash", replica: "r2" },
+    { at: "5s", do: "removeReplica", replica: "r2" },
+  ];
+  const { writes } = play(buildFile({ replicas: 2, writeQuorum: 1 }, actions));
+  expect([writes(1.2, 5), writes(5, 10)]).toEqual([false, true]);
 });
 
 describe("the options of the metadata", () => {

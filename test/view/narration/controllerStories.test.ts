@@ -257,7 +257,7 @@ describe("stories with a controller", () => {
     expect([alone, press(alone.step)].map(formatStory)).toMatchInlineSnapshot(`
       [
         "r1 was replaced, but can still acknowledge writes. | r1 has stopped waiting for r2. That puts its writes at risk, because r2 now leads. | What becomes of those writes? | Heal the network",
-        "17 acknowledged writes were lost. | r1 had stopped waiting for r2. Raise “Minimum in sync” (Qdrant: write_consistency_factor). | Show me | How could that happen? | Explain the loss | With a higher minimum, one failure stops all writes, unless you also add a replica.",
+        "15 acknowledged writes were lost. | r1 had stopped waiting for r2. Raise “Minimum in sync” (Qdrant: write_consistency_factor) and add a replica. | Show me | How could that happen? | Explain the loss | Without another replica, one failure would stop all writes.",
       ]
     `);
   });

@@ -68,7 +68,7 @@ describe("shards with a controller", () => {
     expect(stories.map(formatStory)).toMatchInlineSnapshot(`
       [
         "m1 still acts as the leader of shard A. | m1 has stopped waiting for silent followers. That puts its writes at risk, because m2 now leads. | What happens to the old leader? | Heal the network",
-        "Shard A lost 8 acknowledged writes. | Leaders may skip followers. Raise “Minimum in sync” (Qdrant: write_consistency_factor). | What is happening inside a shard? | Look inside shard A | With a higher minimum, one failure stops all writes, unless you also add a replica.",
+        "Shard A lost 7 acknowledged writes. | Leaders may skip followers. Raise “Minimum in sync” (Qdrant: write_consistency_factor) and add a replica. | What is happening inside a shard? | Look inside shard A | Without another replica, one failure would stop all writes.",
       ]
     `);
     expect(stories.flatMap((story) => findStyleProblems(story))).toEqual([]);

@@ -195,6 +195,12 @@ function formatHarm(same: readonly [Harm, ...Harm[]], column: DrillColumn): stri
   return conditions.length === 0 ? effect : `${effect} ${formatList(conditions, "or")}${length}`;
 }
 
+function isOnlyWarned(suggestion: Suggestion, { after: { searches } }: Harm): boolean {
+  return (
+    searches.onlyRealDiffer && Number.isFinite(searches.wrongSeconds.max) && listNewWarnings(suggestion).length > 0
+  );
+}
+
 /** A harm to searches tends to recur in most failures, so only its worst case is spelled out. */
 function describeHarms(suggestion: Suggestion): readonly string[] {
   const harms = listHarms(suggestion);
@@ -204,7 +210,8 @@ function describeHarms(suggestion: Suggestion): readonly string[] {
   );
   const toSearches = SEARCH_ASPECTS.flatMap((aspect) => {
     const [worst, ...others] = harms
-      .filter((harm) => harm.aspect === aspect)
+      // The warning that says so is part of the price.
+      .filter((harm) => harm.aspect === aspect && !(aspect === "damage" && isOnlyWarned(suggestion, harm)))
       .sort((a, b) => measureSearchHarm(aspect, b.after) - measureSearchHarm(aspect, a.after));
     const more =
       others.length === 0 ? "" : ` (${plural(others.length, "other failure gets", "other failures get")} worse too)`;
