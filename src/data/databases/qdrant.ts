@@ -1,3 +1,4 @@
+import { mayDropAllFollowers } from "../../model/protocol/quorumRules.ts";
 import { FAILURE_IDS } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
@@ -7,8 +8,7 @@ const SERVER = "Qdrant 1.18.3";
 const SOURCE_TREE = "https://github.com/qdrant/qdrant/blob/v1.18.3";
 const UPDATE_SOURCE = `${SOURCE_TREE}/lib/collection/src/shards/replica_set/update.rs`;
 
-const acknowledgesAlone: WarningRule["when"] = (settings, { cluster }) =>
-  cluster.replicaCount > 1 && settings.write_consistency_factor === 1;
+const acknowledgesAlone: WarningRule["when"] = (_, { cluster }) => mayDropAllFollowers(cluster);
 
 const EMPTIED_NODE = {
   failures: ["disk-loss"],
@@ -23,7 +23,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     failures: ["leader-isolated"],
     error: "time",
     server: SERVER,
-    text: `In ${SERVER}, a low update_rate_limit (the default on few cores) blocks the isolated node for about 39 s, and losses begin only then.`,
+    text: `In ${SERVER}, a low update_rate_limit blocks the isolated node for about 39 s before losses begin.`,
     source: `${SOURCE_TREE}/lib/storage/src/content_manager/toc/point_ops.rs`,
   },
   {
@@ -55,6 +55,13 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
+  {
+    ...EMPTIED_NODE,
+    when: (settings, { cluster }) =>
+      cluster.replicaCount > 1 && settings.write_consistency_factor === cluster.replicaCount,
+    error: "recovery",
+    text: `In ${SERVER}, writes that need every replica fail until you replace the emptied node.`,
+  },
 ];
 
 export const QDRANT: Database = {

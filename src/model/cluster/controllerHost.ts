@@ -30,6 +30,8 @@ function processMessage(
     }
   }
   if (controller.assignment.term !== term || controller.assignment.inSync !== inSync) controller.reassignedAt = now;
+  if (controller.assignment.term !== term)
+    controller.wasSuccessorInSync = inSync.includes(controller.assignment.leader);
 }
 
 export function deliverToController(state: ClusterState, flight: InFlightMessage): void {

@@ -445,6 +445,8 @@ export interface ShardFrame {
   readonly strength: QuorumHealth;
   /** When a controller last changed the leader or the in-sync set. */
   readonly reassignedAt?: Micros | undefined;
+  /** Undefined until a controller has appointed a leader. */
+  readonly wasSuccessorInSync?: boolean | undefined;
   readonly leader: ReplicaId | undefined;
   readonly leaderships: readonly Leadership[];
   readonly counters: Counters;

@@ -1,8 +1,8 @@
 /** What a replica knows of its controller. A crash loses all of it. */
-import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
+import type { LogIndex, ReplicaId } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
 import type { Assignment, AssignmentRequest, ControllerConfig } from "../protocol/controller.ts";
-import type { Disk, RequestId } from "../protocol/log.ts";
+import type { Disk, WaitingWriter } from "../protocol/log.ts";
 
 export interface ControllerSession {
   readonly config: ControllerConfig;
@@ -26,7 +26,7 @@ export interface ControllerSession {
   /** Silent followers that the leader no longer waits for, although the controller may hold them to be in sync. */
   dropped: readonly ReplicaId[];
   /** The writes that were waiting when the first of them was dropped. */
-  withheld: ReadonlyMap<LogIndex, { readonly client: Address; readonly requestId: RequestId; readonly term: Term }>;
+  withheld: ReadonlyMap<LogIndex, WaitingWriter>;
   leadsSince: Micros;
   /** When this leader first heard of a later term; `NEVER` until then. */
   deposedAt: Micros;

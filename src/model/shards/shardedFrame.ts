@@ -109,7 +109,10 @@ function shardFrame(
     names,
     ...buildControllerPart(cluster),
     ...(cluster.metadata && { metadata: cluster.metadata }),
-    ...(cluster.controller && { reassignedAt: cluster.controller.reassignedAt }),
+    ...(cluster.controller && {
+      reassignedAt: cluster.controller.reassignedAt,
+      wasSuccessorInSync: cluster.controller.wasSuccessorInSync,
+    }),
     ...findUnrepaired(cluster),
     strength: measureQuorumHealth(cluster),
     leader: liveLeader(cluster)?.id,

@@ -123,7 +123,8 @@ function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvai
 }
 
 /** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
-function describeRepair({ config }: StoryContext): string {
+function describeRepair({ config, health }: StoryContext): string {
+  if (health.total === 1) return "No other replica could take writes meanwhile.";
   const { antiEntropy, hintedHandoff, readRepair } = leaderlessConfigOf(config);
   if (hintedHandoff) return "Other replicas hold missed writes and deliver them later (hinted handoff).";
   if (antiEntropy)

@@ -10,12 +10,7 @@ import {
   type RollingRestartRequest,
   votersOf,
 } from "../../model/protocol/membership.ts";
-import {
-  countRequiredReplicas,
-  countVotesToElect,
-  majorityQuorumOf,
-  tallyQuorum,
-} from "../../model/protocol/quorumRules.ts";
+import { countVotesToElect, majorityQuorumOf, tallyQuorum } from "../../model/protocol/quorumRules.ts";
 import { findLeaders, isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
 import { isVotingMember, listReplicaIds } from "../store/membershipView.ts";
@@ -186,7 +181,7 @@ function joining(
   return {
     about,
     sentence: `${who} is catching up as a learner.`,
-    reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(health.total, countRequiredReplicas(config, health.total))}`,
+    reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(config, health.total)}`,
     ...suggestBriefWait(context, `What changes once ${who} can vote?`, "Watch it catch up."),
   };
 }
@@ -240,7 +235,7 @@ function narrateChangeProgress(
   if (held !== undefined)
     return { explains: "someFailures", sentence: pickFittingHeadline(removed, changing), ...held };
   if (joined.length === 1 && leaving.length > 0) {
-    const share = describeRequiredReplicas(health.total, countRequiredReplicas(config, health.total));
+    const share = describeRequiredReplicas(config, health.total);
     return {
       sentence: `${formatNames(joined)} ${leader === undefined ? "has joined" : "can now vote"}. ${share}`,
       reason: removed,

@@ -137,7 +137,7 @@ export function describeMembershipImpact(now: ClusterConfig, facts: CostFacts, c
     return up < needed
       ? "Too few replicas would be available for writes."
       : `In-sync set: up to ${replicasToAcknowledge(config, total)} of ${total}.`;
-  const share = describeRequiredReplicas(total, needed);
+  const share = describeRequiredReplicas(config, total);
   const lack = describeBlocker(config, facts, change);
   if (up < needed) {
     const verb = heard === staying.filter(({ alive }) => alive).length ? "be up" : "respond";

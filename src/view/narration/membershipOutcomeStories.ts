@@ -98,7 +98,7 @@ function narrateCompletedChange(context: StoryContext, order: MembershipRequest)
   const { total } = health;
   const { joining, leaving } = order;
   const spareOf = (voters: number) => voters - countRequiredReplicas(config, voters);
-  const share = describeRequiredReplicas(total, countRequiredReplicas(config, total));
+  const share = describeRequiredReplicas(config, total);
   const next = suggestNextFault(context, order);
   const given = past.done.findLast(({ command }) => command.kind !== "transfer")?.command;
   if (given?.kind === "replaceReplica" && leaving.includes(given.replicaId)) {

@@ -6,7 +6,6 @@
 import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
-import { allowsUncleanElection } from "../../model/protocol/effectiveConfig.ts";
 import { mayDropFollowers } from "../../model/protocol/quorumRules.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { labelMember } from "../store/controllerStatusText.ts";
@@ -258,7 +257,9 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
   const many = plural(total, "acknowledged write");
   const where = lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
   const others = losses.filter((one) => one.lost + one.pending === 0).length;
-  const mayDrop = mayDropFollowers(context.cluster) && !allowsUncleanElection(context.cluster);
+  // A successor from the in-sync set lacks writes because its leader had dropped it.
+  const mayDrop =
+    mayDropFollowers(context.cluster) && lossy.every((shard) => context.sharded.shards[shard]?.wasSuccessorInSync);
   const verb = isPending ? "will lose" : "lost";
   return {
     sentence: `${where} ${verb} ${many}.`,

@@ -2,7 +2,8 @@
 
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { metadataOf, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
 import { shownName } from "../names/shownNames.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
@@ -99,8 +100,11 @@ export function getClientsToIsolate(replicaId: ReplicaId, clients: readonly Clie
 }
 
 /** A sentence such as "Quorum: 3 of 4." */
-export function describeRequiredReplicas(voters: number, needed: number): string {
-  return voters === 1 ? "One replica holds all the data." : `Quorum: ${needed} of ${voters}.`;
+export function describeRequiredReplicas(config: ClusterConfig, voters: number): string {
+  const label = metadataOf(config) === undefined ? "Quorum" : "Nodes needed";
+  return voters === 1
+    ? "One replica holds all the data."
+    : `${label}: ${countRequiredReplicas(config, voters)} of ${voters}.`;
 }
 
 /** Says how many replicas may fail: "tolerates no failures", "tolerates one failure". */

@@ -74,3 +74,8 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     },
   );
 });
+
+it("does not trade Qdrant's safety for the absence of a warning", async () => {
+  const setup: ClusterSetup = { cluster: { preset: "qdrant", replicas: 3, settings: { write_consistency_factor: 2 } } };
+  expect(await listLevelGains(setup, "1", "follower-then-leader")).toEqual([]);
+});

@@ -49,6 +49,7 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     [qdrant(2, 1), "disk-loss", ["agreement"]],
     [presetNamed("qdrant").cluster, "disk-loss", ["agreement"]],
     [qdrant(1, 1), "disk-loss", ["recovery"]],
+    [qdrant(2, 2), "disk-loss", ["agreement", "agreement", "recovery"]],
     [qdrant(2, 2), "none", []],
     [qdrant(2, 2), "controller-down", []],
     [qdrant(2, 2), "leader-pause", ["agreement"]],

@@ -57,6 +57,7 @@ describe("the fitted drill of Weaviate", () => {
   it.each(["leader-crash", "leader-pause", "leader-isolated", "disk-loss", "leader-restart"] as const)(
     "answers wrongly until 31 to 55 s after %s has ended",
     (id) => {
+      // The real restarts hit a follower. A leader that is back before the election has missed no write.
       const { searches } = casesOf(table, id).other;
       const { spans, repairAt } = searches.worst.searches;
       const last =

@@ -1,5 +1,8 @@
 /** Chooses the best of the changes that help: first by the losses and permanent damage that they add, and then by their gains. */
+
 import { groupBy } from "../../../base/groupBy.ts";
+import { mayLoseWrites } from "../../dataLossRisk.ts";
+import { configOfSetup } from "../clusterSetup.ts";
 import type { DrillColumn } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
 import { compareCells, findResult } from "./compareCells.ts";
@@ -11,9 +14,17 @@ const MAX_SUGGESTIONS = 3;
 /** Scores are compared in steps of this size, so that noise does not put a costly change before a cheap one. */
 const SCORE_STEP = 0.25;
 
+function isUnsafe({ tested }: DrillColumn): boolean {
+  return mayLoseWrites(configOfSetup(tested).cluster, "isolation");
+}
+
 /** The gains at the original fault length, as far as the suggestion's own drill shows them too. */
 export function listGains({ original, judged, own }: Suggestion, failure: FailureId): readonly Difference[] {
-  const shown = compareCells(original, own, failure).filter(isGain);
+  // Replicas that can be repaired by hand are no reason to start losing writes.
+  const isBadTrade = isOnlyRealDamage(findResult(original, failure)) && isUnsafe(own) && !isUnsafe(original);
+  const shown = compareCells(original, own, failure).filter(
+    (one) => isGain(one) && !(isBadTrade && one.aspect === "damage"),
+  );
   return compareCells(original, judged, failure).filter(
     (one) => isGain(one) && shown.some(({ aspect }) => aspect === one.aspect),
   );

@@ -222,11 +222,14 @@ function describeHarms(suggestion: Suggestion): readonly string[] {
 
 /** The warnings that the change adds to any cell. */
 function listNewWarnings({ original, own }: Suggestion): readonly string[] {
+  const listTexts = (column: DrillColumn, id: FailureId): readonly string[] =>
+    findResult(column, id) === undefined ? [] : listCellWarnings(column, id).map(({ text }) => text);
   const added = own.cells.flatMap(({ id }) => {
-    const [before = [], after = []] = [original, own].map((column) =>
-      findResult(column, id) === undefined ? [] : listCellWarnings(column, id).map(({ text }) => text),
+    // A failure that applies only now brings nothing new if another cell has the same warning.
+    const before = (findResult(original, id) ? [{ id }] : original.cells).flatMap((cell) =>
+      listTexts(original, cell.id),
     );
-    return after.filter((text) => !before.includes(text));
+    return listTexts(own, id).filter((text) => !before.includes(text));
   });
   return [...new Set(added)];
 }

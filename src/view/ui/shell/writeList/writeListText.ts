@@ -43,6 +43,8 @@ const NO_OBSTACLE = "enough replicas were reachable, but no acknowledgement arri
 const OWN_CLAUSES: Readonly<Partial<Record<PhaseKind, string>>> = {
   election: "the client could reach no leader, and a new one had yet to be elected",
   findingLeader: "the client was still looking for the leader",
+  metadataTimeout: "every write needs the leader of the metadata, and there was none",
+  metadataElection: "every write needs the leader of the metadata, which had yet to be elected",
   followerDrop: "writes were waiting for a silent follower",
   followerTimeout: "writes were waiting for a silent follower",
   writeInFlight: NO_OBSTACLE,
