@@ -44,7 +44,7 @@ describe("a replica that returns empty and is never refilled", () => {
     const spans = searches.spans.filter(({ member }) => member === "r1");
     expect(spans[0]).toMatchObject({ state: "down", fromSeconds: 0 });
     expect(spans.at(-1)).toMatchObject({ state: "wrong", toSeconds: null, worstAnswer: searches.worstAnswer });
-    expect(Math.abs((spans.at(-1)?.fromSeconds ?? 0) - 10)).toBeLessThan(2);
+    expect(Math.abs((spans.at(-1)?.fromSeconds ?? 0) - 20)).toBeLessThan(2);
   });
 
   it("has a scenario that includes the wait", () => {

@@ -50,5 +50,6 @@ it("draws every setting of every database, and every option that has a range", (
     "cluster.searchIndex.replicas",
     "cluster.controller.region",
     "cluster.controller.firstMember",
+    "cluster.metadata.firstMember",
   ]);
 });
