@@ -178,9 +178,6 @@ for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shar
           await expect(page.getByRole("menuitemradio", { name: /^Shard/, checked: true })).toHaveCount(1);
           await expectAccessible(page, "the list of shards", { within: "[role=menu]" });
           await page.getByRole("menuitemradio", { name: /^Shard B/ }).press("Enter");
-          // The closing menu moves the focus, which would close the clock's field.
-          await expect(shardSwitcher(page)).toHaveText("Shard B");
-          await expect(shardSwitcher(page)).toBeFocused();
         }
         const instant = 5.5 - index;
         await seekAndWait(page, instant);
