@@ -85,14 +85,10 @@ export async function virtualNow(page: Page): Promise<number> {
 
 /** Types a time into the clock. */
 export async function goTo(page: Page, instant: string): Promise<void> {
+  await page.getByRole("button", { name: "Jump to a time" }).click();
   const field = page.getByRole("textbox", { name: "Jump to time" });
-  // A view that is still opening takes the focus, which closes the field.
-  await expect(async () => {
-    const attempt = { timeout: 10_000 };
-    if (!(await field.isVisible())) await page.getByRole("button", { name: "Jump to a time" }).click(attempt);
-    await field.fill(instant.replace(" s", ""), attempt);
-    await field.press("Enter", attempt);
-  }).toPass();
+  await field.fill(instant.replace(" s", ""));
+  await field.press("Enter");
 }
 
 /** Seeks to a time in seconds, which must be under a minute, and waits for the clock to show it. */

@@ -177,7 +177,11 @@ for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shar
           await shardSwitcher(page).press("Enter");
           await expect(page.getByRole("menuitemradio", { name: /^Shard/, checked: true })).toHaveCount(1);
           await expectAccessible(page, "the list of shards", { within: "[role=menu]" });
+          const former = await contentOf(page, name).elementHandle();
           await page.getByRole("menuitemradio", { name: /^Shard B/ }).press("Enter");
+          // The view opens again for this shard and takes the focus, which would close the clock's field.
+          await page.waitForFunction((element) => element?.isConnected === false, former);
+          await expectView(page, name);
         }
         const instant = 5.5 - index;
         await seekAndWait(page, instant);
