@@ -98,7 +98,7 @@ export interface FailureTrial {
   readonly risks: readonly Hazard[];
   /** The lost writes by their cause, the largest group first. */
   readonly losses: readonly LossGroup[];
-  /** What kept the cluster from acknowledging writes at any time, including those of isolated clients. */
+  /** What kept the cluster from acknowledging writes at any time, even if only for isolated clients. */
   readonly obstacles: readonly PhaseKind[];
   /** The names of the clients that the figures leave out, such as `c1`. */
   readonly isolatedClients: readonly string[];

@@ -22,7 +22,7 @@ export interface Causes {
   /** Undefined if none of the clients has written. */
   readonly outage: Outage | undefined;
   readonly losses: readonly LossGroup[];
-  /** What kept any shard from acknowledging writes at any time, even those of a client that does not count. */
+  /** What kept any shard from acknowledging writes at any time, even for a client that does not count. */
   readonly obstacles: readonly PhaseKind[];
 }
 

@@ -39,7 +39,7 @@ export function reviewAbsences(state: OmissionState): void {
   );
 }
 
-/** Those of `shards` that a search at `at` leaves out. If no shard would remain, the search asks them all and fails. */
+/** The `shards` that a search at `at` leaves out. If no shard would remain, the search asks them all and fails. */
 export function listOmittedShards(
   { config, absences, table }: OmissionState,
   client: ClientId,
