@@ -2,7 +2,7 @@
 import { Etcd3 } from "etcd3";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Host, Layout } from "../rig/layout.ts";
-import type { Adapter } from "./adapter.ts";
+import { type Adapter, toWrittenItems } from "./adapter.ts";
 import { buildEtcdCommand, clientUrlOf, findEtcdLeader, moveEtcdLeader, readEtcdRole } from "./etcdServer.ts";
 
 export function createAdapter({ members, settings, workload }: Layout): Adapter {
@@ -26,7 +26,7 @@ export function createAdapter({ members, settings, workload }: Layout): Adapter 
       return { write: (key) => client.put(key).value("x").exec() };
     },
     // A serializable read needs no majority.
-    readKeys: (host) => connectTo([host]).getAll().serializable(true).keys(),
+    readItems: (host) => connectTo([host]).getAll().serializable(true).keys().then(toWrittenItems),
     handOver: moveEtcdLeader,
   };
 }

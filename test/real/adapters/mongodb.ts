@@ -3,7 +3,7 @@ import { type Collection, MongoClient, ReadPreference } from "mongodb";
 import { present } from "../../../src/base/assert.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
-import { ADMIN_TIMEOUT_MS, type Adapter, cachePerHost, MAX_START_SECONDS } from "./adapter.ts";
+import { ADMIN_TIMEOUT_MS, type Adapter, cachePerHost, MAX_START_SECONDS, toWrittenItems } from "./adapter.ts";
 
 const REPLICA_SET = "drill";
 
@@ -73,7 +73,7 @@ export function createAdapter({ members, settings }: Layout): Adapter {
       await waitFor("a connection", MAX_START_SECONDS, () => client.connect());
       return { write: (_id) => itemsOf(client).insertOne({ _id }) };
     },
-    readKeys: (host) => itemsOf(direct(host)).distinct("_id"),
+    readItems: (host) => itemsOf(direct(host)).distinct("_id").then(toWrittenItems),
     async handOver(leader, successor) {
       if (successor === first) await ask(first, { replSetStepUp: 1 });
       else await ask(leader, { replSetStepDown: 60 });

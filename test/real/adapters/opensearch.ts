@@ -1,11 +1,14 @@
-// OpenSearch, through its official client. The shards are placed exactly as the scenario has them.
+// OpenSearch, through its official client. The shards are placed exactly as the scenario has them. The servers lack
+// the k-NN plugin, so searches are plain queries, which are routed and refreshed in the same way.
+
 import { Client } from "@opensearch-project/opensearch";
 import { z } from "zod";
 import { present } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
+import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
-import { type Adapter, cachePerHost, includesHost, MAX_START_SECONDS } from "./adapter.ts";
+import { type Adapter, cachePerHost, type Items, includesHost, MAX_START_SECONDS, WRITTEN_VERSION } from "./adapter.ts";
 import { HTTP_PORT, prepareNode } from "./opensearchServer.ts";
 
 const INDEX = "items";
@@ -17,13 +20,26 @@ const MAX_ROUTING_TRIALS = 500;
 const healthSchema = z.object({ status: z.string(), number_of_nodes: z.number() });
 const copiesSchema = z.array(z.object({ shard: z.string(), prirep: z.string(), node: z.string().nullable() }));
 const shardsSchema = z.object({ shards: z.array(z.array(z.object({ shard: z.number() }))) });
-const hitsSchema = z.object({ hits: z.object({ hits: z.array(z.object({ _id: z.string() })) }) });
+const hitSchema = z.object({ _id: z.string(), _source: z.object({ version: z.string() }) });
+const hitsSchema = z.object({
+  _shards: z.object({ total: z.number(), successful: z.number() }),
+  hits: z.object({ hits: z.array(hitSchema) }),
+});
+const bulkSchema = z.object({ errors: z.literal(false) });
+const deletionSchema = z.object({ result: z.enum(["deleted", "not_found"]) });
 const managerSchema = z.tuple([z.object({ node: z.string() })]);
 
 type Copy = z.infer<typeof copiesSchema>[number];
 
 function urlOf({ ip }: Host): string {
   return `http://${ip}:${HTTP_PORT}`;
+}
+
+/** By default, OpenSearch answers without the shards that have failed, and says so. */
+function readHits(body: unknown): Items {
+  const { _shards, hits } = hitsSchema.parse(body);
+  if (_shards.successful < _shards.total) throw new Error(`${_shards.successful} of ${_shards.total} shards answered`);
+  return Object.fromEntries(hits.hits.map(({ _id, _source }) => [_id, _source.version]));
 }
 
 export function createAdapter(layout: Layout): Adapter {
@@ -40,6 +56,9 @@ export function createAdapter(layout: Layout): Adapter {
     copiesSchema.parse(await ask(host, "GET", `/_cat/shards/${INDEX}?format=json`));
   const setAllocation = (value: "none" | null): Promise<unknown> =>
     ask(first, "PUT", "/_cluster/settings", { persistent: { "cluster.routing.allocation.enable": value } });
+  const listItems = async (host: Host, preference: string): Promise<Items> =>
+    readHits(await ask(host, "POST", `/${INDEX}/_search?preference=${preference}`, { size: MAX_KEYS }));
+  const searchesPrimary = layout.readPolicy === "leader";
   let isFounded = false;
 
   const allocate = async (commands: readonly object[], status: string): Promise<void> => {
@@ -80,7 +99,7 @@ export function createAdapter(layout: Layout): Adapter {
       const own = Object.fromEntries(Object.entries(settings).filter(([name]) => name.startsWith("index.")));
       await ask(first, "PUT", `/${INDEX}?wait_for_active_shards=0`, {
         settings: { ...own, "index.max_result_window": MAX_KEYS },
-        mappings: { properties: { key: { type: "keyword" } } },
+        mappings: { properties: { key: { type: "keyword" }, version: { type: "keyword" } } },
       });
       const copies = shards.map((names, shard) => names.map((node) => ({ index: INDEX, shard, node })));
       await allocate(
@@ -112,17 +131,36 @@ export function createAdapter(layout: Layout): Adapter {
     async connect() {
       const routes = await findRoutes();
       const client = new Client({ nodes: members.map(urlOf), requestTimeout: toMillis(workload.clientTimeout) });
+      const locate = (id: string, shard: number) => ({
+        index: INDEX,
+        id,
+        routing: present(routes.get(shard), "a route"),
+      });
+      const query = { index: INDEX, size: workload.k, ...(searchesPrimary && { preference: "_primary" }) };
       return {
-        write: (key, shard) =>
-          client.index({ index: INDEX, id: key, routing: present(routes.get(shard), "a route"), body: { key } }),
+        write: (key, shard) => client.index({ ...locate(key, shard), body: { key, version: WRITTEN_VERSION } }),
+        // The client's retry finds nothing if its first attempt has deleted the item.
+        remove: (key, shard) =>
+          client.delete(locate(key, shard), { ignore: [404] }).then(({ body }) => deletionSchema.parse(body)),
+        search: async () => readHits((await client.search(query)).body),
       };
     },
-    async readKeys(host) {
+    async readItems(host) {
       await ask(host, "POST", `/${INDEX}/_refresh`);
-      const path = `/${INDEX}/_search?preference=_primary_first&allow_partial_search_results=false`;
-      return hitsSchema
-        .parse(await ask(host, "POST", path, { size: MAX_KEYS, _source: false }))
-        .hits.hits.map(({ _id }) => _id);
+      return listItems(host, "_primary_first");
+    },
+    collection: {
+      async load(keys) {
+        const routes = await findRoutes();
+        const body = keys.flatMap((own, shard) =>
+          own.flatMap((key) => [
+            { index: { _id: key, routing: routes.get(shard) } },
+            { key, version: INITIAL_VERSION },
+          ]),
+        );
+        bulkSchema.parse((await direct(first).bulk({ index: INDEX, body, refresh: true })).body);
+      },
+      searchAll: (host) => listItems(host, searchesPrimary ? "_primary" : "_local"),
     },
   };
 }

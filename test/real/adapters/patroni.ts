@@ -7,7 +7,15 @@ import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
 import { ADMIN_TIMEOUT_MS, type Adapter, includesHost, MAX_START_SECONDS, type Role, type Service } from "./adapter.ts";
 import { buildEtcdCommand, ETCD_PORT, findEtcdLeader, moveEtcdLeader } from "./etcdServer.ts";
-import { connectToPostgres, createCatalogue, createPools, POSTGRES_PORT } from "./postgresClient.ts";
+import {
+  CLIENT_ROLE,
+  connectToPostgres,
+  createCatalogue,
+  createPools,
+  loadCatalogue,
+  POSTGRES_PORT,
+  searchCatalogue,
+} from "./postgresClient.ts";
 import { findPostgresFolder } from "./serverVersions.ts";
 
 const API_PORT = 8008;
@@ -62,6 +70,7 @@ export function createAdapter(layout: Layout): Adapter {
     : 0;
   const inSync = (shards[0] ?? []).slice(1, 1 + synchronousCount);
   const admin = createPools("postgres", ADMIN_TIMEOUT_MS);
+  const probing = createPools(CLIENT_ROLE, ADMIN_TIMEOUT_MS);
 
   const readRole = async (host: Host): Promise<Role> => {
     const streams = "exists (select from pg_stat_wal_receiver where status = 'streaming')";
@@ -109,7 +118,14 @@ export function createAdapter(layout: Layout): Adapter {
       return controller === controllers[0] && inSync.every((name) => synchronous.includes(name));
     },
     connect: async (slot) => connectToPostgres(layout, slot),
-    readKeys: async (host) => (await admin(host).query("select key from items")).rows.map(({ key }) => key),
+    readItems: (host) => searchCatalogue(admin(host)).then(({ items }) => items),
+    collection: {
+      load: (keys) => loadCatalogue(admin(first), layout, keys.flat()),
+      async searchAll(host) {
+        const { items, isStandby } = await searchCatalogue(probing(host));
+        return isStandby && layout.readPolicy === "leader" ? null : items;
+      },
+    },
     async handOver(leader, successor) {
       // Patroni refuses until it has seen that a restarted standby has caught up.
       await waitFor("a switchover", MAX_START_SECONDS, async () => {

@@ -1,21 +1,27 @@
 // Stores and searches the catalogue's embeddings with pgvector. The pg client knows only one server, so after an error
 // this asks all servers at once which is the primary. libpq asks them in turn, which takes longer if one is silent.
+
 import { randomBytes } from "node:crypto";
 import pg from "pg";
 import { present } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import { datasetForWorkload } from "../../../src/data/dataset.ts";
+import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
 import type { Host, Layout } from "../rig/layout.ts";
-import { type Client, cachePerHost } from "./adapter.ts";
+import { type Client, cachePerHost, findHomeHost, type Items, WRITTEN_VERSION } from "./adapter.ts";
 
 export const POSTGRES_PORT = 5432;
 /** A superuser would also take the connections that PostgreSQL reserves, which Patroni needs. */
-const CLIENT_ROLE = "shop";
+export const CLIENT_ROLE = "shop";
 const MAX_CONNECTIONS = 32;
 /** The simulation turns Patroni's lag limit into writes of 1,536 dimensions, so each row is padded to that size. */
 const ROW_BYTES = 4 * 1_536;
 
-const INSERT = "insert into items (key, embedding, padding) values ($1, $2, $3)";
+const UPSERT = `insert into items (key, version, embedding, padding) values ($1, $2, $3, $4)
+  on conflict (key) do update set version = $2, embedding = $3, padding = $4`;
+/** One statement, so that the role belongs to the answer. Without a vector index, every search is exact. */
+const SEARCH_ALL = `select pg_is_in_recovery() as "isStandby", coalesce(json_object_agg(key, version), '{}') as items
+  from (select key, version from items order by embedding <=> (select embedding from items limit 1)) as hits`;
 const SEARCH = "select key from items order by embedding <=> $1 limit $2";
 
 /** The pool drops an idle connection that breaks, and reports that here. No request is affected. */
@@ -35,14 +41,23 @@ function listEmbeddings({ workload }: Layout): readonly (readonly number[])[] {
 }
 
 export async function createCatalogue(pool: pg.Pool, layout: Layout): Promise<void> {
-  const embeddings = listEmbeddings(layout);
-  const dimension = present(embeddings[0], "an embedding").length;
+  const dimension = present(listEmbeddings(layout)[0], "an embedding").length;
   await pool.query("create extension vector");
-  await pool.query(`create table items (key text primary key, embedding vector(${dimension}), padding bytea)`);
+  await pool.query(
+    `create table items (key text primary key, version text, embedding vector(${dimension}), padding bytea)`,
+  );
   await pool.query(`create role ${CLIENT_ROLE} login`);
-  await pool.query(`grant select, insert on items to ${CLIENT_ROLE}`);
-  for (const [at, embedding] of embeddings.entries())
-    await pool.query(INSERT, [`item-${at}`, JSON.stringify(embedding), null]);
+  await pool.query(`grant select, insert, update, delete on items to ${CLIENT_ROLE}`);
+}
+
+export async function loadCatalogue(pool: pg.Pool, layout: Layout, keys: readonly string[]): Promise<void> {
+  const embeddings = listEmbeddings(layout);
+  for (const [at, key] of keys.entries())
+    await pool.query(UPSERT, [key, INITIAL_VERSION, JSON.stringify(embeddings[at % embeddings.length]), null]);
+}
+
+export async function searchCatalogue(pool: pg.Pool): Promise<{ readonly isStandby: boolean; readonly items: Items }> {
+  return (await pool.query(SEARCH_ALL)).rows[0];
 }
 
 export function connectToPostgres(layout: Layout, slot: number): Client {
@@ -62,31 +77,35 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
     return host;
   };
 
+  const change = async (statement: string, values: unknown[]): Promise<void> => {
+    const host = primary ?? (await Promise.any(members.map(confirmPrimary)));
+    primary = host;
+    try {
+      await poolOf(host).query(statement, values);
+    } catch (error) {
+      if (primary === host) primary = undefined;
+      throw error;
+    }
+  };
+
   return {
-    async write(key) {
-      const host = primary ?? (await Promise.any(members.map(confirmPrimary)));
-      primary = host;
+    write(key) {
       writes += 1;
       const embedding = pickEmbedding(writes);
-      try {
-        await poolOf(host).query(INSERT, [
-          key,
-          JSON.stringify(embedding),
-          randomBytes(ROW_BYTES - 4 * embedding.length),
-        ]);
-      } catch (error) {
-        if (primary === host) primary = undefined;
-        throw error;
-      }
+      const padding = randomBytes(ROW_BYTES - 4 * embedding.length);
+      return change(UPSERT, [key, WRITTEN_VERSION, JSON.stringify(embedding), padding]);
     },
+    remove: (key) => change("delete from items where key = $1", [key]),
     // Like the preset's clients, it asks one server, and looks for another only after an error.
     async search(query) {
-      const nearest = present(members[(slot + failovers) % members.length], "a server");
+      const nearest = present(
+        members[(members.indexOf(findHomeHost(layout, slot)) + failovers) % members.length],
+        "a server",
+      );
       const host = searched ?? (searchesPrimary ? await Promise.any(members.map(confirmPrimary)) : nearest);
       searched = host;
       try {
-        const { rowCount } = await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);
-        if (rowCount !== workload.k) throw new Error(`${host.name} found ${rowCount} neighbours`);
+        await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);
       } catch (error) {
         if (searched === host) {
           searched = undefined;

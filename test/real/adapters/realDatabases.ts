@@ -9,6 +9,8 @@ export interface RealDatabase {
   readonly presets: readonly PresetName[];
   /** The version of each server that a run needs, or undefined if it is not installed. */
   readonly readVersions: () => Readonly<Record<string, string | undefined>>;
+  /** Where to get a server that the install script does not provide. */
+  readonly releases?: string;
   /** The npm package of the client. */
   readonly client: string;
   /** The number of machines of a separate controller. */
@@ -78,6 +80,7 @@ export const REAL_DATABASES: Readonly<Record<DatabaseId, RealDatabase>> = {
     client: "@opensearch-project/opensearch",
     controllerMachines: 1,
     isControllerBuiltIn: true,
+    canSearch: true,
     canShard: true,
     jobs: 1,
     startSeconds: 20,

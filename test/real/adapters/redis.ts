@@ -7,7 +7,14 @@ import { majorityOf } from "../../../src/base/ids.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
-import { ADMIN_TIMEOUT_MS, type Adapter, includesHost, MAX_START_SECONDS, type Service } from "./adapter.ts";
+import {
+  ADMIN_TIMEOUT_MS,
+  type Adapter,
+  includesHost,
+  MAX_START_SECONDS,
+  type Service,
+  toWrittenItems,
+} from "./adapter.ts";
 
 const MASTER = "drill";
 const PORTS = { server: 6379, controller: 26379 };
@@ -85,7 +92,7 @@ export function createAdapter({ members, controllers, settings, workload }: Layo
       }).on("error", leaveToCommands);
       return { write: (key) => redis.set(key, "x") };
     },
-    readKeys: (host) => ask(host, "server", (redis) => redis.keys("*")),
+    readItems: (host) => ask(host, "server", (redis) => redis.keys("*")).then(toWrittenItems),
     // A Sentinel refuses until it has heard from a replica that has just restarted.
     handOver: () =>
       waitFor("Sentinel to start a failover", MAX_START_SECONDS, () =>

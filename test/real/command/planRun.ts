@@ -4,7 +4,7 @@ import { isReplica, replicaIds } from "../../../src/base/ids.ts";
 import { listRows, readSettings, type SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import { configOfSetup, nameMember } from "../../../src/data/drill/clusterSetup.ts";
 import { withEveryEligibleMember } from "../../../src/data/drill/controllerVariants.ts";
-import { chooseSettlingTime } from "../../../src/data/drill/drillTiming.ts";
+import { chooseGrace, chooseSettlingTime } from "../../../src/data/drill/drillTiming.ts";
 import type { FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import { listInitialRoles } from "../../../src/data/drill/faultTargets.ts";
 import type { ActionFile } from "../../../src/data/scenarios/actionSchema.ts";
@@ -35,7 +35,7 @@ function readFullSettings(scenario: ScenarioFile, config: RunConfig): SettingVal
 
 function listShardMachines(config: RunConfig): Layout["shards"] {
   const { controller, initialLeader, replicaCount } = config.cluster;
-  if (controller === undefined) {
+  if (controller === undefined && config.shards === undefined) {
     const ids = replicaIds(replicaCount).toSorted((a, b) => Number(b === initialLeader) - Number(a === initialLeader));
     return [ids.map((id) => nameMember(config, id))];
   }
@@ -101,6 +101,7 @@ export function planRun(trial: FailureTrial, database: RealDatabase): RunPlan {
     steps,
     repairAt,
     settlingTime,
+    grace: chooseGrace(config),
     faultLength,
     isolatedClients,
   };

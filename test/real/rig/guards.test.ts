@@ -4,7 +4,13 @@ import { listOverloadSigns } from "./overload.ts";
 import { waitFor } from "./waiting.ts";
 
 describe("the signs of an overloaded machine", () => {
-  const calm = { hadOutageWithoutFault: false, keptLeaders: true, longestOwnDelayMs: 40, longestStepDelayMs: 3 };
+  const calm = {
+    hadOutageWithoutFault: false,
+    hadBadSearchWithoutFault: false,
+    keptLeaders: true,
+    longestOwnDelayMs: 40,
+    longestStepDelayMs: 3,
+  };
 
   it("are absent from a calm run", () => {
     expect(listOverloadSigns(calm)).toEqual([]);
@@ -12,6 +18,7 @@ describe("the signs of an overloaded machine", () => {
 
   it.each([
     [{ hadOutageWithoutFault: true }, "writes stalled"],
+    [{ hadBadSearchWithoutFault: true }, "a search got no answer"],
     [{ keptLeaders: false }, "the roles changed"],
     [{ longestOwnDelayMs: 900 }, "900 ms"],
     [{ longestStepDelayMs: 300 }, "300 ms late"],

@@ -2,6 +2,7 @@
 import type { Micros } from "../../../src/base/units.ts";
 import type { SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import type { JudgedFault, Verdict } from "../../../src/data/drill/judgeRequests.ts";
+import type { MemberSpan, SearchVerdict } from "../../../src/data/drill/searches/searchTypes.ts";
 import type { ReadPolicy, WorkloadConfig } from "../../../src/model/protocol/config.ts";
 
 export type DatabaseId = "etcd" | "redis" | "mongodb" | "patroni" | "opensearch";
@@ -17,9 +18,9 @@ export interface Layout {
   /** The values from the database's table of settings, under their full names. */
   readonly settings: SettingValues;
   readonly readPolicy: ReadPolicy;
-  /** The data machines. The first leads at the start, or with shards, leads the first shard. */
+  /** The data machines. If the data has a leader, the first leads it at the start, or with shards, leads the first shard. */
   readonly members: readonly Host[];
-  /** The controller's machines, which may be data machines too. The first leads the controller at the start. */
+  /** The machines of the controller or the metadata's Raft group, which may be data machines too. The first leads it at the start. */
   readonly controllers: readonly Host[];
   /** For each shard, or for the only cluster, the names of its machines, with the leader first. */
   readonly shards: readonly (readonly string[])[];
@@ -39,6 +40,8 @@ export interface RunPlan extends JudgedFault {
   readonly repairAt: Micros | undefined;
   /** How long clients continue after the last step, at least. */
   readonly settlingTime: Micros;
+  /** How long after its acknowledgement a write must show in every answer. */
+  readonly grace: Micros;
 }
 
 /** Both times end with the server's first answer. */
@@ -50,7 +53,28 @@ export interface Restart {
   readonly startSeconds: number;
 }
 
+/** A stretch in which a server gave no answers or wrong ones, in seconds after the first fault. */
+export interface TroubleSpan extends Pick<MemberSpan, "member"> {
+  readonly state: Exclude<MemberSpan["state"], "correct" | "cutOff">;
+  readonly from: number;
+  /** Null if it lasted for as long as the rig watched. */
+  readonly to: number | null;
+}
+
+/** An endless time means "for all of `watchedSeconds`". Servers do not agree while one of them has not returned. */
+export interface RealSearches extends Omit<SearchVerdict, "spans" | "example" | "onlyRealDiffer"> {
+  /** From the repair, or the last restart, to the last probe. */
+  readonly watchedSeconds: number;
+  /** The items that a server stored at the end but did not find. They count in no other figure. */
+  readonly unsearchableItems: number;
+  /** The items in which the last answers differed. */
+  readonly differingItems: number;
+  readonly spans: readonly TroubleSpan[];
+}
+
 export interface RunResult extends Verdict {
+  /** Absent if the rig does not search this database. */
+  readonly searches?: RealSearches;
   readonly restarts: readonly Restart[];
   /** What else happened, such as a server that refused to start. */
   readonly notes: readonly string[];

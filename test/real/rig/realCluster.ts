@@ -2,7 +2,7 @@
 import { assertNever, present } from "../../../src/base/assert.ts";
 import { formatList } from "../../../src/base/formatText.ts";
 import { type Micros, toMillis } from "../../../src/base/units.ts";
-import type { Adapter, Role } from "../adapters/adapter.ts";
+import type { Adapter, Items, Role } from "../adapters/adapter.ts";
 import { DowntimeMeter } from "./downtimeMeter.ts";
 import type { FaultStep, Host, Layout, Restart } from "./layout.ts";
 import { Machine } from "./machine.ts";
@@ -14,12 +14,20 @@ const MAX_READING_SECONDS = 30;
 /** Time for requests to the former leader to finish, before it is stopped. */
 const HANDOVER_GRACE_MS = 500;
 
+type Roles = readonly (readonly [Host, Role])[];
+
+function areAllPeers(roles: Roles): boolean {
+  return roles.length > 0 && roles.every(([, role]) => role === "peer");
+}
+
 export class RealCluster {
   readonly #layout: Layout;
   readonly #adapter: Adapter;
   readonly #machines: ReadonlyMap<string, Machine>;
   readonly #notes: string[] = [];
   readonly #downtime = new DowntimeMeter();
+  readonly #frozen = new Set<string>();
+  #restartedAt: number | undefined;
 
   constructor(layout: Layout, adapter: Adapter, logFolder: string) {
     this.#layout = layout;
@@ -41,6 +49,17 @@ export class RealCluster {
     return this.#downtime.restarts;
   }
 
+  /** The value of `performance.now()` when a server was last restarted. */
+  get restartedAt(): number | undefined {
+    return this.#restartedAt;
+  }
+
+  /** What it means if this machine's server gives no answer. */
+  explainSilence({ name }: Host): "down" | "frozen" | "notAnswering" {
+    if (!this.#machine(name).isServing) return "down";
+    return this.#frozen.has(name) ? "frozen" : "notAnswering";
+  }
+
   #kill(name: string): Promise<void> {
     this.#downtime.noteStop(name);
     return this.#machine(name).kill();
@@ -49,6 +68,7 @@ export class RealCluster {
   #restart(name: string): void {
     const machine = this.#machine(name);
     machine.start();
+    this.#restartedAt = performance.now();
     void this.#downtime.watchStart(name, () => this.#adapter.readRole(machine.host));
   }
 
@@ -57,28 +77,33 @@ export class RealCluster {
   }
 
   /** The roles of the data machines whose server runs. */
-  async #readRoles(): Promise<readonly (readonly [Host, Role])[]> {
+  async #readRoles(): Promise<Roles> {
     const serving = this.#layout.members.filter(({ name }) => this.#machine(name).isServing);
     // A server that does not answer is still starting or recovering.
     const readRole = (host: Host): Promise<Role> => this.#adapter.readRole(host).catch(() => "busy");
     return Promise.all(serving.map(async (host) => [host, await readRole(host)] as const));
   }
 
-  /** The leader, if every other running server follows it. */
-  async #findSettledLeader(): Promise<Host | undefined> {
-    const [leader, ...others] = (await this.#readRoles()).filter(([, role]) => role !== "follower");
+  /** The leader if every other running server follows it, or null if all are peers. */
+  async #findSettledLeader(): Promise<Host | null | undefined> {
+    const roles = await this.#readRoles();
+    if (areAllPeers(roles)) return null;
+    const [leader, ...others] = roles.filter(([, role]) => role !== "follower");
     return leader?.[1] === "leader" && others.length === 0 ? leader[0] : undefined;
   }
 
-  #settle(): Promise<Host> {
-    return waitFor("one leader that all others follow", MAX_SETTLING_SECONDS, () => this.#findSettledLeader());
+  #settle(): Promise<Host | null> {
+    return waitFor("every server to take its role", MAX_SETTLING_SECONDS, () => this.#findSettledLeader());
   }
 
   async start(): Promise<void> {
     await createNetwork([...this.#machines.values()].map(({ host }) => host));
-    await this.#adapter.bootstrap((host, kind) => this.#machine(host.name).start(kind));
+    await this.#adapter.bootstrap(
+      (host, kind) => this.#machine(host.name).start(kind),
+      (host) => this.#machine(host.name).shutDown(),
+    );
     const [leader, wanted] = [await this.#settle(), present(this.#layout.members[0], "the first leader")];
-    if (leader === wanted) return;
+    if (leader === null || leader === wanted) return;
     await this.#adapter.handOver?.(leader, wanted);
     await waitFor(`${wanted.name} to lead`, MAX_SETTLING_SECONDS, async () => (await this.#settle()) === wanted);
   }
@@ -90,7 +115,7 @@ export class RealCluster {
       this.#findSettledLeader(),
       this.#adapter.hasPlannedRoles?.(),
     ]);
-    return hasOtherRoles && leader === this.#layout.members[0];
+    return hasOtherRoles && (leader === null || leader === this.#layout.members[0]);
   }
 
   async apply(step: FaultStep): Promise<void> {
@@ -108,8 +133,10 @@ export class RealCluster {
         await setReachable(this.#machine(step.host).host, true);
         return this.#restart(step.host);
       case "pause":
+        this.#frozen.add(step.host);
         return this.#machine(step.host).signalAll("SIGSTOP");
       case "resume":
+        this.#frozen.delete(step.host);
         return this.#machine(step.host).signalAll("SIGCONT");
       case "isolate":
         return setReachable(this.#machine(step.host).host, false);
@@ -157,21 +184,21 @@ export class RealCluster {
     }
   }
 
-  /** The keys of the leader or, if there is none, of all servers that answer. */
-  async readStoredKeys(): Promise<ReadonlySet<string>> {
-    const keys = await waitFor("the stored keys", MAX_READING_SECONDS, async () => {
+  /** The items of the leader or, if there is none, of each server that answers. Every peer must answer. */
+  readStoredItems(): Promise<readonly Items[]> {
+    return waitFor("the stored items", MAX_READING_SECONDS, async () => {
       const roles = await this.#readRoles();
       const [leader, rival] = roles.filter(([, role]) => role === "leader").map(([host]) => host);
       if (rival !== undefined) throw new Error(`both ${leader?.name} and ${rival.name} claim to lead`);
-      if (leader !== undefined) return this.#adapter.readKeys(leader);
-      const reads = await Promise.allSettled(roles.map(([host]) => this.#adapter.readKeys(host)));
+      if (leader !== undefined) return [await this.#adapter.readItems(leader)];
+      if (areAllPeers(roles)) return Promise.all(roles.map(([host]) => this.#adapter.readItems(host)));
+      const reads = await Promise.allSettled(roles.map(([host]) => this.#adapter.readItems(host)));
       const answered = roles.filter((_, at) => reads[at]?.status === "fulfilled").map(([{ name }]) => name);
       if (answered.length === 0) throw new Error("there is no leader, and no server has all the data");
       this.#notes.push(
-        `There was no leader at the end, so a write counts as kept if ${formatList(answered, "or")} has it.`,
+        `No server led the data at the end, so a write counts as kept if ${formatList(answered, "or")} has it.`,
       );
-      return reads.flatMap((read) => (read.status === "fulfilled" ? read.value : []));
+      return reads.flatMap((read) => (read.status === "fulfilled" ? [read.value] : []));
     });
-    return new Set(keys);
   }
 }

@@ -8,12 +8,15 @@ import { haveWritesStopped, judgeRequests } from "../../../src/data/drill/judgeR
 import { listClientsWithOutage, listWriteStalls } from "../../../src/model/observers/writeStalls.ts";
 import { loadAdapter } from "../adapters/realDatabases.ts";
 import { connectClients } from "./clients.ts";
+import { supplyItems } from "./itemSupply.ts";
 import type { RunPlan, RunResult } from "./layout.ts";
 import { listOverloadSigns } from "./overload.ts";
 import { RealCluster } from "./realCluster.ts";
-import { RequestMeter } from "./requestMeter.ts";
+import { judgeRealSearches, wereSearchesClean } from "./realSearches.ts";
+import { isLost, RequestMeter } from "./requestMeter.ts";
+import { SearchWatch } from "./searchWatch.ts";
 import { sleep } from "./waiting.ts";
-import { runWorkload } from "./workload.ts";
+import { MAX_RUN_SECONDS, sendEvenly } from "./workload.ts";
 
 const POLL_INTERVAL_MS = 250;
 /** The longest extra wait for a slow recovery. It is shorter than the drill's, because it passes in real time. */
@@ -21,12 +24,19 @@ const MAX_EXTRA_WAIT = seconds(60);
 /** How long before the first fault the run checks who leads. */
 const LEADER_CHECK_MARGIN_MS = 1_000;
 
+function writeLog(file: string, entries: readonly object[]): void {
+  writeFileSync(file, entries.map((entry) => `${JSON.stringify(entry)}\n`).join(""));
+}
+
 export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: () => void): Promise<RunResult> {
   const { layout, steps } = plan;
   const adapter = await loadAdapter(layout);
   const cluster = new RealCluster(layout, adapter, logFolder);
   await cluster.start();
-  const clients = await connectClients(plan, adapter);
+  const items = await supplyItems(layout, adapter.collection, MAX_RUN_SECONDS);
+  const { clients, searchAll } = await connectClients(plan, adapter, items);
+  // The initial items are due once the grace has passed, like any write.
+  if (searchAll !== undefined) await sleep(toMillis(plan.grace));
   onStarted();
 
   const origin = performance.now();
@@ -37,10 +47,13 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   };
   const meter = new RequestMeter(layout.workload, layout.shards.length);
   const isStopped = (): boolean => haveWritesStopped(meter.soFar(now()), plan);
-  const stop = new AbortController();
+  const [stopWrites, stopSearches] = [new AbortController(), new AbortController()];
   const ownDelay = monitorEventLoopDelay();
   ownDelay.enable();
-  const workload = runWorkload({ layout, clients, meter, now, stop: stop.signal });
+  const workload = { layout, clients, items, meter, now };
+  const watch = searchAll && new SearchWatch({ plan, adapter, cluster, searchAll, items, meter, now });
+  const writing = sendEvenly(workload, "writes", stopWrites.signal);
+  const searching = [sendEvenly(workload, "searches", stopSearches.signal), watch?.probeEvenly(stopSearches.signal)];
 
   const faultAt = toMillis(steps[0]?.at ?? plan.settlingTime);
   await sleepUntil(faultAt - LEADER_CHECK_MARGIN_MS);
@@ -63,22 +76,29 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   await waitWhile(() => listWriteStalls(meter.soFar(now())).length > 0 && !isStopped(), plan.faultLength);
 
   const end = now();
-  ownDelay.disable();
   const [requests, clientFigures] = [structuredClone(meter.soFar(end)), meter.reportClients(end)];
-  stop.abort();
-  await workload;
-  await sleep(toMillis(layout.workload.clientTimeout));
-  const readAt = now();
-  const stored = await cluster.readStoredKeys();
-  const log = meter.requests.map((request) => JSON.stringify({ ...request, isStored: stored.has(request.key) }));
-  writeFileSync(join(logFolder, "requests.jsonl"), `${log.join("\n")}\n`);
-  const report = { clients: clientFigures, writes: meter.countLosses(stored, readAt) };
+  // As in the simulation, only the searches continue while the replicas repair each other.
+  stopWrites.abort();
+  await writing;
+  const repairAt = plan.repairAt ?? millis(Math.max(faultAt, (cluster.restartedAt ?? origin) - origin));
+  await watch?.awaitOutcome(repairAt);
+  stopSearches.abort();
+  await Promise.all([...searching, sleep(toMillis(layout.workload.clientTimeout))]);
+  ownDelay.disable();
+  const final = { readAt: now(), copies: await cluster.readStoredItems() };
+  const observed = watch && { ...watch.observed, final };
+  const log = meter.requests.map((request) => ({ ...request, isLost: isLost(request, final) }));
+  writeLog(join(logFolder, "requests.jsonl"), log);
+  if (observed !== undefined) writeLog(join(logFolder, "probes.jsonl"), observed.probes);
+  const report = { clients: clientFigures, writes: meter.countLosses(final) };
   return {
     ...judgeRequests(requests, report, plan, neededRepair === true),
+    ...(observed && { searches: judgeRealSearches(observed, plan, repairAt) }),
     restarts: cluster.restarts,
     notes: cluster.notes,
     overload: listOverloadSigns({
       hadOutageWithoutFault,
+      hadBadSearchWithoutFault: observed !== undefined && !wereSearchesClean(observed, plan),
       keptLeaders,
       longestOwnDelayMs: ownDelay.max / 1e6,
       longestStepDelayMs,

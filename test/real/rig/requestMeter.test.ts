@@ -4,6 +4,7 @@ import { clientId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { haveWritesStopped, judgeRequests } from "../../../src/data/drill/judgeRequests.ts";
 import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config.ts";
+import { toWrittenItems } from "../adapters/adapter.ts";
 import { type MeteredRequest, RequestMeter } from "./requestMeter.ts";
 
 const [INTERVAL_MS, LATENCY_MS, TIMEOUT_MS, END_MS] = [200, 2, 2_000, 40_000];
@@ -32,8 +33,8 @@ function play(answer: (sentAt: number, client: number) => number | undefined, un
 
 function judge(meter: RequestMeter, isolatedClients: string[] = [], lostKeys: string[] = []) {
   const end = millis(END_MS);
-  const stored = new Set(meter.requests.map(({ key }) => key).filter((key) => !lostKeys.includes(key)));
-  const report = { clients: meter.reportClients(end), writes: meter.countLosses(stored, end) };
+  const stored = toWrittenItems(meter.requests.map(({ key }) => key).filter((key) => !lostKeys.includes(key)));
+  const report = { clients: meter.reportClients(end), writes: meter.countLosses({ copies: [stored], readAt: end }) };
   return judgeRequests(meter.soFar(end), report, { ...FAULT, isolatedClients }, false);
 }
 

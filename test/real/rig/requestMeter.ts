@@ -1,4 +1,5 @@
 // Enters real requests into the simulator's own account of requests, so that the drill's code can judge them.
+
 import { present } from "../../../src/base/assert.ts";
 import type { ClientId } from "../../../src/base/ids.ts";
 import { between, type Micros } from "../../../src/base/units.ts";
@@ -12,17 +13,34 @@ import type { RequestsSoFar } from "../../../src/model/observers/writeStalls.ts"
 import type { WorkloadConfig } from "../../../src/model/protocol/config.ts";
 import type { RequestStep } from "../../../src/model/protocol/requests.ts";
 import type { ClientReport } from "../../../src/model/report/clientMeter.ts";
+import { type Items, WRITTEN_VERSION } from "../adapters/adapter.ts";
 
 export interface MeteredRequest {
   readonly client: ClientId;
   readonly kind: "writes" | "searches";
   readonly shard: number;
-  /** What a write stores. */
+  /** The item of a write. */
   readonly key: string;
+  readonly deletes?: boolean;
   readonly startedAt: Micros;
   endedAt?: Micros;
   acknowledgedAt?: Micros;
   problem?: string;
+}
+
+/** What the servers stored at the end of a run. */
+export interface FinalItems {
+  readonly copies: readonly Items[];
+  readonly readAt: Micros;
+}
+
+/** True if the write had been acknowledged, but no copy reflects it. */
+export function isLost(
+  { kind, key, deletes, acknowledgedAt }: MeteredRequest,
+  { copies, readAt }: FinalItems,
+): boolean {
+  if (kind !== "writes" || acknowledgedAt === undefined || acknowledgedAt >= readAt) return false;
+  return copies.every((items) => items[key] !== (deletes ? undefined : WRITTEN_VERSION));
 }
 
 /** It has no clock: every call brings its time, and times must not go back. */
@@ -79,11 +97,8 @@ export class RequestMeter {
     );
   }
 
-  /** The writes that were acknowledged before `readAt`, when the cluster had only the `stored` keys. */
-  countLosses(stored: ReadonlySet<string>, readAt: Micros): ClientReport["writes"] {
-    const lost = this.requests.filter(
-      ({ kind, key, acknowledgedAt = readAt }) => kind === "writes" && acknowledgedAt < readAt && !stored.has(key),
-    );
+  countLosses(final: FinalItems): ClientReport["writes"] {
+    const lost = this.requests.filter((request) => isLost(request, final));
     return { lost: lost.length, lostAfterTimeout: lost.filter(({ problem }) => problem !== undefined).length };
   }
 }

@@ -27,3 +27,11 @@ export async function waitFor<Value>(
   }
   throw new WaitError(`Timed out after ${limitSeconds} s while waiting for ${what}.${lastProblem}`);
 }
+
+/** Rejects if the work takes longer. The work itself goes on. */
+export function limitTime<Value>(work: Promise<Value>, limitMs: number): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new WaitError("timeout")), limitMs);
+    void work.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
