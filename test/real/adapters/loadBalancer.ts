@@ -41,7 +41,11 @@ export function createNodeChecks({ workload }: Layout, port: number, path: strin
  * Requests go to the client's own node at first, and skip any node that refuses the connection. A request that fails or
  * times out is not repeated, but later ones go to another live node, if the client can reach one.
  */
-export function createLoadBalancer(layout: Layout, slot: number, checks: NodeChecks): SendBalanced {
+export function createLoadBalancer(
+  layout: Pick<Layout, "members" | "workload">,
+  slot: number,
+  checks: NodeChecks,
+): SendBalanced {
   const { members, workload } = layout;
   let current = findHomeHost(layout, slot);
 
