@@ -3,6 +3,7 @@ import type { PresetName } from "../../../src/data/databases/presets.ts";
 import type { DatabaseId, Layout } from "../rig/layout.ts";
 import type { Adapter } from "./adapter.ts";
 import { readOpenSearchVersion, readPgvectorVersion, readProgramVersion } from "./serverVersions.ts";
+import { readWeaviateVersion } from "./weaviateServer.ts";
 
 export interface RealDatabase {
   readonly id: DatabaseId;
@@ -85,6 +86,20 @@ export const REAL_DATABASES: Readonly<Record<DatabaseId, RealDatabase>> = {
     jobs: 1,
     startSeconds: 20,
     load: () => import("./opensearch.ts"),
+  },
+  weaviate: {
+    id: "weaviate",
+    presets: ["weaviate"],
+    readVersions: () => ({ Weaviate: readWeaviateVersion() }),
+    releases: "https://github.com/weaviate/weaviate/releases",
+    client: "weaviate-client",
+    controllerMachines: 0,
+    isControllerBuiltIn: true,
+    canSearch: true,
+    canShard: true,
+    jobs: 3,
+    startSeconds: 16,
+    load: () => import("./weaviate.ts"),
   },
 };
 
