@@ -1,4 +1,4 @@
-// Draws simulated against real outages, with one mark for each scored cell.
+// Draws simulated against real write outages, with one mark for each scored cell.
 import { range, scaleSqrt } from "d3";
 import type { Evidence } from "../real/scoring/evidence.ts";
 import { findTolerance } from "../real/scoring/scoringRule.ts";
@@ -12,9 +12,9 @@ const MAX_SECONDS = 120;
 const TICKS = [0, 1, 5, 10, 20, 40, 60, 90, 120];
 const COLOURS = { ink: "#1c2430", faint: "#6b7480", grid: "#e3e6ea", band: "#e8eef6", miss: "#b45309" };
 
-// Short outages would otherwise share one corner.
-const x = scaleSqrt([0, MAX_SECONDS], [AREA.left, AREA.right]);
-const y = scaleSqrt([0, MAX_SECONDS], [AREA.bottom, AREA.top]);
+// Short outages would otherwise share one corner. An outage beyond the axes is drawn on their edge.
+const x = scaleSqrt([0, MAX_SECONDS], [AREA.left, AREA.right]).clamp(true);
+const y = scaleSqrt([0, MAX_SECONDS], [AREA.bottom, AREA.top]).clamp(true);
 
 function element(name: string, attributes: Readonly<Record<string, string | number>>, content = ""): string {
   const format = (value: string | number): string =>
@@ -105,13 +105,12 @@ export function renderOutagePlot(evidence: readonly Evidence[]): string {
     evidence
       .filter(({ kind }) => kind === style)
       .map(({ asPredicted, today }) => asPredicted ?? today)
+      .filter((score) => score.side === "writes")
       // An outage that never ends has no length.
       .filter(({ predicted, real }) => predicted.recovery !== "never" && real.recovery !== "never")
-      .map(({ predicted, real, misses }) => {
-        if (Math.max(predicted.outageSeconds, real.outageSeconds) > MAX_SECONDS)
-          throw new Error("An outage is beyond the plot. Extend its axes.");
-        return drawMark(x(predicted.outageSeconds), y(real.outageSeconds), style, misses.length > 0);
-      }),
+      .map(({ predicted, real, misses }) =>
+        drawMark(x(predicted.outageSeconds), y(real.outageSeconds), style, misses.length > 0),
+      ),
   );
   const content = [
     element("title", {}, "Simulated against real write outages"),

@@ -7,7 +7,7 @@ import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { listClientOptions } from "../../src/data/scenarios/presetOptions.ts";
 
 /** The options as `path: value`, so that two presets can be compared. */
-function listOptions(path: string, value: unknown): readonly string[] {
+export function listOptions(path: string, value: unknown): readonly string[] {
   if (value === undefined) return [];
   if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${path}: ${JSON.stringify(value)}`];
   return Object.entries(value).flatMap(([key, inner]) => listOptions(path === "" ? key : `${path}.${key}`, inner));

@@ -1,5 +1,7 @@
 // Copies the figures of the real recordings into the source, where the drill shows them beside its own.
+import { formatList } from "../../src/base/formatText.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
+import { describeOverrides } from "../real/scoring/overrides.ts";
 import { listRecordingNames, readRecording } from "../real/scoring/recording.ts";
 
 export const RECORDED_RUNS = "src/data/drill/recordedRuns.json";
@@ -8,7 +10,7 @@ export const RECORDED_RUNS = "src/data/drill/recordedRuns.json";
 export function renderRecordedRuns(): string {
   const lines = listRecordingNames()
     .map(readRecording)
-    .map(({ setup, servers, busyMachine, cells }) => {
+    .map(({ setup, overrides, servers, busyMachine, cells }) => {
       const failures = groupBy(cells, ({ failure }) => failure).map((same) => [
         same[0].failure,
         same.flatMap(({ runs }) =>
@@ -19,7 +21,9 @@ export function renderRecordedRuns(): string {
           ]),
         ),
       ]);
-      const server = Object.entries(servers)[0]?.join(" ");
+      // The drill groups runs by this text, so runs under other conditions get a sentence of their own.
+      const conditions = formatList(describeOverrides(overrides));
+      const server = `${Object.entries(servers)[0]?.join(" ")}${conditions && ` with ${conditions}`}`;
       return JSON.stringify({ server, busyMachine, setup, failures: Object.fromEntries(failures) });
     });
   return `[\n${lines.join(",\n")}\n]\n`;

@@ -1,18 +1,30 @@
 // Renders the drill's scores against real clusters, for each database's page, the validation page and the README.
+
 import { max, median } from "d3";
 import { present } from "../../src/base/assert.ts";
+import { capitalize, formatList } from "../../src/base/formatText.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
-import { formatAssignments } from "../../src/data/databases/settings/settingTable.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
-import { type Evidence, type EvidenceKind, listCalibrated, listPredicted, toScore } from "../real/scoring/evidence.ts";
+import {
+  type Evidence,
+  type EvidenceKind,
+  listCalibrated,
+  listExplainedIds,
+  listPredicted,
+  selectSide,
+  toScore,
+} from "../real/scoring/evidence.ts";
 import { type ExplainedCells, FITTED_CELLS, KNOWN_MISSES } from "../real/scoring/knownMisses.ts";
-import { type CellScore, countAgreements, countOptimistic } from "../real/scoring/scoreRecording.ts";
-import { formatFigures, formatVerdict } from "../real/scoring/scoreText.ts";
-import { findTolerance } from "../real/scoring/scoringRule.ts";
+import { describeOverrides } from "../real/scoring/overrides.ts";
+import { nameCell } from "../real/scoring/recording.ts";
+import { type CellScore, countAgreements, countOptimistic, type WriteScore } from "../real/scoring/scoreRecording.ts";
+import { formatScore } from "../real/scoring/scoreText.ts";
+import { findTolerance, SIDES, type Side } from "../real/scoring/scoringRule.ts";
 import { nameDatabasePage } from "./databasePages.ts";
+import { listOptions } from "./presetSections.ts";
 
-function formatScore(scores: readonly CellScore[]): string {
+function formatCount(scores: readonly CellScore[]): string {
   return scores.length === 0 ? "–" : toScore(scores).join(" of ");
 }
 
@@ -28,40 +40,48 @@ function describeMisses(scores: readonly CellScore[]): string {
   return `${countOptimistic(scores)} of the ${scores.length - countAgreements(scores)} misses`;
 }
 
-const SCORE_COLUMNS = ["Predictions", "Calibration", "Calibration on a busy machine"];
+const NO_MISSES = "The drill agrees in every recorded cell.";
+const SCORE_COLUMNS = ["Requests", "Predictions", "Calibration", "Calibration on a busy machine"];
 
-function listScores(cells: readonly Evidence[]): readonly string[] {
-  return [
-    formatScore(listPredicted(cells)),
-    formatScore(listCalibrated(cells.filter(({ kind }) => kind !== "busy"))),
-    formatScore(listToday(cells, "busy")),
-  ];
+/** The writes, and then the searches if there are any. */
+function groupBySide(evidence: readonly Evidence[]): readonly (readonly [Side, readonly Evidence[]])[] {
+  return SIDES.map((side) => [side, selectSide(evidence, side)] as const).filter(([, cells]) => cells.length > 0);
+}
+
+function listScoreRows(evidence: readonly Evidence[]): readonly (readonly string[])[] {
+  return groupBySide(evidence).map(([side, cells]) => [
+    capitalize(side),
+    formatCount(listPredicted(cells)),
+    formatCount(listCalibrated(cells.filter(({ kind }) => kind !== "busy"))),
+    formatCount(listToday(cells, "busy")),
+  ]);
 }
 
 function renderTotals(evidence: readonly Evidence[]): string {
+  const misses = groupBySide(evidence).map(([side, cells]) => `${describeMisses(listScored(cells))} for ${side}`);
   return [
-    formatTable(SCORE_COLUMNS, [listScores(evidence).map((score) => `**${score}**`)]),
-    `Today, ${describeMisses(listScored(evidence))} are optimistic: the real cluster stopped writes for longer, or lost writes.`,
-    `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatScore(listToday(evidence, "unscored"))} agree.`,
+    formatTable(SCORE_COLUMNS, listScoreRows(evidence)),
+    `Today, ${formatList(misses)} are optimistic: the real cluster did worse than the drill says.`,
+    `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatCount(listToday(evidence, "unscored"))} agree.`,
   ].join("\n\n");
 }
 
 function describeSetup({ preset, recording }: Evidence): string {
-  const { settings, replicas } = recording.setup.cluster ?? {};
-  const values = Object.fromEntries(
-    Object.entries({ replicas, ...settings }).flatMap(([name, value]) =>
-      value === undefined ? [] : [[name, `${value}`]],
-    ),
-  );
-  return `\`${preset.name}\` with ${formatAssignments(values).replaceAll(/[^ ,]+/g, "`$&`")}`;
+  const { preset: _, settings, ...cluster } = recording.setup.cluster ?? {};
+  const options = [{ ...recording.setup, cluster }, settings].flatMap((values) => listOptions("", values));
+  const changes = [
+    ...options.map((option) => `\`${option.replace(": ", "=").replaceAll('"', "")}\``),
+    ...describeOverrides(recording.overrides),
+  ];
+  return `\`${preset.name}\` with ${formatList(changes) || "its defaults"}`;
 }
 
-function measureWidth({ predicted }: CellScore): number {
+function measureWidth({ predicted }: WriteScore): number {
   return predicted.outageRange.max - predicted.outageRange.min;
 }
 
-function renderPredictionSummary(evidence: readonly Evidence[]): string {
-  const scores = listPredicted(evidence);
+function summarizeWritePredictions(evidence: readonly Evidence[]): string {
+  const scores = listPredicted(evidence).filter((score) => score.side === "writes");
   const runs = scores.flatMap(({ cell, predicted: { outageRange } }) =>
     cell.runs.map(({ outageSeconds }) => outageSeconds >= outageRange.min && outageSeconds <= outageRange.max),
   );
@@ -70,36 +90,54 @@ function renderPredictionSummary(evidence: readonly Evidence[]): string {
       misses.length === 0 &&
       Math.abs(predicted.outageSeconds - real.outageSeconds) > 0.9 * findTolerance(real.outageSeconds),
   );
-  return `Of the predictions that held, ${narrow.length} held only narrowly, and used more than nine tenths of the tolerance for time. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range. The model has since been fitted to ${evidence.filter(({ isFitted }) => isFitted).length} of the predicted cells.`;
+  return `Of the predictions for writes that held, ${narrow.length} held only narrowly, and used more than nine tenths of the tolerance for time. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range.`;
+}
+
+function summarizeSearchPredictions(evidence: readonly Evidence[]): string {
+  const scores = listPredicted(evidence).filter((score) => score.side === "searches");
+  const timed = scores.filter(({ predicted }) => predicted.isTimerDriven);
+  const withdrawn = scores.filter(({ predicted }) => predicted.isAgreementWithdrawn);
+  const width = max(timed, ({ predicted: { wrong, disagreement } }) =>
+    max([wrong, disagreement], ({ range }) => range.max - range.min),
+  );
+  const widest = width === undefined ? "" : `, which was up to ${width.toFixed(1)} s wide`;
+  return `Of the ${scores.length} predictions for searches, ${timed.length} depended on a repair timer and had to match only the range of the seeds${widest}. In ${withdrawn.length}, a warning had withdrawn the agreement.`;
+}
+
+function renderPredictionSummary(evidence: readonly Evidence[]): string {
+  const summarize = { writes: summarizeWritePredictions, searches: summarizeSearchPredictions };
+  return groupBySide(evidence.filter(({ kind }) => kind === "prediction"))
+    .map(
+      ([side, cells]) =>
+        `${summarize[side](cells)} The model has since been fitted to ${cells.filter(({ isFitted }) => isFitted).length} of the predicted cells.`,
+    )
+    .join("\n\n");
 }
 
 /** The table of one predicted setup. */
 function renderPredictions(cells: readonly [Evidence, ...Evidence[]]): string {
-  const rows = listPredicted(cells).map((score) => [
-    `\`${score.cell.failure}\``,
-    formatFigures(score.predicted),
-    formatFigures(score.real),
-    score.misses.length === 0 ? formatVerdict(score) : `**${formatVerdict(score)}**`,
-  ]);
-  const table = formatTable(["Failure", "Predicted", "Real, mean and range of three runs", "Verdict"], rows);
+  const rows = listPredicted(cells).map((score) => {
+    const [predicted, real, verdict] = formatScore(score);
+    return [nameCell(score.cell), score.side, predicted, real, score.misses.length === 0 ? verdict : `**${verdict}**`];
+  });
+  const table = formatTable(["Failure", "Requests", "Predicted", "Real, mean and range of the runs", "Verdict"], rows);
   return `The setup was ${describeSetup(cells[0])}.\n\n${table}`;
 }
 
-function selectCells({ cells }: ExplainedCells, evidence: readonly Evidence[]): readonly Evidence[] {
-  return cells.flatMap((id) => evidence.filter((cell) => cell.id === id));
+function selectCells(group: ExplainedCells, evidence: readonly Evidence[]): readonly Evidence[] {
+  return listExplainedIds(group).flatMap((id) => evidence.filter((cell) => cell.id === id));
 }
 
 /** Each group that has cells in `evidence`, with a table of those cells. */
 function renderExplained(groups: readonly ExplainedCells[], evidence: readonly Evidence[]): readonly string[] {
   return groups.flatMap((group) => {
-    const rows = selectCells(group, evidence).map(({ id, recording, today }) => [
+    const rows = selectCells(group, evidence).map(({ recording, today }) => [
       `\`${recording.name}\`${recording.busyMachine ? " (busy machine)" : ""}`,
-      id.slice(recording.name.length + 2),
-      formatFigures(today.predicted),
-      formatFigures(today.real),
-      formatVerdict(today),
+      nameCell(today.cell),
+      today.side,
+      ...formatScore(today),
     ]);
-    const table = formatTable(["Recording", "Failure", "Simulated", "Real", "Verdict"], rows);
+    const table = formatTable(["Recording", "Failure", "Requests", "Simulated", "Real", "Verdict"], rows);
     return rows.length === 0 ? [] : [`**${group.title}.** ${group.explanation}`, table];
   });
 }
@@ -113,18 +151,18 @@ function renderDatabaseScore(cells: readonly Evidence[]): string {
   const servers = Object.entries(recording.servers).map((server) => server.join(" "));
   const rows = PRESETS.flatMap((preset) => {
     const own = cells.filter((cell) => cell.preset === preset);
-    return own.length === 0 ? [] : [[`\`${preset.name}\``, ...listScores(own)]];
+    return listScoreRows(own).map((row) => [`\`${preset.name}\``, ...row]);
   });
   const predicted = cells.filter(({ kind }) => kind === "prediction");
   return [
     "## Score against real servers",
     `The rig ran ${servers.join(", ")}, with the client \`${recording.client}\`. The table counts the cells, each one failure in one configuration, in which the drill agrees, and [Validation](../concepts/validation.md#the-failover-drill-against-real-clusters) gives the method.`,
     formatTable(["Preset", ...SCORE_COLUMNS], rows),
-    "### Predictions",
+    ...(predicted.length > 0 ? ["### Predictions"] : []),
     ...groupBy(predicted, (cell) => cell.recording.name).map(renderPredictions),
     ...renderExplained(FITTED_CELLS, cells),
     "### Where the drill is wrong",
-    ...renderExplained(KNOWN_MISSES, cells),
+    ...(cells.some(({ today }) => today.misses.length > 0) ? renderExplained(KNOWN_MISSES, cells) : [NO_MISSES]),
   ].join("\n\n");
 }
 
@@ -138,15 +176,19 @@ function renderMissIndex(evidence: readonly Evidence[]): string {
     const causes = KNOWN_MISSES.filter((group) => selectCells(group, cells).length > 0);
     return [
       `[${database.name}](../databases/${nameDatabasePage(database)}#where-the-drill-is-wrong)`,
-      causes.map(({ title }) => `${title}.`).join(" "),
+      causes.map(({ title }) => `${title}.`).join(" ") || NO_MISSES,
     ];
   });
   return formatTable(["Database", "Why the drill misses"], rows);
 }
 
 function renderHeadline(evidence: readonly Evidence[]): string {
-  const calibrated = listCalibrated(evidence);
-  return `We committed the drill's predictions for five setups with new timeouts, and then ran them on real Patroni, OpenSearch, etcd, MongoDB and Redis clusters: **${formatScore(listPredicted(evidence))} held.** The drill also agrees with ${formatScore(calibrated)} cases at settings to which it was fitted, including ${listToday(evidence, "busy").length} cases from a busy machine. Over both groups, ${describeMisses(listScored(evidence))} are optimistic.`;
+  const predicted = evidence.filter(({ kind }) => kind === "prediction");
+  const setups = new Set(predicted.map(({ recording }) => recording.name)).size;
+  const servers = new Set(predicted.flatMap(({ recording }) => Object.keys(recording.servers).slice(0, 1)));
+  const count = (some: readonly Evidence[], list: typeof listPredicted): string =>
+    formatList(groupBySide(some).map(([side, cells]) => `${formatCount(list(cells))} cases for ${side}`));
+  return `We committed the drill's predictions for ${setups} new setups, and then ran them on real ${formatList([...servers])} clusters: **they held in ${count(predicted, listPredicted)}.** At settings to which it was fitted, the drill agrees in ${count(evidence, listCalibrated)}, counting ${listToday(evidence, "busy").length} cases from a busy machine. Over both groups, ${describeMisses(listScored(evidence))} are optimistic.`;
 }
 
 /** The generated sections of each page, by its path from the repository's root. */

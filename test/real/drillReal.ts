@@ -65,7 +65,7 @@ async function compare(
 async function main(args: readonly string[]): Promise<number> {
   const request = readRealOptions(args);
   const { columns, seeds } = planDrill(buildDrillClusters(request), request.seeds);
-  const batches = columns.map((column) => planBatch(column, request.failures, request.runs));
+  const batches = columns.map((column) => planBatch(column, request));
   warn([...new Set(columns.flatMap(({ warnings }) => warnings))].map(removeControlCharacters));
   if (request.predict !== undefined) {
     checkNewFile("predict", request.predict, batches);

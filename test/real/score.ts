@@ -2,7 +2,7 @@
 import { groupBy } from "../../src/base/groupBy.ts";
 import { collectEvidenceOf, type EvidenceKind, listPredicted } from "./scoring/evidence.ts";
 import { listRecordingNames, readRecording } from "./scoring/recording.ts";
-import { alignRows, formatTotal, listScoreRows } from "./scoring/scoreText.ts";
+import { alignRows, listScoreRows, listTotals } from "./scoring/scoreText.ts";
 
 const KIND_TEXT: Readonly<Record<EvidenceKind, string>> = {
   prediction: "Predicted setups, with today's simulator",
@@ -22,10 +22,10 @@ if (unknown !== undefined) {
 const evidence = (requested.length > 0 ? requested : known).flatMap((name) => {
   const cells = collectEvidenceOf(readRecording(name));
   const scores = cells.map(({ today }) => today);
-  console.log(`${name}: ${formatTotal(scores)}\n${alignRows(listScoreRows(scores))}\n`);
+  console.log(`${name}\n${listTotals(scores).join("\n")}\n${alignRows(listScoreRows(scores))}\n`);
   return cells;
 });
 for (const cells of groupBy(evidence, ({ kind }) => kind))
-  console.log(`${KIND_TEXT[cells[0].kind]}: ${formatTotal(cells.map(({ today }) => today))}`);
+  console.log(`${KIND_TEXT[cells[0].kind]}. ${listTotals(cells.map(({ today }) => today)).join(" ")}`);
 if (listPredicted(evidence).length > 0)
-  console.log(`Predictions as committed: ${formatTotal(listPredicted(evidence))}`);
+  console.log(`Predictions as committed. ${listTotals(listPredicted(evidence)).join(" ")}`);

@@ -4,11 +4,16 @@ import { plural } from "../../base/formatText.ts";
 import { type Micros, toSeconds } from "../../base/units.ts";
 import { FAILURES } from "../../data/drill/failureTable.ts";
 import type { DrillLimits } from "./drillOptions.ts";
-import type { DrillFailure, DrillOpenRange, DrillReport } from "./reportTypes.ts";
+import type { DrillFailure, DrillOpenRange, DrillReport, DrillSearches } from "./reportTypes.ts";
+
+export type CheckedSearches = Pick<DrillSearches, "recovery" | "onlyIsolated"> &
+  Readonly<Record<"outageSeconds" | "wrongSeconds" | "agreementSeconds", Pick<DrillOpenRange, "max">>>;
 
 type CheckedFailure = Pick<DrillFailure, "id" | "recovery" | "hasOutage" | "finished" | "warning"> &
-  Partial<Pick<DrillFailure, "lostItems" | "searches" | "databaseWarnings">> &
-  Readonly<Record<"lostWrites" | "writeOutageSeconds", { readonly max: number }>>;
+  Partial<Pick<DrillFailure, "lostItems" | "databaseWarnings">> &
+  Readonly<Record<"lostWrites" | "writeOutageSeconds", { readonly max: number }>> & {
+    readonly searches?: CheckedSearches;
+  };
 
 /** The parts of a report that the limits apply to. */
 export interface CheckedCluster extends Partial<Pick<DrillReport["clusters"][number], "shortestLoss" | "lossSearch">> {

@@ -86,6 +86,11 @@ interface PresetCluster
 /** Of all recorded cases, the number in which the drill agrees. A test checks it against the recordings. */
 export type Score = readonly [agreeing: number, all: number];
 
+export interface SideScores {
+  readonly predicted?: Score;
+  readonly calibrated: Score;
+}
+
 /** Scenario options that make a cluster behave like a database. */
 export interface PresetEntry {
   readonly name: PresetName;
@@ -99,8 +104,8 @@ export interface PresetEntry {
   readonly keywords: readonly string[];
   /** The server, such as "Qdrant 1.18.3", to whose runs a preset without a `realScore` was fitted. */
   readonly fittedTo?: string;
-  /** How the drill fares against recordings of the real database. Absent if the repository has none. */
-  readonly realScore?: { readonly predicted?: Score; readonly calibrated: Score };
+  /** How the drill's writes, and its `searches`, fare against recordings of the real database. Absent without any. */
+  readonly realScore?: SideScores & { readonly searches?: SideScores };
   /**
    * The median time from a real server's launch to its first answer, to one digit. A test checks it against the
    * recordings. Only the drill uses it: in `cluster`, it would change the runs of stored files that name the preset.

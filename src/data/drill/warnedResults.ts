@@ -4,7 +4,7 @@ import type { CellWarning } from "../databases/cellWarnings.ts";
 import type { DrillColumn, FailureTrial } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 
-function listWarnings(
+export function listWarnings(
   { cellWarnings }: DrillColumn,
   failure: FailureId,
   obstacles: readonly PhaseKind[],

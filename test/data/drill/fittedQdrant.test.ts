@@ -7,8 +7,8 @@ import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
-import { summarizePrediction, summarizeReal } from "../../real/scoring/cellFigures.ts";
 import { findTolerance, listMisses } from "../../real/scoring/scoringRule.ts";
+import { summarizePrediction, summarizeReal } from "../../real/scoring/writeFigures.ts";
 import { planSetups } from "../../support/drills.ts";
 
 const withCopies = (replicas: number, minInSync: number): ClusterSetup => ({

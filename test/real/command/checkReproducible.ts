@@ -19,6 +19,7 @@ const DEPLOYMENT_OPTIONS = [
   "cluster.controller.members",
   "cluster.controller.firstMember",
   "cluster.controller.minMembers",
+  "cluster.metadata.firstMember",
   "workload.clients",
   "workload.writesPerSecond",
   "workload.searchesPerSecond",
@@ -44,6 +45,11 @@ function listUnknownOptions(value: unknown, known: readonly string[], path = "")
   );
 }
 
+export function namePresetsThat(ability: "canShard" | "canSearch"): string {
+  const able = Object.values(REAL_DATABASES).flatMap((database) => (database[ability] ? database.presets : []));
+  return formatList(able, "or");
+}
+
 /** The database that runs the column's setup. Throws an {@link InputError} if there is none. */
 export function checkReproducible({ name, setup, tested }: DrillColumn): RealDatabase {
   const refuse = (problem: string): InputError => new InputError(`${name}: ${problem}`);
@@ -53,7 +59,17 @@ export function checkReproducible({ name, setup, tested }: DrillColumn): RealDat
     throw refuse(`there is no real server for this setup. Start from --preset ${formatList(REAL_PRESETS, "or")}.`);
   const config = configOfSetup(tested);
   if (config.shards !== undefined && !database.canShard)
-    throw refuse("the rig cannot shard this database. Remove the shards, or use --preset opensearch.");
+    throw refuse(
+      `the rig cannot shard this database. Remove the shards, or use --preset ${namePresetsThat("canShard")}.`,
+    );
+  const { controller } = config.cluster;
+  if (
+    database.isControllerBuiltIn &&
+    database.controllerMachines === 0 &&
+    controller &&
+    controller.members !== "shared"
+  )
+    throw refuse(`every node of ${preset.title} takes part in its consensus. Remove cluster.controller.members.`);
   const mapped = preset.database.settings.groups.flatMap((group) => listMappedOptions(group, config));
   const unknown = listUnknownOptions(setup, [...DEPLOYMENT_OPTIONS, ...mapped, "shards.count", "shards.machines"]);
   if (unknown.length > 0)

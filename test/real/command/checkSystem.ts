@@ -32,9 +32,14 @@ export function checkNamespaces(platform: NodeJS.Platform = process.platform): v
 }
 
 /** The version of each server. */
-export function checkServers({ readVersions }: Pick<RealDatabase, "readVersions">): Readonly<Record<string, string>> {
+export function checkServers({
+  readVersions,
+  releases,
+}: Pick<RealDatabase, "readVersions" | "releases">): Readonly<Record<string, string>> {
   const versions = Object.entries(readVersions());
   const missing = versions.filter(([, version]) => version === undefined).map(([name]) => name);
-  if (missing.length > 0) throw new InputError(`Cannot find ${formatList(missing)} on the PATH. ${INSTALL_ADVICE}`);
+  const advice =
+    releases === undefined ? INSTALL_ADVICE : `Download the server from ${releases} and add its folder to the PATH.`;
+  if (missing.length > 0) throw new InputError(`Cannot find ${formatList(missing)} on the PATH. ${advice}`);
   return Object.fromEntries(versions.flatMap(([name, version]) => (version === undefined ? [] : [[name, version]])));
 }

@@ -1,13 +1,15 @@
 // Prints the simulated and the real results side by side.
+
 import { formatList } from "../../../src/base/formatText.ts";
-import type { CheckedCluster } from "../../../src/cli/drill/drillLimits.ts";
+import type { CheckedCluster, CheckedSearches } from "../../../src/cli/drill/drillLimits.ts";
 import type { DrillRequest } from "../../../src/cli/drill/drillOptions.ts";
 import { removeControlCharacters } from "../../../src/data/controlCharacters.ts";
 import { formatAssignments } from "../../../src/data/databases/settings/settingTable.ts";
 import { escapeMarkdown, formatMarkdownTable as formatTable } from "../../../src/data/markdown.ts";
+import type { Harm } from "../scoring/harm.ts";
 import { nameCell } from "../scoring/recording.ts";
-import type { CellScore } from "../scoring/scoreRecording.ts";
-import { alignRows, formatTotal, listScoreRows } from "../scoring/scoreText.ts";
+import type { CellScore, SearchScore } from "../scoring/scoreRecording.ts";
+import { alignRows, listScoreRows, listTotals } from "../scoring/scoreText.ts";
 import type { NewRecording } from "./evidenceFiles.ts";
 
 export interface Comparison {
@@ -17,20 +19,41 @@ export interface Comparison {
 }
 
 const RULE =
-  "Two results agree if they recover in the same way, both or neither lose writes, and their times are within 3 s or 25%.";
+  "Writes agree if they recover in the same way, both or neither lose writes, and their times are within 3 s or 25%.";
+
+const SEARCH_REMARKS = [
+  "Searches agree if their outage, wrong answers and disagreement end in the same way and within the same tolerance, and both or neither lack most items. Less than 2 s counts as none.",
+  "The watched time counts from the repair, and nothing later is known. The time to agreement leaves out a server's start.",
+];
+
+function explainRateLimit({ settings }: NewRecording): readonly string[] {
+  const limit = settings?.update_rate_limit;
+  if (limit === undefined) return [];
+  return [
+    limit === "default"
+      ? "Qdrant chose its own update_rate_limit, so the results depend on this machine's number of cores."
+      : `The rig set update_rate_limit to ${limit}, because Qdrant's default depends on the number of cores. Use --update-rate-limit default to keep that default.`,
+  ];
+}
 
 function listRemarks({ recording, scores, omitted }: Comparison): readonly string[] {
   const notes = recording.cells.flatMap((cell) =>
     cell.runs.flatMap(({ note }) => (note ? `${nameCell(cell)}: ${note}` : [])),
   );
   const { controlWaitSeconds } = recording;
+  const searches = scores.filter((score) => score.side === "searches");
   const faults = new Set(
     recording.cells.flatMap(({ runs }) =>
       runs.flatMap(({ faultSeconds }) => (faultSeconds ? `${faultSeconds} s` : [])),
     ),
   );
   return [
-    ...(scores.length > 0 ? [`${formatTotal(scores)}.`, RULE] : []),
+    ...(scores.length > 0 ? [...listTotals(scores), RULE] : []),
+    ...(searches.length > 0 ? SEARCH_REMARKS : []),
+    ...(searches.some(({ real }) => real.unsearchableItems > 0)
+      ? ["An unsearchable item is one that a server stored but did not find. It counts in no other figure."]
+      : []),
+    ...explainRateLimit(recording),
     ...(faults.size > 0 ? [`Faults were repaired after ${formatList([...faults], "or")}.`] : []),
     ...(controlWaitSeconds === undefined
       ? []
@@ -61,7 +84,7 @@ function formatText(comparison: Comparison): string {
 
 function formatMarkdown(comparison: Comparison): string {
   const { recording, scores } = comparison;
-  const [header = [], ...rows] = listScoreRows(scores);
+  const [header = [], ...rows] = listScoreRows(scores, ", ");
   return [
     `## ${escapeMarkdown(removeControlCharacters(recording.about))}`,
     escapeMarkdown(describeServers(recording).join(" ")),
@@ -72,10 +95,23 @@ function formatMarkdown(comparison: Comparison): string {
   ].join("\n\n");
 }
 
+function findSearchScore(scores: readonly CellScore[], { cell }: CellScore): SearchScore | undefined {
+  return scores.filter((score) => score.side === "searches").find((score) => score.cell === cell);
+}
+
+function reportScore({ predicted, real, misses, falsePromises }: CellScore): object {
+  return { simulated: predicted, real, misses, falsePromises };
+}
+
 function toJson({ recording, scores, omitted }: Comparison): object {
-  const { about, servers, client, setup, settings, controlWaitSeconds } = recording;
-  const cells = scores.map(({ cell, predicted, ...verdict }) => ({ ...cell, simulated: predicted, ...verdict }));
-  return { name: about, servers, client, setup, settings, controlWaitSeconds, cells, omitted };
+  const { about, servers, client, setup, overrides, settings, controlWaitSeconds } = recording;
+  const cells = scores
+    .filter(({ side }) => side === "writes")
+    .map((writes) => {
+      const searches = findSearchScore(scores, writes);
+      return { ...writes.cell, ...reportScore(writes), searches: searches && reportScore(searches) };
+    });
+  return { name: about, servers, client, setup, overrides, settings, controlWaitSeconds, cells, omitted };
 }
 
 export function formatComparisons(comparisons: readonly Comparison[], format: DrillRequest["format"]): string {
@@ -83,15 +119,37 @@ export function formatComparisons(comparisons: readonly Comparison[], format: Dr
   return comparisons.map(format === "text" ? formatText : formatMarkdown).join("\n\n");
 }
 
-/** The real results, for `--max-lost` and `--max-outage`. */
+function toCheckedSearches({ real }: SearchScore): CheckedSearches {
+  const toLongest = ({ recovery, range }: Harm): CheckedSearches["wrongSeconds"] => ({
+    max: recovery === "never" ? null : Number(range.max.toFixed(1)),
+  });
+  // An item that a server cannot find makes its answers wrong for good.
+  const hasUnsearchable = real.unsearchableItems > 0;
+  return {
+    recovery: real.outage.recovery,
+    outageSeconds: toLongest(real.outage),
+    wrongSeconds: hasUnsearchable ? { max: null } : toLongest(real.wrong),
+    agreementSeconds: toLongest(real.disagreement),
+    onlyIsolated: real.onlyIsolated,
+  };
+}
+
+/** The real results, for limits such as `--max-lost`. */
 export function toCheckedCluster({ recording, scores }: Comparison): CheckedCluster {
-  const failures = scores.map(({ cell, real }) => ({
-    id: cell.failure,
-    recovery: real.recovery,
-    hasOutage: cell.runs.some(({ hasOutage }) => hasOutage),
-    finished: true,
-    lostWrites: { max: Math.max(...cell.runs.map(({ lostInTime, lostLate = 0 }) => lostInTime + lostLate)) },
-    writeOutageSeconds: real.outageRange,
-  }));
+  const failures = scores
+    .filter((score) => score.side === "writes")
+    .map((writes) => {
+      const { cell, real } = writes;
+      const searches = findSearchScore(scores, writes);
+      return {
+        id: cell.failure,
+        recovery: real.recovery,
+        hasOutage: cell.runs.some(({ hasOutage }) => hasOutage),
+        finished: true,
+        lostWrites: { max: Math.max(...cell.runs.map(({ lostInTime, lostLate = 0 }) => lostInTime + lostLate)) },
+        writeOutageSeconds: real.outageRange,
+        ...(searches && { searches: toCheckedSearches(searches) }),
+      };
+    });
   return { name: recording.about, failures };
 }

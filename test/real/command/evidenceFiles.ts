@@ -39,8 +39,12 @@ function listCells({ runs }: Batch): readonly CellKey[] {
 }
 
 export function buildPrediction(batch: Batch, seeds: number): Prediction {
-  const cells = listCells(batch).map((cell) => ({ ...cell, predicted: predictCell(batch.column, cell, seeds) }));
-  return { seeds, setup: batch.column.setup, cells };
+  const { column, database, overrides } = batch;
+  const cells = listCells(batch).map((cell) => {
+    const { writes, searches } = predictCell(column, cell, seeds, database.canSearch);
+    return { ...cell, predicted: writes, searches };
+  });
+  return { seeds, setup: column.setup, overrides, cells };
 }
 
 function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {
@@ -50,6 +54,7 @@ function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {
     hasOutage: result.hasOutage,
     failedWrites: result.figures.failedWrites,
     ...(plan.layout.workload.searchesPerSecond > 0 && { failedSearches }),
+    ...(result.searches && { searches: result.searches }),
     ...(plan.repairAt !== undefined && { faultSeconds: toSeconds(result.faultLength) }),
     ...(result.restarts.length > 0 && { restarts: [...result.restarts] }),
     ...(result.notes.length > 0 && { note: result.notes.join(" ") }),
@@ -73,6 +78,7 @@ export function buildRecording(batch: Batch, store: RunStore, versions: Versions
     busyMachine: false,
     loadAverage: { min: Math.min(...loads), max: Math.max(...loads) },
     setup: batch.column.setup,
+    overrides: batch.overrides,
     settings: batch.control.plan.layout.settings,
     controlWaitSeconds: control?.figures.writeOutageSeconds,
     cells: groupBy(finished, ({ run }) => nameCell(run.cell)).map((runs) => ({
@@ -107,9 +113,11 @@ export function checkNewFile(flag: keyof typeof FOLDERS, name: string, batches: 
 }
 
 /** Why the batch would not be a fair test of the prediction. */
-export function explainMismatch({ setup, cells }: Prediction, batch: Batch): string | undefined {
+export function explainMismatch({ setup, overrides, cells }: Prediction, batch: Batch): string | undefined {
   if (!deepEqual([setup, cells.map(nameCell)], [batch.column.setup, listCells(batch).map(nameCell)]))
     return "the prediction of this name has another setup or other failures. Use the arguments that made it.";
+  if (!deepEqual(overrides, batch.overrides))
+    return "the prediction of this name has another --fault-length or --update-rate-limit. Use the arguments that made it.";
   const isThin = groupBy(batch.runs, ({ cell }) => nameCell(cell)).some(({ length }) => length < MIN_PREDICTED_RUNS);
   return isThin ? `a prediction needs ${MIN_PREDICTED_RUNS} runs of each failure. Raise --runs.` : undefined;
 }

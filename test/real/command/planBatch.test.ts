@@ -13,7 +13,7 @@ import { readRealOptions } from "./realOptions.ts";
 function plan(line: string) {
   const request = readRealOptions(line.split(" "));
   const column = present(planDrill(buildDrillClusters(request)).columns[0], "a column");
-  return planBatch(column, request.failures, request.runs);
+  return planBatch(column, request);
 }
 
 const planOne = (line: string) => present(plan(line).runs[0], "a run").plan;
@@ -95,7 +95,7 @@ describe("the real runs of a drill", () => {
   });
 
   it.each([
-    ["--preset qdrant", "no real server"],
+    ["--preset cassandra", "no real server"],
     ["--set cluster.replicas=3", "no real server"],
     ["--preset patroni --set cluster.controller.promotionTime=5s", "cannot reproduce cluster.controller.promotionTime"],
     ["--preset etcd --set network.loss=0.1", "cannot reproduce network.loss"],
@@ -108,7 +108,11 @@ describe("the real runs of a drill", () => {
     ["--preset patroni --set ttl=450 --failure leader-crash", "limit is 300 s"],
     ["--preset etcd --failure controller-down", "does not apply to etcd (no controller)"],
     ["--preset etcd --failure crash", "--failure: unknown failure"],
-    ["--preset etcd --max-wrong-answers 1s", "searches on real servers are not judged"],
+    ["--preset etcd --max-wrong-answers 1s", "--max-wrong-answers: the rig does not search etcd"],
+    ["--preset etcd --update-rate-limit 64", "etcd has no such setting"],
+    ["--preset qdrant --update-rate-limit 0", "is not a limit"],
+    ["--preset etcd --fault-length 0s", "out of range"],
+    ["--preset etcd --fault-length 10min", "out of range"],
     ["--preset etcd --find-loss", "Use it with npm run drill"],
     ["--preset etcd --record ../x", "is not a name"],
     ["--preset etcd --record a --predict a", "cannot be combined"],
@@ -142,6 +146,8 @@ describe("a new recording or prediction", () => {
     expect(explain("--failure leader-crash")).toContain("3 runs");
     expect(explain("--failure leader-pause --runs 3")).toContain("other failures");
     expect(explain("--failure leader-crash --runs 3 --set election-timeout=2000")).toContain("another setup");
+    expect(explain("--failure leader-crash --runs 3 --fault-length 10s")).toBeUndefined();
+    expect(explain("--failure leader-crash --runs 3 --fault-length 12s")).toContain("another --fault-length");
   });
 
   it("holds one cluster", () => {

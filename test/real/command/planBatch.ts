@@ -3,11 +3,11 @@
 import { present } from "../../../src/base/assert.ts";
 import { later, micros, toSeconds, ZERO } from "../../../src/base/units.ts";
 import { InputError } from "../../../src/cli/exit.ts";
+import type { SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
 import { listCellTasks, planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { chooseExtendedLength } from "../../../src/data/drill/drillTiming.ts";
-import type { DrillCell, DrillColumn, FailureTask } from "../../../src/data/drill/drillTypes.ts";
-import type { FailureId } from "../../../src/data/drill/failures.ts";
+import type { DrillCell, DrillColumn, FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
 import { listMemberMachines } from "../../../src/model/protocol/controllerMembers.ts";
@@ -15,12 +15,20 @@ import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
 import { LIMITS } from "../../../src/model/protocol/limits.ts";
 import type { RealDatabase } from "../adapters/realDatabases.ts";
 import type { RunPlan } from "../rig/layout.ts";
-import type { CellKey } from "../scoring/recording.ts";
-import { checkReproducible } from "./checkReproducible.ts";
+import { MAX_WATCH } from "../rig/searchWatch.ts";
+import { applyOverrides, USUAL_UPDATE_RATE_LIMIT } from "../scoring/overrides.ts";
+import type { CellKey, Overrides } from "../scoring/recording.ts";
+import { checkReproducible, namePresetsThat } from "./checkReproducible.ts";
 import { planRun } from "./planRun.ts";
+import { MAX_FAULT_SECONDS, type RealRequest } from "./realOptions.ts";
 
-/** This leaves a run enough of its own time limit for a slow recovery. */
-const MAX_FAULT_SECONDS = 300;
+/** The time for the last probes, and for the searches that are still open. */
+const FINAL_PROBES_SECONDS = 10;
+
+type BatchRequest = Pick<
+  RealRequest,
+  "failures" | "runs" | "overrides" | "maxSearchOutage" | "maxWrongAnswers" | "maxDisagreement"
+>;
 
 export interface PlannedRun {
   readonly cell: CellKey;
@@ -34,6 +42,8 @@ export interface PlannedRun {
 export interface Batch {
   readonly column: DrillColumn;
   readonly database: RealDatabase;
+  /** Absent if every flag has its default. */
+  readonly overrides?: Overrides;
   /** The run without a fault. */
   readonly control: PlannedRun;
   readonly runs: readonly PlannedRun[];
@@ -48,17 +58,26 @@ function withoutOwnStart({ name, setup, tested }: DrillColumn): DrillColumn {
   return planColumn({ name, setup: withRestartTime(setup, pause) });
 }
 
-function planTask(task: FailureTask, database: RealDatabase): PlannedRun {
+function estimateSecondsAfterRepair({ searches }: FailureTrial, plan: RunPlan, { canSearch }: RealDatabase): number {
+  const [settling, limit] = [toSeconds(plan.settlingTime), toSeconds(MAX_WATCH)];
+  if (!canSearch) return settling;
+  const watched = searches.recovery === "never" ? limit : Math.min(limit, searches.agreementSeconds ?? limit);
+  return Math.max(settling, watched) + FINAL_PROBES_SECONDS;
+}
+
+function planTask(task: FailureTask, database: RealDatabase, extraSettings: SettingValues): PlannedRun {
   const { failure, leadsController, absence, seed } = task;
   const trial = runFailureTrial(task);
-  const plan = planRun(trial, database);
+  const plan = planRun(trial, database, extraSettings);
   const extended = chooseExtendedLength(configOfSetup(task.setup), task.faultLength);
   const isExtendable = plan.repairAt !== undefined && extended > trial.faultLength;
-  const longer = isExtendable ? planRun(runFailureTrial({ ...task, faultLength: extended }), database) : undefined;
+  const longer = isExtendable
+    ? planRun(runFailureTrial({ ...task, faultLength: extended }), database, extraSettings)
+    : undefined;
   const lastStep = toSeconds((longer ?? plan).steps.at(-1)?.at ?? ZERO);
   if (lastStep > MAX_FAULT_SECONDS)
     throw new InputError(
-      `${failure}: would take ${Math.round(lastStep)} s in real time, but the rig's limit is ${MAX_FAULT_SECONDS} s. Use shorter timeouts.`,
+      `${failure}: would take ${Math.round(lastStep)} s in real time, but the rig's limit is ${MAX_FAULT_SECONDS} s. Use shorter timeouts or a shorter --fault-length.`,
     );
   const starts = failure === "rolling-restart" ? 1 + plan.layout.members.length : 1;
   return {
@@ -71,7 +90,9 @@ function planTask(task: FailureTask, database: RealDatabase): PlannedRun {
     plan,
     ...(longer && { longer }),
     expectedSeconds:
-      starts * database.startSeconds + toSeconds(plan.steps.at(-1)?.at ?? ZERO) + toSeconds(plan.settlingTime),
+      starts * database.startSeconds +
+      toSeconds(plan.steps.at(-1)?.at ?? ZERO) +
+      estimateSecondsAfterRepair(trial, plan, database),
   };
 }
 
@@ -81,11 +102,48 @@ function explainImpossible({ id }: DrillCell, { tested }: DrillColumn, database:
   return id === "controller-down" && isShared ? "the controller is part of the data servers’ processes" : undefined;
 }
 
-/** `failures` is empty for all that apply. Throws an {@link InputError} for what real servers cannot reproduce. */
-export function planBatch(column: DrillColumn, failures: readonly FailureId[], runs: number): Batch {
+/** The servers' settings that the simulator lacks. */
+function chooseExtraSettings(
+  { name }: DrillColumn,
+  { presets }: RealDatabase,
+  { updateRateLimit }: Overrides,
+): SettingValues {
+  if (presets.includes("qdrant")) return { update_rate_limit: updateRateLimit ?? USUAL_UPDATE_RATE_LIMIT };
+  if (updateRateLimit === undefined) return {};
+  throw new InputError(`--update-rate-limit: ${name} has no such setting. Use it with --preset qdrant.`);
+}
+
+function checkSearchLimits({ name }: DrillColumn, { canSearch }: RealDatabase, request: BatchRequest): void {
+  const limits = {
+    "max-search-outage": request.maxSearchOutage,
+    "max-wrong-answers": request.maxWrongAnswers,
+    "max-disagreement": request.maxDisagreement,
+  };
+  for (const [flag, limit] of Object.entries(limits))
+    if (limit !== undefined && !canSearch)
+      throw new InputError(
+        `--${flag}: the rig does not search ${name}. Use it with --preset ${namePresetsThat("canSearch")}.`,
+      );
+}
+
+function dropDefaults({ faultSeconds, updateRateLimit }: Overrides, { faultLength }: DrillColumn): Overrides {
+  return {
+    ...(faultSeconds !== undefined && faultSeconds !== toSeconds(faultLength) && { faultSeconds }),
+    ...(updateRateLimit !== undefined && updateRateLimit !== USUAL_UPDATE_RATE_LIMIT && { updateRateLimit }),
+  };
+}
+
+/** Throws an {@link InputError} for what real servers cannot reproduce. */
+export function planBatch(column: DrillColumn, request: BatchRequest): Batch {
+  const { failures, runs } = request;
   const database = checkReproducible(column);
-  const planCell = (cell: DrillCell, seed: number): readonly PlannedRun[] =>
-    listCellTasks(withoutOwnStart(column), cell, seed).map((task) => planTask(task, database));
+  checkSearchLimits(column, database, request);
+  const extraSettings = chooseExtraSettings(column, database, request.overrides);
+  const overrides = dropDefaults(request.overrides, column);
+  const planCell = (cell: DrillCell, seed: number): readonly PlannedRun[] => {
+    const timed = applyOverrides(withoutOwnStart(column), cell.id === "none" ? {} : overrides);
+    return listCellTasks(timed, cell, seed).map((task) => planTask(task, database, extraSettings));
+  };
   const omitted: string[] = [];
   const cells = column.cells.filter((cell) => {
     if (cell.id === "none" || (failures.length > 0 && !failures.includes(cell.id))) return false;
@@ -97,8 +155,9 @@ export function planBatch(column: DrillColumn, failures: readonly FailureId[], r
     return reason === undefined;
   });
   return {
-    column,
+    column: applyOverrides(column, overrides),
     database,
+    ...(Object.keys(overrides).length > 0 && { overrides }),
     control: present(planCell({ id: "none", status: "pending" }, 1)[0], "the run without a fault"),
     runs: cells.flatMap((cell) => Array.from({ length: runs }, (_, at) => planCell(cell, at + 1)).flat()),
     omitted,

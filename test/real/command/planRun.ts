@@ -90,14 +90,15 @@ function planStep(action: ActionFile, config: RunConfig): FaultStep {
   }
 }
 
-export function planRun(trial: FailureTrial, database: RealDatabase): RunPlan {
+export function planRun(trial: FailureTrial, database: RealDatabase, extraSettings: SettingValues = {}): RunPlan {
   const { scenario, faultLength, isolatedClients, repairAt } = trial;
   const config = configOfSetup(scenario, scenario.seed);
   const steps = (scenario.actions ?? []).map((action) => planStep(action, config));
   // Without a fault, the clients write for as long as they do in the scenario.
   const settlingTime = steps.length > 0 ? chooseSettlingTime(config) : parseDuration(present(scenario.until, "an end"));
+  const layout = planLayout(scenario, config, database);
   return {
-    layout: planLayout(scenario, config, database),
+    layout: { ...layout, settings: { ...layout.settings, ...extraSettings } },
     steps,
     repairAt,
     settlingTime,

@@ -1,11 +1,14 @@
 // Prints a line for each run that ends, with the time that the batch still needs.
+
 import { relative } from "node:path";
 import { plural } from "../../../src/base/formatText.ts";
 import { toSeconds } from "../../../src/base/units.ts";
-import { summarizeReal } from "../scoring/cellFigures.ts";
+import type { RunResult } from "../rig/layout.ts";
 import { readVerdict } from "../scoring/predictCell.ts";
 import { nameCell } from "../scoring/recording.ts";
-import { formatFigures } from "../scoring/scoreText.ts";
+import { formatWrites, listSearchPhrases } from "../scoring/scoreText.ts";
+import { summarizeRealSearches } from "../scoring/searchFigures.ts";
+import { summarizeReal } from "../scoring/writeFigures.ts";
 import type { PlannedRun } from "./planBatch.ts";
 import type { BatchEvent } from "./runBatch.ts";
 
@@ -27,8 +30,14 @@ function nameRun({ cell, seed }: PlannedRun): string {
   return cell.failure === "none" ? "control run" : `${nameCell(cell)}, run ${seed}`;
 }
 
+function describeResult(result: RunResult): string {
+  const writes = formatWrites(summarizeReal([readVerdict(result)]));
+  if (result.searches === undefined) return writes;
+  return `${writes}; searches: ${listSearchPhrases(summarizeRealSearches([result])).join(", ")}`;
+}
+
 function describeEnd(event: Exclude<BatchEvent, { kind: "round" | "began" | "extended" }>): string {
-  if (event.kind === "finished") return formatFigures(summarizeReal([readVerdict(event.result)]));
+  if (event.kind === "finished") return describeResult(event.result);
   if (event.kind === "refused") return `refused, because the machine is overloaded: ${event.problem}`;
   return `FAILED. ${event.problem} The logs are in ${relative(process.cwd(), event.logFolder)}`;
 }

@@ -19,7 +19,11 @@ const column = present(
     .columns[0],
   "a column",
 );
-const batch = planBatch(column, ["leader-crash", "leader-pause", "leader-isolated"], 1);
+const batch = planBatch(column, {
+  failures: ["leader-crash", "leader-pause", "leader-isolated"],
+  runs: 1,
+  overrides: {},
+});
 const VERSIONS = { servers: { etcd: "3.4.16" }, client: "etcd3 1.1.2" };
 const FIGURES = {
   lostWrites: 0,

@@ -12,7 +12,7 @@ import { limitTime, sleep } from "./waiting.ts";
 import { MAX_RUN_SECONDS } from "./workload.ts";
 
 /** The longest wait after the repair. It is shorter than the drill's, because it passes in real time. */
-const MAX_WATCH = seconds(120);
+export const MAX_WATCH = seconds(120);
 const CHECK_INTERVAL_MS = 2_000;
 
 export interface WatchedRun {

@@ -7,21 +7,22 @@ import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
 import { readRepositoryFile } from "../../docs/markdown.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "../../generate/outagePlot.ts";
 import { regenerateSections } from "../../generate/referenceSections.ts";
 import { renderScorePages } from "../../generate/scorePages.ts";
 import { isLongSuite } from "../../support/cases.ts";
-import { summarizeReal } from "./cellFigures.ts";
-import { collectEvidence, collectEvidenceOf, listChangedCells, scorePreset } from "./evidence.ts";
+import { collectEvidence, collectEvidenceOf, listChangedCells, listExplainedIds, scorePreset } from "./evidence.ts";
 import { FITTED_CELLS, KNOWN_MISSES } from "./knownMisses.ts";
 import { predictCell } from "./predictCell.ts";
 import { PREDICTIONS_FOLDER, readPrediction, scorePrediction } from "./prediction.ts";
 import { listRecordingNames, readRecording } from "./recording.ts";
 import { listUnwarnedPromises, scoreCell } from "./scoreRecording.ts";
+import { summarizeReal } from "./writeFigures.ts";
 
-const knownMisses = KNOWN_MISSES.flatMap(({ cells }) => cells);
+const knownMisses = KNOWN_MISSES.flatMap(listExplainedIds);
 
 /** `npm test` scores each database with its defaults, and all recordings of etcd, which are quick to simulate. */
 const RECORDINGS = listRecordingNames().filter((name) => isLongSuite || /^etcd|-defaults$/.test(name));
@@ -33,8 +34,8 @@ describe.each(RECORDINGS)("the drill against the recording %s", (name) => {
   });
 
   it("promises nothing that the cluster did not keep, unless the cell warns of it", () => {
-    const promises = collectEvidenceOf(readRecording(name)).flatMap(({ recording, today }) =>
-      listUnwarnedPromises(recording, today),
+    const promises = collectEvidenceOf(readRecording(name)).flatMap(({ id, recording, today }) =>
+      listUnwarnedPromises(recording, today).map((promise) => `${id}: ${promise}`),
     );
     expect(promises).toEqual([]);
   });
@@ -46,13 +47,13 @@ describe("the check of a recording", () => {
   it("fails if a cell stops agreeing", () => {
     const slower = { cluster: { preset: "etcd", settings: { "election-timeout": 9_000 } } } as const;
     const changed = listChangedCells(collectEvidenceOf({ ...recording, setup: slower }), knownMisses);
-    expect(changed).toContain("etcd-defaults: leader-crash does not agree");
+    expect(changed).toContain("etcd-defaults: leader-crash (writes) does not agree");
   });
 
   it("fails if a known miss agrees", () => {
-    expect(listChangedCells(collectEvidenceOf(recording), [...knownMisses, "etcd-defaults: leader-crash"])).toEqual([
-      "etcd-defaults: leader-crash agrees now, so remove it from the known misses",
-    ]);
+    expect(
+      listChangedCells(collectEvidenceOf(recording), [...knownMisses, "etcd-defaults: leader-crash (writes)"]),
+    ).toEqual(["etcd-defaults: leader-crash (writes) agrees now, so remove it from the known misses"]);
   });
 });
 
@@ -67,9 +68,9 @@ describe("the check for false promises", () => {
     ["follower-pause", "3.0.2", 0, ["recovery", "noLoss"]],
   ] as const)("in %s of Patroni %s with a lag limit of %i finds %j", (failure, Patroni, lag, expected) => {
     const setup = { cluster: { preset: "patroni-sync", settings: { maximum_lag_on_failover: lag } } } as const;
-    const score = scoreCell(
+    const [score] = scoreCell(
       { failure, ledController: "either", runs: [{ recovery: "never", outageSeconds: 90, lostInTime: 5 }] },
-      promised,
+      { writes: promised },
     );
     expect(listUnwarnedPromises({ name: "Patroni", setup, servers: { Patroni } }, score)).toEqual(expected);
   });
@@ -92,7 +93,7 @@ describe("the measured restart times", () => {
       recording.cells.find(({ failure }) => failure === id),
       id,
     );
-    expect(scoreCell({ ...key, runs }, predictCell(planColumn(recording), key, 1)).misses).toEqual([]);
+    expect(scoreCell({ ...key, runs }, predictCell(planColumn(recording), key, 1))[0].misses).toEqual([]);
   });
 });
 
@@ -101,6 +102,7 @@ describe("the predictions", () => {
     const name = file.replace(/\.json$/, "");
     const [prediction, recording] = [present(readPrediction(name), name), readRecording(name)];
     expect(recording.setup).toEqual(prediction.setup);
+    expect(recording.overrides).toEqual(prediction.overrides);
     for (const { cell } of scorePrediction(prediction, recording)) expect(cell.runs.length).toBeGreaterThanOrEqual(3);
   });
 
@@ -121,11 +123,13 @@ describe("the published scores", () => {
     const missed = evidence.filter(({ today }) => today.misses.length > 0);
     expect(knownMisses.toSorted()).toEqual(missed.map(({ id }) => id).toSorted());
     const repaired = evidence.filter((cell) => cell.asPredicted?.misses.length && !missed.includes(cell));
-    expect(FITTED_CELLS.flatMap(({ cells }) => cells)).toEqual(expect.arrayContaining(repaired.map(({ id }) => id)));
+    expect(FITTED_CELLS.flatMap(listExplainedIds)).toEqual(expect.arrayContaining(repaired.map(({ id }) => id)));
   });
 
   it.each(FULLY_SCORED_PRESETS)("are in the label of $name", (preset) => {
-    const evidence = RECORDINGS.map(readRecording).flatMap(collectEvidenceOf);
+    const evidence = RECORDINGS.map(readRecording)
+      .filter(({ setup }) => presetOfSetup(setup) === preset)
+      .flatMap(collectEvidenceOf);
     expect(preset.realScore).toEqual(scorePreset(evidence, preset));
   });
 

@@ -1,12 +1,14 @@
 // All recorded cells with their scores, sorted by how much they prove.
+
 import { present } from "../../../src/base/assert.ts";
-import type { Score } from "../../../src/data/databases/databaseEntry.ts";
+import type { Score, SideScores } from "../../../src/data/databases/databaseEntry.ts";
 import type { Preset } from "../../../src/data/databases/presets.ts";
 import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
-import { FITTED_CELLS } from "./knownMisses.ts";
+import { type ExplainedCells, FITTED_CELLS } from "./knownMisses.ts";
 import { readPrediction, scorePrediction } from "./prediction.ts";
-import { type CellKey, listRecordingNames, nameCell, type Recording, readRecording } from "./recording.ts";
+import { listRecordingNames, nameCell, type Recording, readRecording } from "./recording.ts";
 import { type CellScore, countAgreements, scoreRecording } from "./scoreRecording.ts";
+import { SIDES, type Side } from "./scoringRule.ts";
 
 /**
  * - "prediction": the simulated result was committed before the real runs.
@@ -16,8 +18,9 @@ import { type CellScore, countAgreements, scoreRecording } from "./scoreRecordin
  */
 export type EvidenceKind = "prediction" | "calibration" | "busy" | "unscored";
 
+/** The writes or the searches of one recorded cell. */
 export interface Evidence {
-  /** Such as "etcd-defaults: leader-crash". */
+  /** Such as "etcd-defaults: leader-crash (writes)". */
   readonly id: string;
   readonly kind: EvidenceKind;
   readonly recording: Recording;
@@ -30,8 +33,16 @@ export interface Evidence {
   readonly isFitted: boolean;
 }
 
-function identifyCell({ name }: Pick<Recording, "name">, cell: CellKey): string {
-  return `${name}: ${nameCell(cell)}`;
+function identify(cell: string, side: Side): string {
+  return `${cell} (${side})`;
+}
+
+export function listExplainedIds(group: ExplainedCells): readonly string[] {
+  return SIDES.flatMap((side) => (group[side] ?? []).map((cell) => identify(cell, side)));
+}
+
+export function selectSide(evidence: readonly Evidence[], side: Side): readonly Evidence[] {
+  return evidence.filter(({ today }) => today.side === side);
 }
 
 export function collectEvidenceOf(recording: Recording): readonly Evidence[] {
@@ -40,9 +51,9 @@ export function collectEvidenceOf(recording: Recording): readonly Evidence[] {
   const otherwise = !recording.scored ? "unscored" : recording.busyMachine ? "busy" : "calibration";
   const preset = present(presetOfSetup(recording.setup), "the recording's preset");
   return scoreRecording(recording).map((today) => {
-    const id = identifyCell(recording, today.cell);
-    const asPredicted = predicted.find(({ cell }) => cell === today.cell);
-    const isFitted = FITTED_CELLS.some(({ cells }) => cells.includes(id));
+    const id = identify(`${recording.name}: ${nameCell(today.cell)}`, today.side);
+    const asPredicted = predicted.find(({ cell, side }) => cell === today.cell && side === today.side);
+    const isFitted = FITTED_CELLS.flatMap(listExplainedIds).includes(id);
     return { id, kind: asPredicted ? "prediction" : otherwise, recording, preset, today, asPredicted, isFitted };
   });
 }
@@ -64,12 +75,20 @@ export function listCalibrated(evidence: readonly Evidence[]): readonly CellScor
   return evidence.filter(counts).map(({ today }) => today);
 }
 
+function scoreSide(evidence: readonly Evidence[]): SideScores | undefined {
+  if (evidence.length === 0) return undefined;
+  const predicted = listPredicted(evidence);
+  return {
+    ...(predicted.length > 0 && { predicted: toScore(predicted) }),
+    calibrated: toScore(listCalibrated(evidence)),
+  };
+}
+
 /** What the preset's label should say. */
 export function scorePreset(evidence: readonly Evidence[], preset: Preset): Preset["realScore"] {
   const own = evidence.filter((cell) => cell.preset === preset);
-  if (own.length === 0) return undefined;
-  const predicted = listPredicted(own);
-  return { ...(predicted.length > 0 && { predicted: toScore(predicted) }), calibrated: toScore(listCalibrated(own)) };
+  const [writes, searches] = SIDES.map((side) => scoreSide(selectSide(own, side)));
+  return writes && { ...writes, ...(searches && { searches }) };
 }
 
 /** Explains how the cells differ from the `known` misses. Every other cell must keep agreeing. */

@@ -5,9 +5,11 @@ import { seconds } from "../../../src/base/units.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
-import { type CellFigures, type RunFigures, summarizePrediction } from "./cellFigures.ts";
+import { withdrawAgreement } from "../../../src/data/drill/warnedResults.ts";
 import { type RunTimes, withRecordedTimes } from "./recordedTimes.ts";
 import type { CellKey, RecordedCell } from "./recording.ts";
+import { type PredictedSearchFigures, summarizePredictedSearches } from "./searchFigures.ts";
+import { type RunFigures, summarizePrediction, type WriteFigures } from "./writeFigures.ts";
 
 /** The runs of a cell, and the cells of one failure, mostly need the same trials. */
 const trialsByTask = new Map<string, FailureTrial>();
@@ -51,17 +53,33 @@ export function readVerdict({ recovery, figures }: Pick<FailureTrial, "recovery"
 }
 
 /** A cell without `runs` has not been recorded yet, and gets the drill's own times. */
-export function predictCell(
+type TimedCell = CellKey & { readonly runs?: readonly RunTimes[] | undefined };
+
+export interface CellPrediction {
+  readonly writes: WriteFigures;
+  readonly searches?: PredictedSearchFigures | undefined;
+}
+
+/** The trials that stand for each run, as the drill shows them. */
+export function runCellTrials(
   column: DrillColumn,
-  cell: CellKey & { readonly runs?: readonly RunTimes[] },
+  cell: TimedCell,
   seeds: number,
-): CellFigures {
+): readonly (readonly FailureTrial[])[] {
   const runs = cell.runs ?? [undefined];
-  const trialsByRun = runs.map((run) => {
+  return runs.map((run) => {
     const tasks = Array.from({ length: seeds }, (_, at) => listTasks(column, cell, run, at + 1)).flat();
     const trials = tasks.map(runOnce).filter((trial) => matchesController(cell.ledController, trial));
     assert(trials.length > 0, `${column.name}: no trial of ${cell.failure} has ledController "${cell.ledController}"`);
-    return trials.map(readVerdict);
+    return trials.map((trial) => withdrawAgreement(trial, column));
   });
-  return summarizePrediction(trialsByRun);
+}
+
+export function predictCell(column: DrillColumn, cell: TimedCell, seeds: number, hasSearches = false): CellPrediction {
+  const trialsByRun = runCellTrials(column, cell, seeds);
+  const searches = trialsByRun.map((trials) => trials.map((trial) => trial.searches));
+  return {
+    writes: summarizePrediction(trialsByRun.map((trials) => trials.map(readVerdict))),
+    ...(hasSearches && { searches: summarizePredictedSearches(searches) }),
+  };
 }

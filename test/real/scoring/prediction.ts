@@ -2,25 +2,46 @@
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { present } from "../../../src/base/assert.ts";
-import { cellKeySchema, nameCell, type Recording, setupSchema } from "./recording.ts";
+import { cellKeySchema, nameCell, overridesSchema, type Recording, recoverySchema, setupSchema } from "./recording.ts";
 import { type CellScore, scoreCell } from "./scoreRecording.ts";
 
 export const PREDICTIONS_FOLDER = new URL("../predictions/", import.meta.url);
 export const MIN_PREDICTED_RUNS = 3;
 
-const figuresSchema = z.strictObject({
-  recovery: z.enum(["alone", "afterRepair", "never"]),
-  outageRange: z.strictObject({ min: z.number(), max: z.number() }),
+const rangeSchema = z.strictObject({ min: z.number(), max: z.number() });
+
+const writesSchema = z.strictObject({
+  recovery: recoverySchema,
+  outageRange: rangeSchema,
   outageSeconds: z.number(),
   lostInTime: z.int(),
   lostLate: z.int(),
   failedSearches: z.int().optional(),
 });
 
-const predictionSchema = z.strictObject({
+const harmSchema = z.strictObject({
+  recovery: recoverySchema,
+  seconds: z.number(),
+  range: rangeSchema,
+  untilSeconds: z.number().optional(),
+});
+
+const searchesSchema = z.strictObject({
+  outage: harmSchema,
+  wrong: harmSchema,
+  disagreement: harmSchema,
+  missingShare: z.number(),
+  onlyIsolated: z.boolean(),
+  isAgreementWithdrawn: z.boolean(),
+  isTimerDriven: z.boolean(),
+});
+
+export const predictionSchema = z.strictObject({
   seeds: z.int().positive(),
   setup: setupSchema,
-  cells: z.array(cellKeySchema.extend({ predicted: figuresSchema })).min(1),
+  overrides: overridesSchema.optional(),
+  /** `predicted` has the writes. A cell without `searches` counts for writes only. */
+  cells: z.array(cellKeySchema.extend({ predicted: writesSchema, searches: searchesSchema.optional() })).min(1),
 });
 
 export type Prediction = z.infer<typeof predictionSchema>;
@@ -35,8 +56,11 @@ export function readPrediction(name: string): Prediction | undefined {
 
 /** Every predicted cell counts, so a recording cannot leave out one that went badly. */
 export function scorePrediction(prediction: Prediction, { cells }: Pick<Recording, "cells">): readonly CellScore[] {
-  return prediction.cells.map(({ predicted, ...key }) => {
+  return prediction.cells.flatMap(({ predicted, searches, ...key }) => {
     const recorded = cells.find((cell) => nameCell(cell) === nameCell(key));
-    return scoreCell(present(recorded, `a recording of the predicted cell "${nameCell(key)}"`), predicted);
+    return scoreCell(present(recorded, `a recording of the predicted cell "${nameCell(key)}"`), {
+      writes: predicted,
+      searches,
+    });
   });
 }

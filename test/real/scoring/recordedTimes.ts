@@ -9,7 +9,7 @@ import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts"
 import type { RecordedRun } from "./recording.ts";
 
 /** What a simulated trial may know about a real run. */
-export type RunTimes = Pick<RecordedRun, "recovery" | "faultSeconds" | "restarts">;
+export type RunTimes = Pick<RecordedRun, "recovery" | "faultSeconds" | "restarts" | "searches">;
 
 /** In the recordings without `restarts`, the rig waited this long before it launched a server again. */
 const UNMEASURED_PAUSE = seconds(1);
@@ -27,7 +27,9 @@ export function withRecordedTimes(task: FailureTask, run: RunTimes): FailureTask
   if (victim === "each") return { ...task, setup: withRestartTime(setup, down) };
   const bothDown = later(chooseBothDownTime(configOfSetup(setup)), after(MIN_BOTH_DOWN_TIME, start));
   const timed = victim === "both" ? { ...task, setup: withRestartTime(setup, bothDown) } : task;
-  // If the cluster recovered alone, the fault's length does not decide the result.
-  if (run.recovery === "alone" || run.faultSeconds === undefined) return timed;
-  return { ...timed, faultLength: after(seconds(run.faultSeconds), ending === "restart" ? start : ZERO) };
+  // If writes recovered alone, the fault's length decides only what happens to searches.
+  const hasSearches = run.searches !== undefined;
+  if ((run.recovery === "alone" && !hasSearches) || run.faultSeconds === undefined) return timed;
+  const endsWithStart = ending === "restart" || (hasSearches && victim === "both");
+  return { ...timed, faultLength: after(seconds(run.faultSeconds), endsWithStart ? start : ZERO) };
 }

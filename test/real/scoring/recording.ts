@@ -1,15 +1,50 @@
 // Reads and validates the recordings of real clusters. README.md explains the fields.
+
 import { readdirSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { checkSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { FAILURE_IDS } from "../../../src/data/drill/failures.ts";
+import type { RealSearches } from "../rig/layout.ts";
 
 export const RECORDINGS_FOLDER = new URL("../recordings/", import.meta.url);
 
 const countSchema = z.int().nonnegative();
+export const recoverySchema = z.enum(["alone", "afterRepair", "never"]);
+
+const searchesSchema: z.ZodType<RealSearches> = z.strictObject({
+  outageSeconds: z.number().nonnegative(),
+  recovery: recoverySchema,
+  wrongSeconds: z.number().nonnegative().nullable(),
+  agreementSeconds: z.number().nonnegative().nullable(),
+  worstAnswer: z.strictObject({
+    missing: countSchema,
+    deleted: countSchema,
+    outdated: countSchema,
+    expected: countSchema,
+  }),
+  onlyIsolated: z.boolean(),
+  graceSeconds: z.number(),
+  watchedSeconds: z.number(),
+  unsearchableItems: countSchema,
+  differingItems: countSchema,
+  spans: z.array(
+    z.strictObject({
+      member: z.string(),
+      state: z.enum(["wrong", "down", "frozen", "notAnswering"]),
+      from: z.number(),
+      to: z.number().nullable(),
+    }),
+  ),
+});
+
+/** The flags that change the runs but are no part of the setup. A flag that has its default is absent. */
+export const overridesSchema = z.strictObject({
+  faultSeconds: z.number().positive().optional(),
+  updateRateLimit: z.union([z.int().positive(), z.literal("default")]).optional(),
+});
 
 const runSchema = z.strictObject({
-  recovery: z.enum(["alone", "afterRepair", "never"]),
+  recovery: recoverySchema,
   outageSeconds: z.number().nonnegative(),
   lostInTime: countSchema,
   /** Absent or 0 if the client cannot hear a late acknowledgement. */
@@ -19,6 +54,8 @@ const runSchema = z.strictObject({
   failedWrites: countSchema.optional(),
   /** Absent if the clients did not search. */
   failedSearches: countSchema.optional(),
+  /** Without this, the run counts for writes only. */
+  searches: searchesSchema.optional(),
   faultSeconds: z.number().positive().optional(),
   /** Absent if no server restarted, and in the recordings from before the rig measured this. */
   restarts: z.array(z.strictObject({ host: z.string(), downSeconds: z.number(), startSeconds: z.number() })).optional(),
@@ -57,6 +94,7 @@ const recordingSchema = z.strictObject({
   busyMachine: z.boolean(),
   loadAverage: z.strictObject({ min: z.number(), max: z.number() }),
   setup: setupSchema,
+  overrides: overridesSchema.optional(),
   /** The values that configured the servers and their clients. */
   settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),
   /** The longest wait of a client in the run without a fault, which is not scored: with an outage, it would be refused. */
@@ -64,6 +102,7 @@ const recordingSchema = z.strictObject({
   cells: z.array(cellSchema).min(1),
 });
 
+export type Overrides = z.infer<typeof overridesSchema>;
 export type RecordedRun = z.infer<typeof runSchema>;
 export type CellKey = z.infer<typeof cellKeySchema>;
 export type RecordedCell = z.infer<typeof cellSchema>;

@@ -1,51 +1,90 @@
 // Applies the scoring rule to every cell of a recording.
 
-import { present } from "../../../src/base/assert.ts";
 import type { WarnedError } from "../../../src/data/databases/cellWarnings.ts";
-import { DEFAULT_DRILL_SEEDS, planColumn, planDrill } from "../../../src/data/drill/drillPlan.ts";
-import { listCellWarnings } from "../../../src/data/drill/warnedResults.ts";
-import { type CellFigures, summarizeReal } from "./cellFigures.ts";
-import { predictCell } from "./predictCell.ts";
+import { DEFAULT_DRILL_SEEDS, planColumn } from "../../../src/data/drill/drillPlan.ts";
+import { listWarnings } from "../../../src/data/drill/warnedResults.ts";
+import { applyOverrides } from "./overrides.ts";
+import { type CellPrediction, predictCell, runCellTrials } from "./predictCell.ts";
 import type { RecordedCell, Recording } from "./recording.ts";
-import { type FalsePromise, listFalsePromises, listMisses, type Miss } from "./scoringRule.ts";
+import {
+  type FalsePromise,
+  listFalsePromises,
+  listFalseSearchPromises,
+  listMisses,
+  listSearchMisses,
+  type Miss,
+  type Side,
+} from "./scoringRule.ts";
+import { type PredictedSearchFigures, type RealSearchFigures, summarizeRealSearches } from "./searchFigures.ts";
+import { summarizeReal, type WriteFigures } from "./writeFigures.ts";
 
-export interface CellScore {
+interface SideScore<Name extends Side, Predicted, Real> {
+  readonly side: Name;
   readonly cell: RecordedCell;
-  readonly predicted: CellFigures;
-  readonly real: CellFigures;
+  readonly predicted: Predicted;
+  readonly real: Real;
   readonly misses: readonly Miss[];
   readonly falsePromises: readonly FalsePromise[];
 }
 
-export function scoreCell(cell: RecordedCell, predicted: CellFigures): CellScore {
+export type WriteScore = SideScore<"writes", WriteFigures, WriteFigures>;
+export type SearchScore = SideScore<"searches", PredictedSearchFigures, RealSearchFigures>;
+/** A cell's writes and its searches each have a score of their own. */
+export type CellScore = WriteScore | SearchScore;
+
+function scoreWrites(cell: RecordedCell, predicted: WriteFigures): WriteScore {
   const real = summarizeReal(cell.runs);
-  return {
-    cell,
-    predicted,
-    real,
-    misses: listMisses(predicted, real),
-    falsePromises: listFalsePromises(predicted, real),
-  };
+  const [misses, falsePromises] = [listMisses(predicted, real), listFalsePromises(predicted, real)];
+  return { side: "writes", cell, predicted, real, misses, falsePromises };
+}
+
+function scoreSearches(cell: RecordedCell, predicted: PredictedSearchFigures): SearchScore {
+  const real = summarizeRealSearches(cell.runs);
+  const [misses, falsePromises] = [listSearchMisses(predicted, real), listFalseSearchPromises(predicted, real)];
+  return { side: "searches", cell, predicted, real, misses, falsePromises };
+}
+
+export function scoreCell(
+  cell: RecordedCell,
+  { writes, searches }: CellPrediction,
+): readonly [WriteScore, ...SearchScore[]] {
+  return [scoreWrites(cell, writes), ...(searches ? [scoreSearches(cell, searches)] : [])];
 }
 
 /** Compares a recording with today's simulator. */
 export function scoreRecording(
-  { name, setup, cells }: Pick<Recording, "name" | "setup" | "cells">,
+  { name, setup, overrides, cells }: Pick<Recording, "name" | "setup" | "overrides" | "cells">,
   seeds = DEFAULT_DRILL_SEEDS,
 ): readonly CellScore[] {
-  const column = present(planDrill([{ name, setup }], seeds).columns[0], "the recording's column");
-  return cells.map((cell) => scoreCell(cell, predictCell(column, cell, seeds)));
+  const column = applyOverrides(planColumn({ name, setup }), overrides);
+  return cells.flatMap((cell) => {
+    const hasSearches = cell.runs.some(({ searches }) => searches !== undefined);
+    return scoreCell(cell, predictCell(column, cell, seeds, hasSearches));
+  });
 }
 
-const EXCUSING_ERRORS: Readonly<Record<FalsePromise, WarnedError>> = { recovery: "recovery", noLoss: "loss" };
+const EXCUSING_ERRORS: Readonly<Record<FalsePromise, WarnedError>> = {
+  recovery: "recovery",
+  noLoss: "loss",
+  searchRecovery: "searches",
+  rightAnswers: "answers",
+  agreement: "agreement",
+};
 
 /** Only a warning in the same cell, of the same error and for the recorded version, excuses a false promise. */
 export function listUnwarnedPromises(
   { name, setup, servers }: Pick<Recording, "name" | "setup" | "servers">,
   { cell, falsePromises }: Pick<CellScore, "cell" | "falsePromises">,
+  seeds = DEFAULT_DRILL_SEEDS,
 ): readonly FalsePromise[] {
+  if (falsePromises.length === 0) return [];
+  const column = planColumn({ name, setup });
+  // A user sees the warnings of the drill's own trials, which lack the recorded times.
+  const needsTrials = column.cellWarnings.some(({ obstacle }) => obstacle !== undefined);
+  const trials = needsTrials ? runCellTrials(column, { ...cell, runs: undefined }, seeds).flat() : [];
+  const obstacles = trials.flatMap((trial) => trial.obstacles);
   const versions = Object.entries(servers).map((server) => server.join(" "));
-  const warned = listCellWarnings(planColumn({ name, setup }), cell.failure)
+  const warned = listWarnings(column, cell.failure, obstacles)
     .filter(({ server }) => server === undefined || versions.includes(server))
     .map(({ error }) => error);
   return falsePromises.filter((promise) => !warned.includes(EXCUSING_ERRORS[promise]));

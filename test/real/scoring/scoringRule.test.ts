@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type RunFigures, summarizePrediction, summarizeReal } from "./cellFigures.ts";
 import { listFalsePromises, listMisses } from "./scoringRule.ts";
+import { type RunFigures, summarizePrediction, summarizeReal } from "./writeFigures.ts";
 
 function run(outageSeconds: number, figures: Partial<RunFigures> = {}): RunFigures {
   return { recovery: "alone", outageSeconds, lostInTime: 0, ...figures };
