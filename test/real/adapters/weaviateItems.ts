@@ -4,7 +4,7 @@ import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
 import type { Host } from "../rig/layout.ts";
 import type { Items } from "./adapter.ts";
 import { requestJson } from "./http.ts";
-import { buildVector, PROBE_QUERY, readVersion } from "./itemVectors.ts";
+import { buildVector, PROBE_QUERY } from "./itemVectors.ts";
 import { HTTP_PORT } from "./weaviateServer.ts";
 
 export const COLLECTION = "Item";
@@ -16,9 +16,8 @@ const NEAR_PROBE = `nearVector:{vector:[${PROBE_QUERY}]}`;
 const errorsSchema = z.array(z.object({ message: z.string() }));
 const batchSchema = z.array(z.object({ result: z.object({ errors: z.object({ error: errorsSchema }).nullish() }) }));
 const failureSchema = z.object({ errors: errorsSchema.nullish() });
-const answerSchema = z.object({ data: z.object({ Get: z.object({ [COLLECTION]: z.array(z.unknown()) }) }) });
-const foundSchema = z.array(z.object({ _additional: z.object({ id: z.string(), distance: z.number() }) }));
-const storedSchema = z.array(z.object({ version: z.string(), _additional: z.object({ id: z.string() }) }));
+const hitSchema = z.object({ version: z.string(), _additional: z.object({ id: z.string() }) });
+const answerSchema = z.object({ data: z.object({ Get: z.object({ [COLLECTION]: z.array(hitSchema) }) }) });
 
 export function buildUrl({ ip }: Host, path: string): string {
   return `http://${ip}:${HTTP_PORT}/v1${path}`;
@@ -31,16 +30,16 @@ export function checkLoaded(body: unknown): void {
 }
 
 /** A query has status 200 even if it has failed. */
-export function readHits(body: unknown): readonly unknown[] {
+export function readHits(body: unknown): Items {
   const [error] = failureSchema.parse(body).errors ?? [];
   if (error !== undefined) throw new Error(error.message);
   const hits = answerSchema.parse(body).data.Get[COLLECTION];
   if (hits.length >= MAX_HITS) throw new Error(`The answer fills its limit of ${MAX_HITS} items. Write fewer items.`);
-  return hits;
+  return Object.fromEntries(hits.map(({ version, _additional: { id } }) => [id, version]));
 }
 
-async function query(host: Host, filter: string, fields: string, timeoutMs: number): Promise<readonly unknown[]> {
-  const body = { query: `{Get{${COLLECTION}(${filter}){${fields}}}}` };
+async function query(host: Host, filter: string, timeoutMs: number): Promise<Items> {
+  const body = { query: `{Get{${COLLECTION}(${filter}){version _additional{id}}}}` };
   return readHits(await requestJson(buildUrl(host, "/graphql"), { body, timeoutMs }));
 }
 
@@ -51,15 +50,15 @@ export async function loadItems(host: Host, keys: readonly string[]): Promise<vo
   checkLoaded(await requestJson(url, { body: { objects }, timeoutMs: SETUP_TIMEOUT_MS }));
 }
 
-export async function searchItems(host: Host, timeoutMs: number, limit: number = MAX_HITS): Promise<Items> {
-  const hits = foundSchema.parse(
-    await query(host, `${NEAR_PROBE},limit:${limit}`, "_additional{id distance}", timeoutMs),
-  );
-  return Object.fromEntries(hits.map(({ _additional: { id, distance } }) => [id, readVersion(1 - distance)]));
+/**
+ * The distances cannot reveal the versions: if a hit is replaced or deleted during the search, later hits get their
+ * neighbours' distances. The property is enough, because an outdated entry of the index leads to no object.
+ */
+export function searchItems(host: Host, timeoutMs: number, limit: number = MAX_HITS): Promise<Items> {
+  return query(host, `${NEAR_PROBE},limit:${limit}`, timeoutMs);
 }
 
 /** Bypasses the vector index. */
-export async function listItems(host: Host, timeoutMs: number): Promise<Items> {
-  const hits = storedSchema.parse(await query(host, `limit:${MAX_HITS}`, "version _additional{id}", timeoutMs));
-  return Object.fromEntries(hits.map(({ version, _additional: { id } }) => [id, version]));
+export function listItems(host: Host, timeoutMs: number): Promise<Items> {
+  return query(host, `limit:${MAX_HITS}`, timeoutMs);
 }

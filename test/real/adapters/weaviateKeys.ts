@@ -34,7 +34,7 @@ function finalize(value: bigint): bigint {
 }
 
 /** The first half of MurmurHash3 x64 128 with seed 0. A UUID is exactly one of its blocks. */
-export function hashKey(key: string): bigint {
+function hashKey(key: string): bigint {
   const block = Buffer.from(key.replaceAll("-", ""), "hex");
   const low = rotate(rotate(block.readBigUInt64LE(0) * MURMUR_C1, 31n) * MURMUR_C2, 27n) * 5n + 0x52dce729n;
   const high = (rotate(rotate(block.readBigUInt64LE(8) * MURMUR_C2, 33n) * MURMUR_C1, 31n) + low) * 5n + 0x38495ab5n;
