@@ -2,6 +2,7 @@
 import type { PresetName } from "../../../src/data/databases/presets.ts";
 import type { DatabaseId, Layout } from "../rig/layout.ts";
 import type { Adapter } from "./adapter.ts";
+import { readQdrantVersion } from "./qdrantServer.ts";
 import { readOpenSearchVersion, readPgvectorVersion, readProgramVersion } from "./serverVersions.ts";
 import { readWeaviateVersion } from "./weaviateServer.ts";
 
@@ -86,6 +87,20 @@ export const REAL_DATABASES: Readonly<Record<DatabaseId, RealDatabase>> = {
     jobs: 1,
     startSeconds: 20,
     load: () => import("./opensearch.ts"),
+  },
+  qdrant: {
+    id: "qdrant",
+    presets: ["qdrant"],
+    readVersions: () => ({ Qdrant: readQdrantVersion() }),
+    releases: "https://github.com/qdrant/qdrant/releases",
+    client: "@qdrant/js-client-rest",
+    controllerMachines: 0,
+    isControllerBuiltIn: true,
+    canSearch: true,
+    canShard: true,
+    jobs: 3,
+    startSeconds: 6,
+    load: () => import("./qdrant.ts"),
   },
   weaviate: {
     id: "weaviate",

@@ -7,16 +7,18 @@ import { findProgram } from "../rig/programs.ts";
 
 const VERSION = /\d+\.\d+(\.\d+)?/;
 
-function readOutput(file: string, flag: string): string {
-  const { status, stdout, stderr, error } = spawnSync(file, [flag], { encoding: "utf8" });
+function readOutput(file: string, ...flags: readonly string[]): string {
+  const { status, stdout, stderr, error } = spawnSync(file, flags, { encoding: "utf8" });
   if (status !== 0)
-    throw new InputError(`${file} ${flag} failed, so install that server again: ${error?.message ?? stderr}`);
+    throw new InputError(
+      `${file} ${flags.join(" ")} failed, so install that server again: ${error?.message ?? stderr}`,
+    );
   return stdout.trim();
 }
 
-export function readProgramVersion(name: string): string | undefined {
+export function readProgramVersion(name: string, flags: readonly string[] = []): string | undefined {
   const file = findProgram(name);
-  return file && readOutput(file, "--version").match(VERSION)?.[0];
+  return file && readOutput(file, ...flags, "--version").match(VERSION)?.[0];
 }
 
 /** The folder with PostgreSQL's programs. */

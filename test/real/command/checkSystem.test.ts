@@ -36,7 +36,7 @@ describe("the check of the system", () => {
 describe.runIf(process.platform !== "win32")("programs on the PATH", () => {
   it("give their version", () => {
     install("drill-server", 'echo "Server v=8.8.0 bits=64"');
-    expect(["drill-server", "no-such-server"].map(readProgramVersion)).toEqual(["8.8.0", undefined]);
+    expect(["drill-server", "no-such-server"].map((name) => readProgramVersion(name))).toEqual(["8.8.0", undefined]);
   });
 
   it("are not called missing if they are broken", () => {
