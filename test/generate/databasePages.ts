@@ -20,12 +20,11 @@ function renderIndex(): string {
     const presets = listPresets(database);
     const page = nameDatabasePage(database);
     const isRecorded = presets.some(({ realScore }) => realScore !== undefined);
-    const isFitted = presets.some(({ fittedTo }) => fittedTo !== undefined);
     return [
       `[${database.name}](${page})`,
       presets.map(formatPresetName).join(", ") || "none",
       database.controller?.name ?? "none",
-      isRecorded ? `[Yes](${page}#score-against-real-servers)` : isFitted ? "Only fitted" : "No",
+      isRecorded ? `[Yes](${page}#score-against-real-servers)` : "No",
     ];
   });
   const table = formatTable(["Database", "Presets", "Controller", "Tested against real servers"], rows);

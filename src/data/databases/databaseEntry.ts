@@ -102,8 +102,6 @@ export interface PresetEntry {
   readonly alias?: string;
   /** Other names under which users look for the preset. */
   readonly keywords: readonly string[];
-  /** The server, such as "Qdrant 1.18.3", to whose runs a preset without a `realScore` was fitted. */
-  readonly fittedTo?: string;
   /** How the drill's writes, and its `searches`, fare against recordings of the real database. Absent without any. */
   readonly realScore?: SideScores & { readonly searches?: SideScores };
   /**

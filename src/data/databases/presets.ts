@@ -1,7 +1,14 @@
 /** The presets of all databases, for menus and for `cluster.preset`. */
 
 import { present } from "../../base/assert.ts";
-import { type Database, PRESET_NAMES, type PresetAlias, type PresetEntry, type PresetName } from "./databaseEntry.ts";
+import {
+  type Database,
+  PRESET_NAMES,
+  type PresetAlias,
+  type PresetEntry,
+  type PresetName,
+  type SideScores,
+} from "./databaseEntry.ts";
 import { DATABASES } from "./databases.ts";
 import type { SettingValues } from "./settings/settingTable.ts";
 
@@ -41,12 +48,15 @@ export function selectVariant(preset: Preset, values: SettingValues): Preset {
   return PRESETS.find(isSelected) ?? preset;
 }
 
+function describePredictions({ predicted }: SideScores): string {
+  return predicted === undefined ? "" : `, and in ${predicted.join(" of ")} new ones`;
+}
+
 /** Says how far a preset can be trusted. */
-export function presetLabel({ realScore, fittedTo }: Preset): string {
-  if (realScore === undefined && fittedTo !== undefined)
-    return `Fitted to runs of ${fittedTo}, but not tested on new cases`;
+export function presetLabel({ realScore }: Preset): string {
   if (realScore === undefined) return "Taken from documentation, and not scored against real servers";
-  const { predicted, calibrated } = realScore;
-  const predictions = predicted === undefined ? "" : `, and in ${predicted.join(" of ")} new ones`;
-  return `Writes matched real servers in ${calibrated.join(" of ")} tests used to tune the model${predictions}. Searches were not scored`;
+  const { calibrated, searches } = realScore;
+  const writes = `Writes matched real servers in ${calibrated.join(" of ")} tests used to tune the model${describePredictions(realScore)}`;
+  if (searches === undefined) return `${writes}. Searches were not scored`;
+  return `${writes}. Searches matched in ${searches.calibrated.join(" of ")}${describePredictions(searches)}`;
 }

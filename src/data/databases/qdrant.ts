@@ -105,7 +105,6 @@ export const QDRANT: Database = {
       summary:
         "Two replicas on at least three nodes, which also run the consensus. Writes wait for every in-sync replica.",
       keywords: [],
-      fittedTo: SERVER,
       cluster: {
         replicas: 2,
         mode: "sync",

@@ -73,7 +73,6 @@ export const WEAVIATE: Database = {
       summary:
         "Three replicas without a leader. Writes wait for two, and background repair updates the third, as in version 1.38 and later. Older versions run it only if you turn on asyncEnabled.",
       keywords: [],
-      fittedTo: SERVER,
       cluster: {
         replicas: 3,
         mode: "leaderless",

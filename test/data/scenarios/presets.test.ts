@@ -152,13 +152,12 @@ describe("cluster.preset", () => {
 
   it("labels each preset with its source", () => {
     expect(PRESETS.map(({ name }) => name)).toEqual(PRESET_NAMES);
-    expect(presetLabel(presetNamed("opensearch"))).toMatch(
+    expect(presetLabel(presetNamed("etcd"))).toMatch(
       /^Writes matched real servers in \d+ of \d+ tests used to tune the model, and in \d of 3 new ones\. Searches were not scored$/,
     );
     expect(presetLabel(presetNamed("patroni-sync"))).toMatch(
       /^Writes matched real servers in \d+ of \d+ tests used to tune the model\. Searches were not scored$/,
     );
-    expect(presetLabel(presetNamed("qdrant"))).toBe("Fitted to runs of Qdrant 1.18.3, but not tested on new cases");
     expect(presetLabel(presetNamed("cassandra"))).toBe("Taken from documentation, and not scored against real servers");
     expect(presetNamed("qdrant").differences[0]).toContain("“the leader” stands for any replica");
   });

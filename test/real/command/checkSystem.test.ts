@@ -24,6 +24,11 @@ describe("the check of the system", () => {
     expect(() => checkNamespaces("darwin")).toThrow("need Linux namespaces, but this system is darwin");
   });
 
+  it("points to the vendor for a server that the script does not install", () => {
+    const database = { readVersions: () => ({ Qdrant: undefined }), releases: "https://example.org/releases" };
+    expect(() => checkServers(database)).toThrow("on the PATH. Download the server from https://example.org/releases ");
+  });
+
   it("names all missing servers, and the script that installs them", () => {
     const readVersions = () => ({ Patroni: undefined, etcd: "3.4.16", pgvector: undefined });
     expect(() => checkServers({ readVersions })).toThrow(

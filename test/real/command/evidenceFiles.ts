@@ -62,7 +62,7 @@ function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {
 }
 
 /** Runs without a result are left out. */
-export function buildRecording(batch: Batch, store: RunStore, versions: Versions): NewRecording {
+export function buildRecording(batch: Batch, store: Pick<RunStore, "read">, versions: Versions): NewRecording {
   const finished = batch.runs.flatMap((run) => {
     const result = store.read(run);
     return result === undefined ? [] : [{ run, result }];

@@ -126,6 +126,15 @@ describe("the published scores", () => {
     expect(FITTED_CELLS.flatMap(listExplainedIds)).toEqual(expect.arrayContaining(repaired.map(({ id }) => id)));
   });
 
+  it.each(PRESETS)("cover the recorded sides of $name", (preset) => {
+    const own = listRecordingNames()
+      .map(readRecording)
+      .filter(({ setup }) => findAppliedPreset(setup)?.database === preset.database && presetOfSetup(setup) === preset);
+    const runs = own.flatMap(({ cells }) => cells.flatMap((cell) => cell.runs));
+    expect(preset.realScore !== undefined).toBe(runs.length > 0);
+    expect(preset.realScore?.searches !== undefined).toBe(runs.some(({ searches }) => searches !== undefined));
+  });
+
   it.each(FULLY_SCORED_PRESETS)("are in the label of $name", (preset) => {
     const evidence = RECORDINGS.map(readRecording)
       .filter(({ setup }) => presetOfSetup(setup) === preset)

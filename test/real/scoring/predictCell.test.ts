@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { CLEAN_SEARCHES } from "../../support/realSearchResults.ts";
 import { listTasks, matchesController } from "./predictCell.ts";
 import type { RecordedCell, RecordedRun } from "./recording.ts";
 
@@ -34,6 +35,15 @@ describe("the trials of a recorded cell", () => {
       expect(listTasks(column, { ...CELL, failure }, { ...RUN, restarts }, 1)).toMatchObject([measured]);
     },
   );
+
+  it.each([
+    ["leader-pause", 77],
+    ["leader-crash", 77.2],
+    ["follower-then-leader", 77.2],
+  ] as const)("always take the recorded length of %s if the run has searches", (failure, length) => {
+    const run = { ...RUN, searches: CLEAN_SEARCHES };
+    expect(listTasks(column, { ...CELL, failure }, run, 1)).toMatchObject([{ faultLength: seconds(length) }]);
+  });
 
   it("take the recorded absence of the follower", () => {
     const cell: RecordedCell = { ...CELL, failure: "follower-then-leader", absenceSeconds: 9 };
