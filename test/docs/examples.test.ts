@@ -61,7 +61,7 @@ describe("command lines", () => {
     ["sim two-am --sead 1", "--sead"],
     ["sim three-am", "three-am"],
     ["drill --preset opensearch --set cluster.replicas=99", "replicas"],
-    ["drill:real --preset qdrant", "no real server"],
+    ["drill:real --preset cassandra", "no real server"],
     ["experiment compare two-am --set cluster.mood=sync", "mood"],
     ["experiment election-downtime --replicas 99", "--replicas"],
     ["check history.jsonl --seconds 0", "--seconds"],

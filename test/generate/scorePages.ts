@@ -36,6 +36,10 @@ function listScored(evidence: readonly Evidence[]): readonly CellScore[] {
   return evidence.filter(({ kind }) => kind !== "unscored").map(({ today }) => today);
 }
 
+function hasMisses(evidence: readonly Evidence[]): boolean {
+  return evidence.some(({ today }) => today.misses.length > 0);
+}
+
 function describeMisses(scores: readonly CellScore[]): string {
   return `${countOptimistic(scores)} of the ${scores.length - countAgreements(scores)} misses`;
 }
@@ -58,10 +62,11 @@ function listScoreRows(evidence: readonly Evidence[]): readonly (readonly string
 }
 
 function renderTotals(evidence: readonly Evidence[]): string {
+  const warned = listScored(evidence).filter((score) => score.misses.length === 0 && score.falsePromises.length > 0);
   const misses = groupBySide(evidence).map(([side, cells]) => `${describeMisses(listScored(cells))} for ${side}`);
   return [
     formatTable(SCORE_COLUMNS, listScoreRows(evidence)),
-    `Today, ${formatList(misses)} are optimistic: the real cluster did worse than the drill says.`,
+    `Today, ${formatList(misses)} are optimistic: the real cluster did worse than the drill says. Of the results that agree, ${warned.length} would make a false promise without the warning in their cell.`,
     `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatCount(listToday(evidence, "unscored"))} agree.`,
   ].join("\n\n");
 }
@@ -162,7 +167,7 @@ function renderDatabaseScore(cells: readonly Evidence[]): string {
     ...groupBy(predicted, (cell) => cell.recording.name).map(renderPredictions),
     ...renderExplained(FITTED_CELLS, cells),
     "### Where the drill is wrong",
-    ...(cells.some(({ today }) => today.misses.length > 0) ? renderExplained(KNOWN_MISSES, cells) : [NO_MISSES]),
+    ...(hasMisses(cells) ? renderExplained(KNOWN_MISSES, cells) : [NO_MISSES]),
   ].join("\n\n");
 }
 
@@ -176,7 +181,7 @@ function renderMissIndex(evidence: readonly Evidence[]): string {
     const causes = KNOWN_MISSES.filter((group) => selectCells(group, cells).length > 0);
     return [
       `[${database.name}](../databases/${nameDatabasePage(database)}#where-the-drill-is-wrong)`,
-      causes.map(({ title }) => `${title}.`).join(" ") || NO_MISSES,
+      hasMisses(cells) ? causes.map(({ title }) => `${title}.`).join(" ") : NO_MISSES,
     ];
   });
   return formatTable(["Database", "Why the drill misses"], rows);
