@@ -22,7 +22,7 @@ const UPSERT = `insert into items (key, version, embedding, padding) values ($1,
 /** One statement, so that the role belongs to the answer. Without a vector index, every search is exact. */
 const SEARCH_ALL = `select pg_is_in_recovery() as "isStandby", coalesce(json_object_agg(key, version), '{}') as items
   from (select key, version from items order by embedding <=> (select embedding from items limit 1)) as hits`;
-const SEARCH = "select key from items order by embedding <=> $1 limit $2";
+const SEARCH = "select key, pg_is_in_recovery() as standby from items order by embedding <=> $1 limit $2";
 
 /** The pool drops an idle connection that breaks, and reports that here. No request is affected. */
 function leaveToPool(): void {}
@@ -105,7 +105,9 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
       const host = searched ?? (searchesPrimary ? await Promise.any(members.map(confirmPrimary)) : nearest);
       searched = host;
       try {
-        await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);
+        const { rows } = await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);
+        // The pool reconnects to a demoted primary without asking, whereas libpq would refuse it.
+        if (searchesPrimary && rows[0]?.standby) throw new Error(`${host.name} is a standby`);
       } catch (error) {
         if (searched === host) {
           searched = undefined;

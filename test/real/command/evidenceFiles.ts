@@ -84,6 +84,9 @@ export function buildRecording(batch: Batch, store: Pick<RunStore, "read">, vers
     cells: groupBy(finished, ({ run }) => nameCell(run.cell)).map((runs) => ({
       ...runs[0].run.cell,
       runs: runs.map(({ run, result }) => recordRun(run, result)),
+      ...(runs.some(({ result }) => result.longer) && {
+        extendedRuns: runs.flatMap(({ run, result }) => (result.longer ? recordRun(run, result.longer) : [])),
+      }),
     })),
   };
 }

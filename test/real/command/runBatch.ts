@@ -67,7 +67,7 @@ async function runRound(
     const note = `Recovery was slow, so the fault was extended to ${toSeconds(longer.faultLength)} s.`;
     if (longer.recovery === "alone") return { ...longer, notes: [...longer.notes, note] };
     const confirmation = `Writes did not resume during a fault of ${toSeconds(longer.faultLength)} s either.`;
-    return { ...result, notes: [...result.notes, confirmation], overload: longer.overload };
+    return { ...result, notes: [...result.notes, confirmation], overload: longer.overload, longer };
   };
 
   /** Resolves to whether the run has a result. */

@@ -17,6 +17,8 @@ import type { PlannedRun } from "./planBatch.ts";
 
 export interface FinishedRun extends RunResult {
   readonly faultLength: Micros;
+  /** The repeat with a longer fault, if it confirmed that only the repair helps. */
+  readonly longer?: FinishedRun;
 }
 
 function hash(value: unknown): string {

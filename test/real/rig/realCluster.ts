@@ -186,6 +186,7 @@ export class RealCluster {
 
   /** The items of the leader or, if there is none, of each server that answers. Every peer must answer. */
   readStoredItems(): Promise<readonly Items[]> {
+    const patientUntil = performance.now() + (1_000 * MAX_READING_SECONDS) / 2;
     return waitFor("the stored items", MAX_READING_SECONDS, async () => {
       const roles = await this.#readRoles();
       const [leader, rival] = roles.filter(([, role]) => role === "leader").map(([host]) => host);
@@ -195,6 +196,7 @@ export class RealCluster {
       const reads = await Promise.allSettled(roles.map(([host]) => this.#adapter.readItems(host)));
       const answered = roles.filter((_, at) => reads[at]?.status === "fulfilled").map(([{ name }]) => name);
       if (answered.length === 0) throw new Error("there is no leader, and no server has all the data");
+      if (answered.length < roles.length && performance.now() < patientUntil) return false;
       this.#notes.push(
         `No server led the data at the end, so a write counts as kept if ${formatList(answered, "or")} has it.`,
       );

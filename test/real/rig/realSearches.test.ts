@@ -91,13 +91,13 @@ describe("real searches under the drill's rules", () => {
     );
   });
 
-  it("stay wrong on an emptied server, even if its last probe fails", () => {
-    const observed = observe((at) => (at < 25 ? answerRightly(at) : at < 59 ? {} : "notAnswering"));
+  it.each(["notAnswering", AFTER] as const)("stay wrong on an emptied server whose last answer is %j", (last) => {
+    const observed = observe((at) => (at < 25 ? answerRightly(at) : at < 59 ? {} : last));
     expect(judge(observed)).toMatchObject({ wrongSeconds: null, agreementSeconds: null, differingItems: 3 });
   });
 
-  it("do not agree if a server never returns", () => {
-    expect(judge(observe((at) => (at < 5 ? BEFORE : "down")))).toMatchObject({
+  it.each([5, 58])("do not agree if a server is down from %i s on", (from) => {
+    expect(judge(observe((at) => (at < from ? answerRightly(at) : "down")))).toMatchObject({
       wrongSeconds: 0,
       agreementSeconds: null,
     });

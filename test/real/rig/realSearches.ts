@@ -25,6 +25,11 @@ function countUsualAnswers({ probes: [first] }: ObservedSearches): number {
   return first === undefined ? 0 : countAnswers(first);
 }
 
+/** The servers that answered, or that are known to be down. */
+function countReactions({ answers }: RealProbe): number {
+  return answers.filter(({ state }) => state === "answered" || state === "down").length;
+}
+
 /** True if every search and probe that ended before the first fault got a right answer. */
 export function wereSearchesClean(observed: ObservedSearches, plan: RunPlan): boolean {
   const faultAt = plan.steps[0]?.at ?? Number.POSITIVE_INFINITY;
@@ -45,19 +50,22 @@ export function wereSearchesClean(observed: ObservedSearches, plan: RunPlan): bo
 export function haveSearchesSettled(observed: ObservedSearches, plan: RunPlan, since: Micros): boolean {
   const probes = observed.probes.filter(({ sentAt }) => sentAt >= since).slice(-FINAL_PROBES);
   const records = buildSearchRecords({ ...observed, probes }, plan);
-  const isComplete = (probe: RealProbe): boolean =>
-    countAnswers(probe) + probe.answers.filter(({ state }) => state === "down").length >= countUsualAnswers(observed);
   return (
     probes.length === FINAL_PROBES &&
-    probes.every(isComplete) &&
+    probes.every((probe) => countReactions(probe) >= countUsualAnswers(observed)) &&
     !records.probes.some((probe) => doReplicasDiffer(records, probe, plan.grace)) &&
     !areSearchesFailing(records.searches, buildConditions(plan, since))
   );
 }
 
-function dropFailedEnding(probes: readonly RealProbe[]): readonly RealProbe[] {
-  const most = Math.max(...probes.slice(-FINAL_PROBES).map(countAnswers));
-  return probes.slice(0, 1 + probes.findLastIndex((probe) => countAnswers(probe) === most));
+/** Of the final probes, the last with the most reactions decides the outcome, and one that shows a difference comes first. */
+function dropLuckyEnding(observed: ObservedSearches, plan: RunPlan): readonly RealProbe[] {
+  const ending = observed.probes.slice(-FINAL_PROBES);
+  const fullest = ending.filter((probe) => countReactions(probe) === Math.max(...ending.map(countReactions)));
+  const records = buildSearchRecords({ ...observed, probes: fullest }, plan);
+  const last =
+    records.probes.findLast((probe) => doReplicasDiffer(records, probe, plan.grace)) ?? records.probes.at(-1);
+  return observed.probes.filter(({ sentAt }) => last !== undefined && sentAt <= last.at);
 }
 
 function countDifferingItems({ probes }: SearchRecords): number {
@@ -67,7 +75,7 @@ function countDifferingItems({ probes }: SearchRecords): number {
 
 export function judgeRealSearches(observed: ObservedSearches, plan: RunPlan, repairAt: Micros): RealSearches {
   const faultAt = plan.steps[0]?.at ?? ZERO;
-  const probes = dropFailedEnding(observed.probes.filter(({ sentAt }) => sentAt >= faultAt));
+  const probes = dropLuckyEnding(observed, plan).filter(({ sentAt }) => sentAt >= faultAt);
   const last = present(probes.at(-1), "a probe after the fault");
   const records = buildSearchRecords({ ...observed, probes }, plan);
   const { spans, example: _, agreementSeconds, ...verdict } = judgeSearches(records, buildConditions(plan, repairAt));

@@ -76,6 +76,7 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   await waitWhile(() => listWriteStalls(meter.soFar(now())).length > 0 && !isStopped(), plan.faultLength);
 
   const end = now();
+  ownDelay.disable();
   const [requests, clientFigures] = [structuredClone(meter.soFar(end)), meter.reportClients(end)];
   // As in the simulation, only the searches continue while the replicas repair each other.
   stopWrites.abort();
@@ -84,12 +85,11 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   await watch?.awaitOutcome(repairAt);
   stopSearches.abort();
   await Promise.all([...searching, sleep(toMillis(layout.workload.clientTimeout))]);
-  ownDelay.disable();
+  if (watch !== undefined) writeLog(join(logFolder, "probes.jsonl"), watch.observed.probes);
   const final = { readAt: now(), copies: await cluster.readStoredItems() };
   const observed = watch && { ...watch.observed, final };
   const log = meter.requests.map((request) => ({ ...request, isLost: isLost(request, final) }));
   writeLog(join(logFolder, "requests.jsonl"), log);
-  if (observed !== undefined) writeLog(join(logFolder, "probes.jsonl"), observed.probes);
   const report = { clients: clientFigures, writes: meter.countLosses(final) };
   return {
     ...judgeRequests(requests, report, plan, neededRepair === true),

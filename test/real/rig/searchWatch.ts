@@ -13,6 +13,8 @@ import { MAX_RUN_SECONDS } from "./workload.ts";
 
 /** The longest wait after the repair. It is shorter than the drill's, because it passes in real time. */
 export const MAX_WATCH = seconds(120);
+/** An item counts as unsearchable only if a slow index has had this long after the repair. */
+const INDEXING_TIME = seconds(60);
 const CHECK_INTERVAL_MS = 2_000;
 
 export interface WatchedRun {
@@ -98,7 +100,8 @@ export class SearchWatch {
     const { plan, now } = this.#run;
     const allDueAt = after(now(), plan.grace);
     const end = later(after(repairAt, MAX_WATCH), after(allDueAt, REAL_PROBE_INTERVAL));
-    while (now() < end && !haveSearchesSettled(this.observed, plan, allDueAt))
+    const mayBeIndexing = (): boolean => this.observed.unsearchable.length > 0 && now() < repairAt + INDEXING_TIME;
+    while (now() < end && (mayBeIndexing() || !haveSearchesSettled(this.observed, plan, allDueAt)))
       await Promise.all([this.checkIndexes(), sleep(Math.min(CHECK_INTERVAL_MS, toMillis(end) - toMillis(now())))]);
   }
 }
