@@ -3,13 +3,13 @@ import { z } from "zod";
 import { present } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Host, Layout } from "../rig/layout.ts";
-import { limitTime, waitFor } from "../rig/waiting.ts";
-import { type Adapter, includesHost, MAX_START_SECONDS } from "./adapter.ts";
+import { limitTime } from "../rig/waiting.ts";
+import { type Adapter, includesHost } from "./adapter.ts";
 import { requestJson, requestText } from "./http.ts";
 import { DIMENSIONS } from "./itemVectors.ts";
 import { createLoadBalancer, createNodeChecks } from "./loadBalancer.ts";
 import { createClient } from "./qdrantClient.ts";
-import { isPlaced, placeReplicas, readPlacement, SETUP_POLL_INTERVAL_MS, SETUP_TIMEOUT_MS } from "./qdrantPlacement.ts";
+import { awaitSetup, isPlaced, placeReplicas, readPlacement, SETUP_TIMEOUT_MS } from "./qdrantPlacement.ts";
 import { findKeys, loadItems, searchAll } from "./qdrantPoints.ts";
 import { buildCommand, collectionUrlOf, HTTP_PORT, listNodes, urlOf } from "./qdrantServer.ts";
 
@@ -59,7 +59,7 @@ export function createAdapter(layout: Layout): Adapter {
       // Raft accepts only one change of membership at a time.
       for (const host of nodes) {
         start(host);
-        await waitFor(`${host.name} to join`, MAX_START_SECONDS, () => hasJoined(host), SETUP_POLL_INTERVAL_MS);
+        await awaitSetup(`${host.name} to join`, () => hasJoined(host));
       }
       isFirstStart = false;
       const body = {

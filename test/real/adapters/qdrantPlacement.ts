@@ -8,7 +8,7 @@ import { requestJson } from "./http.ts";
 import { collectionUrlOf } from "./qdrantServer.ts";
 
 export const SETUP_TIMEOUT_MS = 60_000;
-export const SETUP_POLL_INTERVAL_MS = 100;
+const SETUP_POLL_INTERVAL_MS = 100;
 
 const replicasSchema = z.array(z.object({ shard_id: z.number(), state: z.string() }));
 const placementSchema = z.object({
@@ -36,6 +36,11 @@ interface ShardMove {
   readonly to_peer_id: number;
 }
 
+/** Polls often, because a cluster's start consists of many short steps. */
+export function awaitSetup<Value>(what: string, check: () => Promise<Value | false>): Promise<Value> {
+  return waitFor(what, MAX_START_SECONDS, check, SETUP_POLL_INTERVAL_MS);
+}
+
 function areActive(replicas: z.infer<typeof replicasSchema>): boolean {
   return replicas.every(({ state }) => state === "Active");
 }
@@ -56,7 +61,7 @@ export function awaitPlacement(nodes: readonly Host[], collection?: string): Pro
     const placement = await Promise.all(nodes.map((host) => readPlacement(host, collection)));
     return placement.every(({ isSettled }) => isSettled) && placement;
   };
-  return waitFor("every replica to be active", MAX_START_SECONDS, readSettled, SETUP_POLL_INTERVAL_MS);
+  return awaitSetup("every replica to be active", readSettled);
 }
 
 export function isAsPlanned({ host, ownShards, isSettled }: NodePlacement, shards: Layout["shards"]): boolean {
@@ -88,5 +93,5 @@ export async function placeReplicas(nodes: readonly Host[], shards: Layout["shar
       body: { move_shard: { ...move, method: "stream_records" } },
       timeoutMs: SETUP_TIMEOUT_MS,
     });
-  await waitFor("the replicas to move", MAX_START_SECONDS, () => isPlaced(nodes, shards), SETUP_POLL_INTERVAL_MS);
+  await awaitSetup("the replicas to move", () => isPlaced(nodes, shards));
 }
