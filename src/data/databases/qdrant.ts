@@ -1,3 +1,4 @@
+import { millis } from "../../base/units.ts";
 import { mayDropAllFollowers } from "../../model/protocol/quorumRules.ts";
 import { FAILURE_IDS } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
@@ -105,6 +106,7 @@ export const QDRANT: Database = {
       summary:
         "Two replicas on at least three nodes, which also run the consensus. Writes wait for every in-sync replica.",
       keywords: [],
+      measuredRestartTime: millis(300),
       cluster: {
         replicas: 2,
         mode: "sync",

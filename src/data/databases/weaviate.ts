@@ -1,3 +1,4 @@
+import { seconds } from "../../base/units.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import {
   COUNTS_ALL_REGIONS,
@@ -73,6 +74,7 @@ export const WEAVIATE: Database = {
       summary:
         "Three replicas without a leader. Writes wait for two, and background repair updates the third, as in version 1.38 and later. Older versions run it only if you turn on asyncEnabled.",
       keywords: [],
+      measuredRestartTime: seconds(2),
       cluster: {
         replicas: 3,
         mode: "leaderless",
