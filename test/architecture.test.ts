@@ -400,7 +400,8 @@ describe("the tests", () => {
   });
 
   it("set no limits of time of their own", () => {
-    const tests = readSources("test").filter(({ file }) => !file.startsWith("bench/"));
+    // The real databases' clients are not tests, and their libraries have an option called "timeout".
+    const tests = readSources("test").filter(({ file }) => !/^bench\/|^real\/adapters\/\w+Client\.ts$/.test(file));
     const others = tests.filter(({ file }) => !limitSetters.has(posix.basename(file)));
     expect(others.length).toBeGreaterThan(0);
     expectNone(others.flatMap(({ file, text }) => customTimeoutViolations(posix.join("../test", file), text)));
