@@ -31,10 +31,10 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     // A node misses no acknowledged write if every write needs every replica.
     when: (settings, { cluster }) =>
       settings.write_consistency_factor !== cluster.replicaCount && cluster.replicaCount > 1,
-    failures: ["leader-pause", "follower-pause", "leader-isolated"],
+    failures: FAILURE_IDS.filter((id) => !["none", "controller-down", "disk-loss"].includes(id)),
     error: "answers",
     server: SERVER,
-    text: `In ${SERVER}, a node that wakes or reconnects answers from stale data for up to 5 s.`,
+    text: `In ${SERVER}, a node that returns can answer from stale data for up to 5 s.`,
     source: `${SOURCE_TREE}/lib/collection/src/shards/replica_set/mod.rs`,
   },
   {
@@ -53,6 +53,23 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     server: SERVER,
     text: `In ${SERVER}, a write that failed in the isolation can stay on one replica until you repeat it.`,
     source: UPDATE_SOURCE,
+  },
+  {
+    when: acknowledgesAlone,
+    failures: ["leader-isolated"],
+    error: "answers",
+    server: SERVER,
+    text: `In ${SERVER}, the isolated node can keep its writes instead, and the other replicas never get them.`,
+    source: "test/real/recordings/qdrant-long-isolation.json",
+  },
+  {
+    // With a third replica, the returning node's writes also reach one that is up to date.
+    when: (settings, config) => acknowledgesAlone(settings, config) && config.cluster.replicaCount === 2,
+    failures: ["follower-then-leader"],
+    error: "loss",
+    server: SERVER,
+    text: `In ${SERVER}, the stale replica can acknowledge writes for a few seconds after its restart, and then lose them.`,
+    source: "test/real/recordings/qdrant-defaults.json",
   },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
@@ -132,7 +149,7 @@ export const QDRANT: Database = {
       derivation: [
         "failoverAfter and dropFollowerAfter come from the source code: three attempts, each of which waits 1 s and then 2 s for a health check. Real writes on version 1.18.3 stopped for 8.4 to 10.4 s.",
         "A node then disables the silent peer by itself, if write_consistency_factor replicas remain. An election does not restart the attempts (keepsTimers).",
-        "Every node is a member of the consensus, whose election timeout is at least 2 s. leaderTimeout and electionTime are fitted to version 1.18.3, where a crash of the consensus leader stopped writes for 2.5 to 4.8 s.",
+        "Every node is a member of the consensus, whose election timeout is at least 2 s. leaderTimeout and electionTime are fitted to version 1.18.3, where a crash of the consensus leader stopped writes for 2.5 to 4.8 s with the default update_rate_limit on two cores.",
         "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",
       ],
       differences: [
@@ -140,7 +157,7 @@ export const QDRANT: Database = {
         "The simulation assumes that waiting writes never use up update_rate_limit, as with a limit of 64. With the default on two cores, an isolated node of version 1.18.3 began to lose writes only after about 39 s.",
         "Two simulated replicas that are cut off together can lose writes even with write_consistency_factor=2. This was not tried on real servers.",
         "A real node cannot rejoin with an empty disk. The simulation assumes that an operator replaces it at once.",
-        "A real node that returns answers from stale data until the consensus reaches it, which took up to 5 s. A simulated replica that restarts redirects searches until then.",
+        "A real node that returns answers from stale data, and takes writes, until the consensus reaches it, which took up to 5 s. A simulated replica that restarts redirects requests until then.",
         "The real client knows one address, waits 300 s and does not retry. A node without an active replica asks two others at once, which is not simulated.",
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",

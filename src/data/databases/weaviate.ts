@@ -38,6 +38,14 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     text: `In ${SERVER}, writes just after an isolation can reach only one copy, so the healthy nodes miss items too.`,
     source: `${SOURCE_TREE}/cluster/router/router.go`,
   },
+  {
+    when: (_, { cluster }) => cluster.replicaCount > 1,
+    failures: ["leader-restart", "follower-then-leader"],
+    error: "searches",
+    server: SERVER,
+    text: `In ${SERVER}, a node that restarts while Raft has no leader fails searches until one is elected.`,
+    source: "test/real/recordings/weaviate-defaults.json",
+  },
 ];
 
 export const WEAVIATE: Database = {
@@ -74,7 +82,7 @@ export const WEAVIATE: Database = {
       summary:
         "Three replicas without a leader. Writes wait for two, and background repair updates the third, as in version 1.38 and later. Older versions run it only if you turn on asyncEnabled.",
       keywords: [],
-      measuredRestartTime: seconds(2),
+      measuredRestartTime: seconds(3),
       cluster: {
         replicas: 3,
         mode: "leaderless",
