@@ -1,6 +1,7 @@
 // Prints the simulated and the real results side by side.
 
 import { formatList } from "../../../src/base/formatText.ts";
+import { groupBy } from "../../../src/base/groupBy.ts";
 import type { CheckedCluster, CheckedSearches } from "../../../src/cli/drill/drillLimits.ts";
 import type { DrillRequest } from "../../../src/cli/drill/drillOptions.ts";
 import { removeControlCharacters } from "../../../src/data/controlCharacters.ts";
@@ -8,7 +9,7 @@ import { formatAssignments } from "../../../src/data/databases/settings/settingT
 import { escapeMarkdown, formatMarkdownTable as formatTable } from "../../../src/data/markdown.ts";
 import type { Harm } from "../scoring/harm.ts";
 import { nameCell } from "../scoring/recording.ts";
-import type { CellScore, SearchScore } from "../scoring/scoreRecording.ts";
+import { type CellScore, listExcusingWarnings, type SearchScore } from "../scoring/scoreRecording.ts";
 import { alignRows, listScoreRows, listTotals } from "../scoring/scoreText.ts";
 import type { NewRecording } from "./evidenceFiles.ts";
 
@@ -36,6 +37,19 @@ function explainRateLimit({ settings }: NewRecording): readonly string[] {
   ];
 }
 
+/** A verdict judges only the figures, so this adds what the drill says beside them. */
+function quoteWarnings(recording: NewRecording, scores: readonly CellScore[]): readonly string[] {
+  const warnings = scores.flatMap((score) =>
+    listExcusingWarnings({ ...recording, name: recording.about }, score, 1).map(({ text }) => ({
+      text,
+      failure: score.cell.failure,
+    })),
+  );
+  return groupBy(warnings, ({ text }) => text).map(
+    (same) => `For ${formatList([...new Set(same.map(({ failure }) => failure))])}, the drill warns: ${same[0].text}`,
+  );
+}
+
 function listRemarks({ recording, scores, omitted }: Comparison): readonly string[] {
   const notes = recording.cells.flatMap((cell) =>
     cell.runs.flatMap(({ note }) => (note ? `${nameCell(cell)}: ${note}` : [])),
@@ -53,6 +67,7 @@ function listRemarks({ recording, scores, omitted }: Comparison): readonly strin
     ...(searches.some(({ real }) => real.unsearchableItems > 0)
       ? ["An unsearchable item is one that a server stored but did not find. It counts in no other figure."]
       : []),
+    ...quoteWarnings(recording, scores),
     ...explainRateLimit(recording),
     ...(faults.size > 0 ? [`Faults were repaired after ${formatList([...faults], "or")}.`] : []),
     ...(controlWaitSeconds === undefined

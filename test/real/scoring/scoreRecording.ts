@@ -1,6 +1,6 @@
 // Applies the scoring rule to every cell of a recording.
 
-import type { WarnedError } from "../../../src/data/databases/cellWarnings.ts";
+import type { CellWarning, WarnedError } from "../../../src/data/databases/cellWarnings.ts";
 import { DEFAULT_DRILL_SEEDS, planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { listWarnings } from "../../../src/data/drill/warnedResults.ts";
 import { applyOverrides } from "./overrides.ts";
@@ -72,11 +72,11 @@ const EXCUSING_ERRORS: Readonly<Record<FalsePromise, WarnedError>> = {
 };
 
 /** Only a warning in the same cell, of the same error and for the recorded version, excuses a false promise. */
-export function listUnwarnedPromises(
+export function listExcusingWarnings(
   { name, setup, servers }: Pick<Recording, "name" | "setup" | "servers">,
   { cell, falsePromises }: Pick<CellScore, "cell" | "falsePromises">,
   seeds = DEFAULT_DRILL_SEEDS,
-): readonly FalsePromise[] {
+): readonly CellWarning[] {
   if (falsePromises.length === 0) return [];
   const column = planColumn({ name, setup });
   // A user sees the warnings of the drill's own trials, which lack the recorded times.
@@ -84,10 +84,18 @@ export function listUnwarnedPromises(
   const trials = needsTrials ? runCellTrials(column, { ...cell, runs: undefined }, seeds).flat() : [];
   const obstacles = trials.flatMap((trial) => trial.obstacles);
   const versions = Object.entries(servers).map((server) => server.join(" "));
-  const warned = listWarnings(column, cell.failure, obstacles)
+  return listWarnings(column, cell.failure, obstacles)
     .filter(({ server }) => server === undefined || versions.includes(server))
-    .map(({ error }) => error);
-  return falsePromises.filter((promise) => !warned.includes(EXCUSING_ERRORS[promise]));
+    .filter(({ error }) => falsePromises.some((promise) => EXCUSING_ERRORS[promise] === error));
+}
+
+export function listUnwarnedPromises(
+  recording: Pick<Recording, "name" | "setup" | "servers">,
+  score: Pick<CellScore, "cell" | "falsePromises">,
+  seeds = DEFAULT_DRILL_SEEDS,
+): readonly FalsePromise[] {
+  const warned = listExcusingWarnings(recording, score, seeds).map(({ error }) => error);
+  return score.falsePromises.filter((promise) => !warned.includes(EXCUSING_ERRORS[promise]));
 }
 
 export function countAgreements(scores: readonly CellScore[]): number {
