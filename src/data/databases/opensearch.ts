@@ -46,6 +46,13 @@ export const OPENSEARCH: Database = {
       failures: ["leader-pause"],
       text: "In one real run on a loaded machine, writes that need every copy resumed 12 s after a frozen primary woke up.",
     },
+    {
+      when: (_, { cluster }) => cluster.replicaCount > 1 && cluster.readPolicy === "any",
+      failures: ["leader-pause", "follower-pause"],
+      error: "answers",
+      text: "A real node that wakes can answer from stale data, which lasted 2 s in one run.",
+      source: "test/real/recordings/opensearch-searches.json",
+    },
   ],
   traps: [
     "A write is not searchable until the next refresh, whatever W is. By default an index is refreshed every second, but only if it was searched in the last 30 seconds.",
@@ -61,7 +68,7 @@ export const OPENSEARCH: Database = {
       alias: "Elasticsearch",
       keywords: ["Elasticsearch", "Elastic"],
       realScore: { predicted: [3, 3], calibrated: [26, 33] },
-      measuredRestartTime: seconds(6),
+      measuredRestartTime: seconds(4),
       cluster: {
         replicas: 2,
         mode: "sync",
@@ -87,7 +94,7 @@ export const OPENSEARCH: Database = {
         "maxLag is fitted to one measurement, in which Linux gave up on a silent connection (tcp_retries2 = 15).",
         "refreshInterval and healAfter are the defaults of refresh_interval and node_left.delayed_timeout.",
         "The JavaScript client rotates over the nodes, and retries three times. With shards, leastBusy stands for adaptive replica selection.",
-        "The restart time is rounded from a median start of 5.7 s, which includes one recording from a loaded machine. Without it, the median is 5.1 s.",
+        "The restart time is rounded from the median start in all recordings, one of which is from a loaded machine.",
       ],
       differences: [
         "The pause after a crash is as short as in an idle cluster. On a busy machine, real writes stopped for up to 3 s, or 8 s if the node was the cluster manager.",

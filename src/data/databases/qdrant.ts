@@ -11,6 +11,17 @@ const UPDATE_SOURCE = `${SOURCE_TREE}/lib/collection/src/shards/replica_set/upda
 
 const acknowledgesAlone: WarningRule["when"] = (_, { cluster }) => mayDropAllFollowers(cluster);
 
+const needsEveryReplica: WarningRule["when"] = (settings, { cluster }) =>
+  cluster.replicaCount > 1 && settings.write_consistency_factor === cluster.replicaCount;
+
+const REFUSED_WRITES = {
+  obstacle: "minInSync",
+  error: "agreement",
+  server: SERVER,
+  text: `In ${SERVER}, replicas can differ until you repeat the failed writes that too few of them accepted.`,
+  source: UPDATE_SOURCE,
+} as const;
+
 const EMPTIED_NODE = {
   failures: ["disk-loss"],
   server: SERVER,
@@ -38,13 +49,15 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: `${SOURCE_TREE}/lib/collection/src/shards/replica_set/mod.rs`,
   },
   {
+    ...REFUSED_WRITES,
     when: (settings) => Number(settings.write_consistency_factor) > 1,
-    failures: FAILURE_IDS,
-    obstacle: "minInSync",
-    error: "agreement",
-    server: SERVER,
-    text: `In ${SERVER}, replicas can differ until you repeat the failed writes that too few of them accepted.`,
-    source: UPDATE_SOURCE,
+    failures: FAILURE_IDS.filter((id) => id !== "follower-then-leader"),
+  },
+  {
+    // With a spare replica, both crashed nodes are deactivated, and recover the refused writes from a survivor.
+    ...REFUSED_WRITES,
+    when: needsEveryReplica,
+    failures: ["follower-then-leader"],
   },
   {
     when: acknowledgesAlone,
@@ -75,8 +88,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
   {
     ...EMPTIED_NODE,
-    when: (settings, { cluster }) =>
-      cluster.replicaCount > 1 && settings.write_consistency_factor === cluster.replicaCount,
+    when: needsEveryReplica,
     error: "recovery",
     text: `In ${SERVER}, writes that need every replica fail until you replace the emptied node.`,
   },
@@ -109,7 +121,7 @@ export const QDRANT: Database = {
   controller: { name: "consensus", decider: "the cluster’s consensus on which replicas are active" },
   cellWarnings: CELL_WARNINGS,
   traps: [
-    "With write_consistency_factor=1, an isolated node acknowledges writes alone, and its recovery erases them. Three copies with a factor of 2 prevent that, and stay writable if one node fails.",
+    "With write_consistency_factor=1, an isolated node acknowledges writes alone, and its recovery erases them or leaves them on that node only. Three copies with a factor of 2 prevent that, and stay writable if one node fails.",
     PARTIAL_WRITES.text,
     "A low write_consistency_factor does not speed up writes, which wait for every active replica, and about 9 s for a silent one. It only sets how many must succeed.",
     "An isolated node still reports that it is ready, and answers searches from stale data.",

@@ -1,4 +1,5 @@
 import { seconds } from "../../base/units.ts";
+import { memberCount } from "../../model/protocol/config.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import {
   COUNTS_ALL_REGIONS,
@@ -20,6 +21,13 @@ const WEAVIATE_READS: TemplatesByQuorum = {
 const SERVER = "Weaviate 1.39.0";
 const SOURCE_TREE = "https://github.com/weaviate/weaviate/blob/v1.39.0";
 
+const START_WITHOUT_LEADER = {
+  error: "searches",
+  server: SERVER,
+  text: `In ${SERVER}, a node that restarts while Raft has no leader fails searches until one is elected.`,
+  source: "test/real/recordings/weaviate-defaults.json",
+} as const;
+
 const CELL_WARNINGS: readonly WarningRule[] = [
   {
     // The node must stop without a shutdown, and return with its disk.
@@ -39,12 +47,15 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: `${SOURCE_TREE}/cluster/router/router.go`,
   },
   {
-    when: (_, { cluster }) => cluster.replicaCount > 1,
+    ...START_WITHOUT_LEADER,
+    when: (_, config) => memberCount(config) > 1,
     failures: ["leader-restart", "follower-then-leader"],
-    error: "searches",
-    server: SERVER,
-    text: `In ${SERVER}, a node that restarts while Raft has no leader fails searches until one is elected.`,
-    source: "test/real/recordings/weaviate-defaults.json",
+  },
+  {
+    // Of two nodes, the survivor cannot lead alone.
+    ...START_WITHOUT_LEADER,
+    when: (_, config) => memberCount(config) === 2,
+    failures: ["leader-crash", "disk-loss", "rolling-restart"],
   },
 ];
 
@@ -68,9 +79,9 @@ export const WEAVIATE: Database = {
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
   cellWarnings: CELL_WARNINGS,
   traps: [
-    "A node that returns reports that it is ready while it still lacks writes. In version 1.39.0, its answers stayed wrong for 31 to 55 s after the fault, and without repair they did not recover.",
+    "A node that returns reports that it is ready while it still lacks writes. In version 1.39.0, its answers stayed wrong for up to a minute after the fault, and without repair they did not recover.",
     SHRINKING_QUORUMS.text,
-    "Every write needs the Raft leader, even at ONE. In version 1.39.0, losing that node stopped all writes for 7 to 15 s. With the default of one voter, no other node can take over.",
+    "Every write needs the Raft leader, even at ONE. In version 1.39.0, losing that node stopped all writes for about 10 s. With the default of one voter, no other node can take over.",
     "If a shard has no live replica, searches fail for a few seconds, and then leave that shard out without an error.",
     "The read level does not apply to the vector index: one replica picks the hits, even at ALL. With one shard, no level checks the hits. With several, a higher level repairs stale hits, but still returns them unchanged.",
     "With the deletionStrategy NoAutomatedResolution a deleted object may come back. TimeBasedResolution keeps it deleted unless an update is newer; DeleteOnConflict always does.",
@@ -104,7 +115,7 @@ export const WEAVIATE: Database = {
       ],
       differences: [
         "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",
-        "Real repair sends at most 1,000 objects at a time, so a large collection gives wrong answers for longer.",
+        "Real repair sends at most 1,000 objects at a time, so a large collection gives wrong answers for longer. While it has objects to send, it repeats every 5 s.",
         "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, and searches that need its shards fail while it starts.",
         "The real client knows one address, waits 30 s for a search and 90 s for a write, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
         "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",

@@ -43,9 +43,10 @@ function render(table: DrillTable) {
 
 describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (shards) => {
   it.each<[Cluster, FailureId, readonly string[]]>([
-    [qdrant(2, 1), "leader-crash", []],
+    [qdrant(2, 1), "leader-crash", ["answers"]],
+    [qdrant(2, 1), "follower-then-leader", ["answers", "loss"]],
     [qdrant(2, 1), "follower-pause", ["answers"]],
-    [qdrant(2, 1), "leader-isolated", ["time", "answers", "agreement"]],
+    [qdrant(2, 1), "leader-isolated", ["time", "answers", "agreement", "answers"]],
     [qdrant(2, 1), "disk-loss", ["agreement"]],
     [presetNamed("qdrant").cluster, "disk-loss", ["agreement"]],
     [qdrant(1, 1), "disk-loss", ["recovery"]],
@@ -54,11 +55,12 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     [qdrant(2, 2), "controller-down", []],
     [qdrant(2, 2), "leader-pause", ["agreement"]],
     [qdrant(2, 2), "rolling-restart", ["agreement"]],
-    [qdrant(3, 2), "leader-crash", []],
-    [qdrant(3, 2), "rolling-restart", []],
+    [qdrant(3, 2), "leader-crash", ["answers"]],
+    [qdrant(3, 2), "rolling-restart", ["answers"]],
     [qdrant(3, 2), "leader-isolated", ["answers", "agreement"]],
-    [qdrant(3, 2), "follower-then-leader", ["agreement"]],
-    [WEAVIATE, "leader-restart", ["answers"]],
+    [qdrant(3, 2), "follower-then-leader", ["answers"]],
+    [qdrant(3, 3), "follower-then-leader", ["agreement"]],
+    [WEAVIATE, "leader-restart", ["answers", "searches"]],
     [WEAVIATE, "leader-isolated", ["answers"]],
     [WEAVIATE, "rolling-restart", []],
   ])("warns %j in %s of %j, and only a disagreement exceeds a limit", async (cluster, failure, errors) => {
@@ -107,4 +109,12 @@ it.each([
 ])("says in every output which default the results of %j depart from", async (setup, words) => {
   const { cluster, texts } = render(await drillCell({ cluster: setup }, "none"));
   for (const text of [...texts, cluster.assumptions[0]]) expect(text).toContain(words);
+});
+
+it.each([
+  [undefined, true],
+  [{ count: 2, machines: 3 }, false],
+])("warns of failed searches after a crash of Weaviate only with two nodes (shards: %j)", (shards, isWarned) => {
+  const column = present(planSetups([{ cluster: { ...WEAVIATE, replicas: 2 }, shards }]).columns[0], "a column");
+  expect(listCellWarnings(column, "leader-crash").some(({ error }) => error === "searches")).toBe(isWarned);
 });
