@@ -25,7 +25,9 @@ export function withRecordedTimes(task: FailureTask, run: RunTimes): FailureTask
   const down = findLongest(run, "downSeconds") ?? after(earlier(downtime ?? UNMEASURED_PAUSE, UNMEASURED_PAUSE), start);
   if (downtime !== undefined) return { ...task, downtime: down };
   if (victim === "each") return { ...task, setup: withRestartTime(setup, down) };
-  const bothDown = later(chooseBothDownTime(configOfSetup(setup)), after(MIN_BOTH_DOWN_TIME, start));
+  // Both servers are down only until the first has started, however long the second takes.
+  const firstStart = findLongest({ ...run, restarts: run.restarts?.slice(0, 1) }, "startSeconds") ?? start;
+  const bothDown = later(chooseBothDownTime(configOfSetup(setup)), after(MIN_BOTH_DOWN_TIME, firstStart));
   const timed = victim === "both" ? { ...task, setup: withRestartTime(setup, bothDown) } : task;
   // If writes recovered alone, the fault's length decides only what happens to searches.
   const hasSearches = run.searches !== undefined;
