@@ -132,7 +132,7 @@ export const POSTGRESQL: Database = {
       title: "PostgreSQL with Patroni",
       summary: "Two replicas with asynchronous replication. The leader holds a lease in etcd.",
       selectedBy: { synchronous_mode: false },
-      realScore: { predicted: [2, 3], calibrated: [36, 42] },
+      realScore: { predicted: [2, 3], calibrated: [44, 51], searches: { calibrated: [9, 9] } },
       cluster: { mode: "async", ...PATRONI.cluster },
       differences: [
         ...PATRONI.differences,

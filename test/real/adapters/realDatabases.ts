@@ -112,7 +112,7 @@ export const REAL_DATABASES: Readonly<Record<DatabaseId, RealDatabase>> = {
     isControllerBuiltIn: true,
     canSearch: true,
     canShard: true,
-    jobs: 3,
+    jobs: 4,
     startSeconds: 16,
     load: () => import("./weaviate.ts"),
   },

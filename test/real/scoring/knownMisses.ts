@@ -17,6 +17,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     writes: [
       "patroni-other-timeouts: leader-pause",
       "patroni-defaults: leader-pause",
+      "patroni-searches: leader-pause",
       "patroni: leader-pause, does not lead the controller",
       "patroni: leader-pause, leads the controller",
       "patroni-sync: leader-pause, leads the controller",
@@ -82,6 +83,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
       "opensearch: leader-crash, leads the controller",
       "opensearch: follower-then-leader after 24 s",
       "opensearch: rolling-restart",
+      "opensearch-two-nodes: leader-crash, leads the controller",
     ],
   },
   {
@@ -96,6 +98,93 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
       "With two machines that also run etcd, writes resumed 24 to 28 s after the partition had healed. In the run that was examined, the leader was still completing its demotion.",
     writes: ["patroni-two-machines: leader-isolated"],
   },
+  {
+    title: "Simulated retries keep a client on the silent node",
+    explanation:
+      "A retry advances the round robin, so with two nodes nearly every new search starts at the silent one. Fewer real searches failed. The real follower also answered from stale data when it woke, of which the cell warns.",
+    searches: [
+      "opensearch-searches: leader-pause",
+      "opensearch-searches: follower-pause",
+      "opensearch-searches: disk-loss",
+    ],
+  },
+  {
+    title: "A returning Qdrant node trusts its stale copy",
+    explanation:
+      "Until the consensus reaches it, the node answers searches and takes writes. If the other replica is down, those writes are lost. A simulated replica learns its state at once, so these cells have warnings.",
+    writes: [
+      "qdrant-defaults: follower-then-leader after 7 s, does not lead the controller",
+      "qdrant-defaults: follower-then-leader after 7 s, leads the controller",
+    ],
+    searches: [
+      "qdrant-defaults: leader-pause, does not lead the controller",
+      "qdrant-defaults: follower-pause, does not lead the controller",
+      "qdrant-defaults: follower-then-leader after 7 s, does not lead the controller",
+      "qdrant-defaults: follower-then-leader after 7 s, leads the controller",
+      "qdrant-defaults: leader-restart, leads the controller",
+    ],
+  },
+  {
+    title: "Qdrant's writes need not wait for an election",
+    explanation:
+      "A node disables a crashed peer by itself, and later writes go ahead unless `update_rate_limit` holds them back. The simulated pause is fitted to the slower runs with the default limit.",
+    writes: [
+      "qdrant-defaults: leader-crash, leads the controller",
+      "qdrant-defaults: rolling-restart",
+      "qdrant-defaults: leader-restart, leads the controller",
+    ],
+  },
+  {
+    title: "The end of an isolation varies",
+    explanation:
+      "The drill always says that the replicas may never agree, but they often did. The isolated node stayed stale for up to 4 s longer than simulated, and once kept its writes instead of losing them. Real clients also lost only one search, because a failed write makes their load balancer move the searches too.",
+    writes: ["qdrant-long-isolation: leader-isolated, leads the controller"],
+    searches: [
+      "qdrant-defaults: leader-isolated, does not lead the controller",
+      "qdrant-defaults: leader-isolated, leads the controller",
+      "qdrant-long-isolation: leader-isolated, does not lead the controller",
+      "qdrant-long-isolation: leader-isolated, leads the controller",
+      "qdrant-three-copies-isolation: leader-isolated, does not lead the controller",
+      "qdrant-three-copies-isolation: leader-isolated, leads the controller",
+    ],
+  },
+  {
+    title: "An isolated node that lacks a shard gives no answers",
+    explanation:
+      "The drill counts its stale replicas as wrong answers, but its real searches failed until the partition healed. The healthy nodes lost no search, probably because Qdrant prefers its own replica and otherwise asks two at once.",
+    searches: [
+      "qdrant-shards: leader-isolated, does not lead the controller",
+      "qdrant-shards: leader-isolated, leads the controller",
+    ],
+  },
+  {
+    title: "A Weaviate node cannot finish starting without a Raft leader",
+    explanation:
+      "It accepts connections, but fails searches with “could not find class”. The rig's load balancer checks only that a node is alive, so clients reached it. A simulated node serves at once, so these cells have a warning.",
+    searches: [
+      "weaviate-defaults: follower-then-leader after 7 s, leads the controller",
+      "weaviate-defaults: leader-restart, leads the controller",
+      "weaviate-no-repair: leader-restart, leads the controller",
+      "weaviate-two-nodes: leader-crash, does not lead the controller",
+      "weaviate-two-nodes: leader-crash, leads the controller",
+    ],
+  },
+  {
+    title: "Weaviate's repair can finish sooner",
+    explanation:
+      "According to the source, repair repeats every 5 s while it has objects to send. Simulated rounds are always 30 s apart.",
+    searches: ["weaviate-shards: disk-loss, does not lead the controller"],
+  },
+  {
+    title: "Weaviate's elections vary",
+    explanation:
+      "After two crashes, Raft has no majority and must elect again. A real election waits for a random timeout of at least 5 s, whereas the simulated times are fixed.",
+    writes: [
+      "weaviate-defaults: follower-then-leader after 7 s, does not lead the controller",
+      "weaviate-no-repair: follower-then-leader after 7 s, does not lead the controller",
+      "weaviate-no-repair: follower-then-leader after 7 s, leads the controller",
+    ],
+  },
 ];
 
 /** Predicted cells to which the model was fitted afterwards. List only the side that was fitted. */
@@ -105,5 +194,14 @@ export const FITTED_CELLS: readonly ExplainedCells[] = [
     explanation:
       "The predicted pause after a crash was ten times too long, and held only because it was just below 1 s. The preset's `promotionTime` and `electionTime` now come from the rig's runs, so today's result counts as calibration.",
     writes: ["opensearch-other-timeouts: leader-crash"],
+  },
+  {
+    title: "Three copies agree again after two crashes",
+    explanation:
+      "The prediction warned that refused writes would stay on one replica. The real replicas agreed in all six runs, presumably because both crashed nodes recovered from the survivor. The warning no longer applies here, so today's result counts as calibration.",
+    searches: [
+      "qdrant-three-copies: follower-then-leader after 7 s, does not lead the controller",
+      "qdrant-three-copies: follower-then-leader after 7 s, leads the controller",
+    ],
   },
 ];
