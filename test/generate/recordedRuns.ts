@@ -10,7 +10,7 @@ export const RECORDED_RUNS = "src/data/drill/recordedRuns.json";
 export function renderRecordedRuns(): string {
   const lines = listRecordingNames()
     .map(readRecording)
-    .map(({ setup, overrides, servers, busyMachine, cells }) => {
+    .map(({ setup, overrides, settings, servers, busyMachine, cells }) => {
       const failures = groupBy(cells, ({ failure }) => failure).map((same) => [
         same[0].failure,
         same.flatMap(({ runs }) =>
@@ -22,7 +22,10 @@ export function renderRecordedRuns(): string {
         ),
       ]);
       // The drill groups runs by this text, so runs under other conditions get a sentence of their own.
-      const conditions = formatList(describeOverrides(overrides));
+      const limit = settings?.update_rate_limit;
+      const conditions = formatList(
+        describeOverrides({ ...(typeof limit === "number" && { updateRateLimit: limit }), ...overrides }),
+      );
       const server = `${Object.entries(servers)[0]?.join(" ")}${conditions && ` with ${conditions}`}`;
       return JSON.stringify({ server, busyMachine, setup, failures: Object.fromEntries(failures) });
     });

@@ -193,7 +193,7 @@ function renderHeadline(evidence: readonly Evidence[]): string {
   const servers = new Set(predicted.flatMap(({ recording }) => Object.keys(recording.servers).slice(0, 1)));
   const count = (some: readonly Evidence[], list: typeof listPredicted): string =>
     formatList(groupBySide(some).map(([side, cells]) => `${formatCount(list(cells))} cases for ${side}`));
-  return `We committed the drill's predictions for ${setups} new setups, and then ran them on real ${formatList([...servers])} clusters: **they held in ${count(predicted, listPredicted)}.** At settings to which it was fitted, the drill agrees in ${count(evidence, listCalibrated)}, counting ${listToday(evidence, "busy").length} cases from a busy machine. Over both groups, ${describeMisses(listScored(evidence))} are optimistic.`;
+  return `We committed the drill's predictions for untried failures in ${setups} setups, and then ran them on real ${formatList([...servers])} clusters: **they held in ${count(predicted, listPredicted)}.** At settings to which it was fitted, the drill agrees in ${count(evidence, listCalibrated)}, counting ${listToday(evidence, "busy").length} cases from a busy machine. Over both groups, ${describeMisses(listScored(evidence))} are optimistic.`;
 }
 
 /** The generated sections of each page, by its path from the repository's root. */

@@ -45,7 +45,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     failures: FAILURE_IDS.filter((id) => !["none", "controller-down", "disk-loss"].includes(id)),
     error: "answers",
     server: SERVER,
-    text: `In ${SERVER}, a node that returns can answer from stale data for up to 5 s.`,
+    text: `In ${SERVER}, a node that restarts, wakes or reconnects can answer from stale data for up to 5 s.`,
     source: `${SOURCE_TREE}/lib/collection/src/shards/replica_set/mod.rs`,
   },
   {
@@ -54,9 +54,9 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     failures: FAILURE_IDS.filter((id) => id !== "follower-then-leader"),
   },
   {
-    // With a spare replica, both crashed nodes are deactivated, and recover the refused writes from a survivor.
+    // Three real copies with a factor of 2 agreed again after this failure. No other setup was recorded.
     ...REFUSED_WRITES,
-    when: needsEveryReplica,
+    when: (settings, { cluster }) => Number(settings.write_consistency_factor) > (cluster.replicaCount === 3 ? 2 : 1),
     failures: ["follower-then-leader"],
   },
   {
@@ -72,7 +72,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     failures: ["leader-isolated"],
     error: "answers",
     server: SERVER,
-    text: `In ${SERVER}, the isolated node can keep its writes instead, and the other replicas never get them.`,
+    text: `In ${SERVER}, writes that an isolated node acknowledged can stay on that node only, so searches on the others miss them.`,
     source: "test/real/recordings/qdrant-long-isolation.json",
   },
   {
@@ -160,7 +160,7 @@ export const QDRANT: Database = {
       },
       shards: { partialAnswers: false },
       derivation: [
-        "failoverAfter and dropFollowerAfter come from the source code: three attempts, each of which waits 1 s and then 2 s for a health check. Real writes on version 1.18.3 stopped for 8.4 to 10.4 s.",
+        "failoverAfter and dropFollowerAfter come from the source code: three attempts, each of which waits 1 s and then 2 s for a health check. Real writes on version 1.18.3 stopped for 8 to 10 s.",
         "A node then disables the silent peer by itself, if write_consistency_factor replicas remain. An election does not restart the attempts (keepsTimers).",
         "Every node is a member of the consensus, whose election timeout is at least 2 s. leaderTimeout and electionTime are fitted to version 1.18.3, where a crash of the consensus leader stopped writes for 2.5 to 4.8 s with the default update_rate_limit on two cores.",
         "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",

@@ -127,7 +127,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "Qdrant's writes need not wait for an election",
     explanation:
-      "A node disables a crashed peer by itself, and later writes go ahead unless `update_rate_limit` holds them back. The simulated pause is fitted to the slower runs with the default limit.",
+      "A node disables a crashed peer by itself, and later writes go ahead. The simulated pause is fitted to slower exploratory runs, in which the default `update_rate_limit` probably held them back.",
     writes: [
       "qdrant-defaults: leader-crash, leads the controller",
       "qdrant-defaults: rolling-restart",
@@ -137,7 +137,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "The end of an isolation varies",
     explanation:
-      "The drill always says that the replicas may never agree, but they often did. The isolated node stayed stale for up to 4 s longer than simulated, and once kept its writes instead of losing them. Real clients also lost only one search, because a failed write makes their load balancer move the searches too.",
+      "The drill always says that the replicas may never agree, but they agreed after 3 of 10 isolations with two copies, and after both with three. The isolated node stayed stale for up to 5 s longer than simulated, and once kept its writes instead of losing them. With two copies, real clients also lost only one search, probably because a failed write makes their load balancer move the searches too.",
     writes: ["qdrant-long-isolation: leader-isolated, leads the controller"],
     searches: [
       "qdrant-defaults: leader-isolated, does not lead the controller",

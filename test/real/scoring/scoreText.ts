@@ -80,7 +80,7 @@ export function listSearchPhrases(figures: PredictedSearchFigures | RealSearchFi
 function listVerdicts({ misses, falsePromises }: CellScore): readonly string[] {
   return [
     ...(misses.length === 0
-      ? ["agrees"]
+      ? [falsePromises.length > 0 ? "figures agree" : "agrees"]
       : misses.map(({ aspect, direction }) => `${direction} ${ASPECT_TEXT[aspect]}`)),
     ...falsePromises.map((promise) => PROMISE_TEXT[promise]),
   ];

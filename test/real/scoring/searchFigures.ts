@@ -26,7 +26,7 @@ export interface PredictedSearchFigures extends SearchFigures {
 }
 
 export interface RealSearchFigures extends SearchFigures {
-  /** The least of any run. */
+  /** The most of any run, because a run stops early only if its outcome is known. */
   readonly watchedSeconds: number;
   /** The most of any run. */
   readonly unsearchableItems: number;
@@ -90,7 +90,7 @@ export function summarizeRealSearches(runs: readonly SearchedRun[]): RealSearchF
   const harms = runs.map((run) => readRealHarms(read(run), run.restarts?.at(-1)?.startSeconds ?? 0));
   return {
     ...summarize(verdicts, (kind) => summarizeRealHarm(harms.map((run) => run[kind]))),
-    watchedSeconds: Math.min(...verdicts.map(({ watchedSeconds }) => watchedSeconds)),
+    watchedSeconds: Math.max(...verdicts.map(({ watchedSeconds }) => watchedSeconds)),
     unsearchableItems: Math.max(...verdicts.map(({ unsearchableItems }) => unsearchableItems)),
   };
 }
