@@ -105,8 +105,8 @@ export interface PresetEntry {
   /** How the drill's writes, and its `searches`, fare against recordings of the real database. Absent without any. */
   readonly realScore?: SideScores & { readonly searches?: SideScores };
   /**
-   * The median time from a real server's launch to its first answer, to one digit. A test checks it against the
-   * recordings. Only the drill uses it: in `cluster`, it would change the runs of stored files that name the preset.
+   * The median time from a real server's launch to its first answer, rounded up to one digit, as a test of the
+   * recordings checks. Only the drill uses it: in `cluster`, it would change the runs of stored files that name the preset.
    */
   readonly measuredRestartTime?: Micros;
   readonly cluster: PresetCluster;

@@ -68,7 +68,7 @@ export const OPENSEARCH: Database = {
       alias: "Elasticsearch",
       keywords: ["Elasticsearch", "Elastic"],
       realScore: { predicted: [3, 3], calibrated: [34, 42], searches: { calibrated: [6, 9] } },
-      measuredRestartTime: seconds(4),
+      measuredRestartTime: seconds(5),
       cluster: {
         replicas: 2,
         mode: "sync",
@@ -94,7 +94,7 @@ export const OPENSEARCH: Database = {
         "maxLag is fitted to one measurement, in which Linux gave up on a silent connection (tcp_retries2 = 15).",
         "refreshInterval and healAfter are the defaults of refresh_interval and node_left.delayed_timeout.",
         "The JavaScript client rotates over the nodes, and retries three times. With shards, leastBusy stands for adaptive replica selection.",
-        "The restart time is rounded from the median start in all recordings, one of which is from a loaded machine.",
+        "The restart time is rounded up from the median start in all recordings, one of which is from a loaded machine.",
       ],
       differences: [
         "The pause after a crash is as short as in an idle cluster. On a busy machine, real writes stopped for up to 3 s, or 8 s if the node was the cluster manager.",

@@ -64,7 +64,7 @@ export const REDIS: Database = {
       summary: "Three replicas with asynchronous replication. Sentinel replaces a leader that is silent for 30 s.",
       keywords: ["Redis", "Sentinel"],
       realScore: { predicted: [3, 3], calibrated: [24, 29] },
-      measuredRestartTime: millis(100),
+      measuredRestartTime: millis(200),
       cluster: {
         replicas: 3,
         mode: "async",

@@ -5,7 +5,8 @@ import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
 
 it.each([
-  [{ preset: "opensearch" }, 6, 6],
+  [{ preset: "opensearch" }, 5, 5],
+  [{ preset: "weaviate" }, 3, 1],
   [{ preset: "opensearch", restartTime: "1s" }, 1, 1],
   [{ preset: "opensearch", restartTime: "2min" }, 120, 16],
   [{ preset: "redis-sentinel" }, 1, 1],

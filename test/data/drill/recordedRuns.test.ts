@@ -19,7 +19,7 @@ it("has the figures of every recording", () => {
 });
 
 it("finds a recording whichever way the setup is spelled", () => {
-  const expected = ["On real servers (Patroni 3.0.2, 1 run), writes stopped for 29 s, and 36 were lost."];
+  const expected = ["On real servers (Patroni 3.0.2, 2 runs), writes stopped for 27–29 s, and 32–36 were lost."];
   expect(describeCell({ cluster: { preset: "patroni" } }, "leader-isolated")).toEqual(expected);
   expect(describeCell({ cluster: { preset: "pgvector", settings: { ttl: 30 } } }, "leader-isolated")).toEqual(expected);
 });

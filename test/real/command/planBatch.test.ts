@@ -54,7 +54,7 @@ describe("the real runs of a drill", () => {
   it("do not add the restart time to a server's own start", () => {
     const line = "--preset opensearch --failure rolling-restart";
     expect(planOne(line).steps).toMatchObject([{ downtime: millis(1) }]);
-    expect(planOne(`${line} --set cluster.restartTime=20s`).steps).toMatchObject([{ downtime: seconds(16) }]);
+    expect(planOne(`${line} --set cluster.restartTime=20s`).steps).toMatchObject([{ downtime: seconds(15) }]);
   });
 
   it("take an ordinary option that a setting stands for", () => {

@@ -78,13 +78,20 @@ describe("the check for false promises", () => {
 
 describe("the measured restart times", () => {
   const recordings = listRecordingNames().map(readRecording);
+  /** To one digit. Rounding down would make most real starts slower than the drill assumes. */
+  const roundUp = (time: number) => {
+    const scale = 10 ** -Math.floor(Math.log10(time));
+    return Math.ceil(time * scale) / scale;
+  };
 
   it.each(PRESETS)("are in the preset $name", ({ database, measuredRestartTime, realScore }) => {
     const restarts = recordings
       .filter(({ setup }) => findAppliedPreset(setup)?.database === database)
       .flatMap(({ cells }) => cells.flatMap(({ runs }) => runs.flatMap((run) => run.restarts ?? [])));
     const measured = median(restarts, ({ startSeconds }) => startSeconds);
-    expect(measuredRestartTime && toSeconds(measuredRestartTime)).toBe(realScore && Number(measured?.toPrecision(1)));
+    expect(measuredRestartTime && toSeconds(measuredRestartTime)).toBe(
+      realScore && roundUp(present(measured, "a start")),
+    );
   });
 
   it.each(["rolling-restart", "leader-restart"])("let OpenSearch's %s agree without the recorded downtime", (id) => {

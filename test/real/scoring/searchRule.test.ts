@@ -101,7 +101,8 @@ describe("a warning about searches", () => {
   // Only with two replicas does a crash leave too few for a write, which is the obstacle that the warning needs.
   it.each([
     ["leader-crash", 2, ["searchRecovery", "rightAnswers"]],
-    ["leader-crash", 3, falsePromises],
+    ["leader-crash", 3, ["searchRecovery", "agreement"]],
+    ["none", 3, falsePromises],
     ["follower-pause", 3, ["searchRecovery", "agreement"]],
   ] as const)("in %s of %i Qdrant replicas leaves %j unexcused", (failure, replicas, expected) => {
     const setup = { cluster: { preset: "qdrant", replicas, settings: { write_consistency_factor: 2 } } } as const;

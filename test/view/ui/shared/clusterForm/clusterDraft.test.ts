@@ -122,7 +122,7 @@ describe("a draft", () => {
   it("shows a preset's restart time only for the drill, where the usual default can replace it", () => {
     const initial: ClusterSetup = { cluster: { preset: "opensearch" } };
     expect(edit(initial, {}).texts.restartTime).toBe("1 s");
-    expect(edit(initial, {}, {}, "drill").texts.restartTime).toBe("4 s");
+    expect(edit(initial, {}, {}, "drill").texts.restartTime).toBe("5 s");
     expect(edit(initial, { restartTime: "1 s" }, {}, "drill").setup?.cluster?.restartTime).toBe("1s");
   });
 
