@@ -21,7 +21,7 @@ import { renderFeatureMatrix } from "./featureMatrix.ts";
 import { renderCatalog, renderLectures } from "./teachingSections.ts";
 
 /** Markdown by section name. */
-type Sections = Readonly<Record<string, string>>;
+export type Sections = Readonly<Record<string, string>>;
 
 function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);

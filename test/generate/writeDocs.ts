@@ -1,19 +1,51 @@
-/** `npm run docs:generate` rewrites the generated sections of the manual, the plot of real outages and the drill's copy of them. */
+/**
+ * `npm run docs:generate -- NAME…` rewrites generated files. A name is a page, such as `scenario`, or else `schema`
+ * or `scores`. Without names it rewrites everything, which takes minutes because of the scores.
+ */
+import { execSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
+import { formatJsonSchema } from "../../src/data/scenarios/schema.ts";
 import { collectEvidence } from "../real/scoring/evidence.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "./outagePlot.ts";
 import { RECORDED_RUNS, renderRecordedRuns } from "./recordedRuns.ts";
-import { GENERATED_PAGES, regenerateSections } from "./referenceSections.ts";
+import { GENERATED_PAGES, regenerateSections, type Sections } from "./referenceSections.ts";
 import { renderScorePages } from "./scorePages.ts";
 
 const ROOT = new URL("../../", import.meta.url);
-const evidence = collectEvidence();
+const SCHEMA = "public/scenario.schema.json";
 
-for (const [path, sections] of [GENERATED_PAGES, renderScorePages(evidence)].flatMap((pages) =>
-  Object.entries(pages),
-)) {
+function writePage(path: string, sections: Sections): void {
   const file = new URL(path, ROOT);
   writeFileSync(file, regenerateSections(readFileSync(file, "utf8"), sections));
 }
-writeFileSync(new URL(OUTAGE_PLOT, ROOT), renderOutagePlot(evidence));
-writeFileSync(new URL(RECORDED_RUNS, ROOT), renderRecordedRuns());
+
+function writeSchema(): void {
+  writeFileSync(new URL(SCHEMA, ROOT), formatJsonSchema());
+  execSync(`npx biome format --write ${SCHEMA}`, { cwd: ROOT });
+}
+
+function writeScores(): void {
+  const evidence = collectEvidence();
+  for (const [path, sections] of Object.entries(renderScorePages(evidence))) writePage(path, sections);
+  writeFileSync(new URL(OUTAGE_PLOT, ROOT), renderOutagePlot(evidence));
+  writeFileSync(new URL(RECORDED_RUNS, ROOT), renderRecordedRuns());
+}
+
+const targets = [
+  ...Object.entries(GENERATED_PAGES).map(([path, sections]) => ({
+    name: basename(path, ".md"),
+    write: () => writePage(path, sections),
+  })),
+  { name: "schema", write: writeSchema },
+  { name: "scores", write: writeScores },
+];
+
+const known = targets.map(({ name }) => name);
+const wanted = process.argv.slice(2).map((name) => basename(name, ".md"));
+const unknown = wanted.find((name) => !known.includes(name));
+if (unknown !== undefined) {
+  process.stderr.write(`Nothing is generated for "${unknown}". Choose from ${known.join(", ")}.\n`);
+  process.exit(2);
+}
+for (const { name, write } of targets) if (wanted.length === 0 || wanted.includes(name)) write();

@@ -225,7 +225,7 @@ describe("a scenario", () => {
 });
 
 describe("the JSON Schema in public", () => {
-  it("is up to date (otherwise see test/generate/writeSchema.ts)", () => {
+  it("is up to date (otherwise run npm run docs:generate -- schema)", () => {
     const path = new URL("../../../public/scenario.schema.json", import.meta.url);
     expect(JSON.parse(readFileSync(path, "utf8"))).toEqual(JSON.parse(formatJsonSchema()));
   });
