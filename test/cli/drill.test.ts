@@ -132,8 +132,8 @@ describe("replicascope drill", () => {
     expect(err).toMatch(/^Warning: The drill runs its own failures, and ignores the scenario's "actions"\.[^\n]*\n$/);
   });
 
-  it.runIf(isLongSuite)("prints what the README shows", async () => {
-    const blocks = listCodeBlocks(readRepositoryFile("README.md"));
+  it.runIf(isLongSuite)("prints what the guide shows", async () => {
+    const blocks = listCodeBlocks(readRepositoryFile("docs/guides/failover-drill.md"));
     const at = blocks.findIndex(({ code }) => code.startsWith("npm run -s drill -- "));
     const { out } = await runCommand("drill", blocks[at]?.code.trim().split(" ").slice(5) ?? []);
     const excerpts = blocks[at + 1]?.code.split(/^…$/m).filter((excerpt) => excerpt.trim() !== "") ?? [];

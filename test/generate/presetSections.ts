@@ -111,7 +111,7 @@ function describeRestart({ measuredRestartTime: time }: Preset): readonly string
   if (time === undefined) return [];
   const minimum = toSeconds(time) < 1 ? ", but at least 1 s" : "";
   return [
-    `An almost empty real server starts in about ${toSeconds(time)} s. The drill assumes that [restart time](../guides/failover-drill.md#restart-time)${minimum}.`,
+    `An almost empty real server starts in about ${toSeconds(time)} s. The drill assumes that [restart time](../reference/drill.md#restart-time)${minimum}.`,
   ];
 }
 

@@ -45,14 +45,14 @@ function describeMisses(scores: readonly CellScore[]): string {
 }
 
 const NO_MISSES = "The drill agrees in every recorded cell.";
-const SCORE_COLUMNS = ["Requests", "Predictions", "Calibration", "Calibration on a busy machine"];
+const SCORE_COLUMNS = ["Requests", "Predictions", "Calibration"];
 
 /** The writes, and then the searches if there are any. */
 function groupBySide(evidence: readonly Evidence[]): readonly (readonly [Side, readonly Evidence[]])[] {
   return SIDES.map((side) => [side, selectSide(evidence, side)] as const).filter(([, cells]) => cells.length > 0);
 }
 
-function listScoreRows(evidence: readonly Evidence[]): readonly (readonly string[])[] {
+function listTotalRows(evidence: readonly Evidence[]): readonly (readonly string[])[] {
   return groupBySide(evidence).map(([side, cells]) => [
     capitalize(side),
     formatCount(listPredicted(cells)),
@@ -65,7 +65,7 @@ function renderTotals(evidence: readonly Evidence[]): string {
   const warned = listScored(evidence).filter((score) => score.misses.length === 0 && score.falsePromises.length > 0);
   const misses = groupBySide(evidence).map(([side, cells]) => `${describeMisses(listScored(cells))} for ${side}`);
   return [
-    formatTable(SCORE_COLUMNS, listScoreRows(evidence)),
+    formatTable([...SCORE_COLUMNS, "Calibration on a busy machine"], listTotalRows(evidence)),
     `Today, ${formatList(misses)} are optimistic: the real cluster did worse than the drill says. Of the results that agree, ${warned.length} would make a false promise without the warning in their cell.`,
     `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatCount(listToday(evidence, "unscored"))} agree.`,
   ].join("\n\n");
@@ -137,7 +137,7 @@ function selectCells(group: ExplainedCells, evidence: readonly Evidence[]): read
 function renderExplained(groups: readonly ExplainedCells[], evidence: readonly Evidence[]): readonly string[] {
   return groups.flatMap((group) => {
     const rows = selectCells(group, evidence).map(({ recording, today }) => [
-      `\`${recording.name}\`${recording.busyMachine ? " (busy machine)" : ""}`,
+      `\`${recording.name}\``,
       nameCell(today.cell),
       today.side,
       ...formatScore(today),
@@ -156,12 +156,17 @@ function renderDatabaseScore(cells: readonly Evidence[]): string {
   const servers = Object.entries(recording.servers).map((server) => server.join(" "));
   const rows = PRESETS.flatMap((preset) => {
     const own = cells.filter((cell) => cell.preset === preset);
-    return listScoreRows(own).map((row) => [`\`${preset.name}\``, ...row]);
+    return groupBySide(own).map(([side, some]) => [
+      `\`${preset.name}\``,
+      capitalize(side),
+      formatCount(listPredicted(some)),
+      formatCount(listCalibrated(some)),
+    ]);
   });
   const predicted = cells.filter(({ kind }) => kind === "prediction");
   return [
     "## Score against real servers",
-    `The rig ran ${servers.join(", ")}, with the client \`${recording.client}\`. The table counts the cells, each one failure in one configuration, in which the drill agrees, and [Validation](../concepts/validation.md#the-failover-drill-against-real-clusters) gives the method.`,
+    `The rig ran ${servers.join(", ")}, with the client \`${recording.client}\`. The table counts the cells, each one failure in one configuration, in which the drill agrees, and [Validation](../concepts/validation.md#the-failover-drill-against-real-clusters) gives the method and the origin of the recordings.`,
     formatTable(["Preset", ...SCORE_COLUMNS], rows),
     ...(predicted.length > 0 ? ["### Predictions"] : []),
     ...groupBy(predicted, (cell) => cell.recording.name).map(renderPredictions),
@@ -189,11 +194,8 @@ function renderMissIndex(evidence: readonly Evidence[]): string {
 
 function renderHeadline(evidence: readonly Evidence[]): string {
   const predicted = evidence.filter(({ kind }) => kind === "prediction");
-  const setups = new Set(predicted.map(({ recording }) => recording.name)).size;
-  const servers = new Set(predicted.flatMap(({ recording }) => Object.keys(recording.servers).slice(0, 1)));
-  const count = (some: readonly Evidence[], list: typeof listPredicted): string =>
-    formatList(groupBySide(some).map(([side, cells]) => `${formatCount(list(cells))} cases for ${side}`));
-  return `We committed the drill's predictions for untried failures in ${setups} setups, and then ran them on real ${formatList([...servers])} clusters: **they held in ${count(predicted, listPredicted)}.** At settings to which it was fitted, the drill agrees in ${count(evidence, listCalibrated)}, counting ${listToday(evidence, "busy").length} cases from a busy machine. Over both groups, ${describeMisses(listScored(evidence))} are optimistic.`;
+  const sides = groupBySide(predicted).map(([side, cells]) => `${formatCount(listPredicted(cells))} for ${side}`);
+  return `We committed the drill's predictions first, and then ran the same failures on real databases. **${formatCount(listPredicted(predicted))} predictions held:** ${formatList(sides)}.`;
 }
 
 /** The generated sections of each page, by its path from the repository's root. */
