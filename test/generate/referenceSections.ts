@@ -11,6 +11,7 @@ import { SIM_OPTIONS } from "../../src/cli/simOptions.ts";
 import { buildGuaranteeTables, type GuaranteeGrid } from "../../src/data/guaranteeTables.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { ALIASES } from "../../src/data/scenarios/aliases.ts";
+import { OPTION_SECTIONS } from "../../src/data/scenarios/optionSections.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations.ts";
 import { ACTIONS } from "../../src/view/ui/shared/actions/actions.ts";
 import type { Action } from "../../src/view/ui/shared/actions/actionTypes.ts";
@@ -18,6 +19,7 @@ import { GLOSSARY_ROWS } from "../../src/view/ui/teaching/glossary/searchGlossar
 import { REAL_OPTIONS } from "../real/command/realOptions.ts";
 import { renderDatabasePages } from "./databasePages.ts";
 import { renderFeatureMatrix } from "./featureMatrix.ts";
+import { renderOptionTable } from "./optionTables.ts";
 import { renderCatalog, renderLectures } from "./teachingSections.ts";
 
 /** Markdown by section name. */
@@ -109,6 +111,9 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
     checkOptions: renderOptions(CHECK_OPTIONS),
     searchOptions: renderOptions(SEARCH_OPTIONS),
   },
+  "docs/reference/scenario.md": Object.fromEntries(
+    Object.entries(OPTION_SECTIONS).map(([path, shape]) => [path, renderOptionTable(shape)]),
+  ),
   "docs/reference/guarantees.md": {
     modeGuarantees: renderGuarantees(guarantees.modes),
     readGuarantees: renderGuarantees(guarantees.reads),

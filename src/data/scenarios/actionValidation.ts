@@ -5,11 +5,12 @@ import { shardName, shardNamed } from "../../model/protocol/shards.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
 import { setMembersProblem } from "./addedReplicas.ts";
 import { ALIASES, isRandomFaults } from "./aliases.ts";
-import { insertTimeProblem } from "./clusterOptions.ts";
+import { indexShape } from "./clusterOptions.ts";
 import { suggestMemberName } from "./didYouMean.ts";
 import { parseDuration } from "./duration.ts";
 import { invertAction } from "./inverseAction.ts";
 import { isMessageKind, MESSAGE_KINDS, toOptionName } from "./modelNames.ts";
+import { findRangeProblem } from "./optionFields.ts";
 import { findFirstProblem, type JsonPath, problemAt, VALUE_PLACEHOLDER } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 import { buildShardsConfig } from "./shardsSchema.ts";
@@ -172,7 +173,7 @@ function verbProblem(topology: Topology, path: JsonPath, action: ActionFile): Pr
       // In a sharded cluster, these names refer to each shard's replicas, not to machines.
       return (
         indexProblem({ ...topology, machines: undefined }, path, action.replicas) ??
-        insertTimeProblem(path, action.insertTime)
+        findRangeProblem(indexShape, path, action)
       );
     case "write":
     case "delete":

@@ -2,8 +2,9 @@
 import { ZERO } from "../../base/units.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
 import { defaultVisitTime } from "../../model/protocol/searchTime.ts";
+import { clusterCodec } from "./clusterSchema.ts";
 import { defaultQuorum } from "./defaults.ts";
-import { clusterCodec, type ScenarioFile } from "./schema.ts";
+import type { ScenarioFile } from "./schema.ts";
 
 export function buildCluster(file: ScenarioFile): ClusterConfig {
   const quorum = defaultQuorum(file);

@@ -21,8 +21,9 @@ import { defaultHedgeDelay, type HedgeDelayInputs } from "./hedgeDelay.ts";
 import { type NetworkOptions, network, overrideLinkQuality } from "./networkSchema.ts";
 import { expandPreset } from "./presetOptions.ts";
 import { scenarioDataset } from "./requiredDataFile.ts";
-import { type ScenarioFile, workloadCodec } from "./schema.ts";
+import type { ScenarioFile } from "./schema.ts";
 import { buildShardsConfig, zonesAsRegions } from "./shardsSchema.ts";
+import { workloadCodec } from "./workloadSchema.ts";
 
 function linkOverrides(base: LinkQuality, links: NonNullable<NetworkOptions["links"]>): LinkOverride[] {
   return links.flatMap(({ from, to, both, ...given }) => {

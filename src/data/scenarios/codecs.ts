@@ -12,17 +12,19 @@ type Check = z.core.$ZodType;
 /**
  * Converts between file and model values. `Written` is wider than `Model` if the codec can encode more than it decodes.
  */
-interface Codec<Checked extends Check = Check, Model = unknown, Written = Model> {
+export interface Codec<Checked extends Check = Check, Model = unknown, Written = Model> {
   readonly check: Checked;
   read(file: z.output<Checked>): Model;
   write(model: Written): z.output<Checked>;
 }
 
 /** A codec, or a plain validator for a value that needs no conversion. */
-type Part = Check | Codec;
+export type Part = Check | Codec;
 export type CodecShape = Readonly<Record<string, Part>>;
 
 type CheckOf<Of> = Of extends { readonly check: infer Checked extends Check } ? Checked : Of extends Check ? Of : never;
+/** The type of a value in a file. */
+export type Encoded<Of> = z.output<CheckOf<Of>>;
 /** The type of a value in a run, after it was read from a file. */
 export type Decoded<Of> = Of extends { read(file: never): infer Model } ? Model : z.output<Of>;
 /** The type of a value in a run, before it is written to a file. */
@@ -118,7 +120,7 @@ export function aliasedField<Name extends AliasedName, Of extends Part>(
   const field = renamedField(old, optionalField(part));
   const isRequired = !(toCodec(part).check instanceof z.ZodMiniOptional);
   return {
-    [name]: { ...field, write: () => undefined, isRequired },
+    [name]: { ...toCodec(part), ...field, write: () => undefined, isRequired },
     [old]: { ...field, check: field.check.check(deprecatedSpellingOf(name)) },
   } as Record<string, unknown> as Record<string, never>;
 }

@@ -1,8 +1,7 @@
-/** Checks that the options in `cluster.controller` are in range, and fit each other and the cluster. */
+/** Checks that the options in `cluster.controller` fit each other and the cluster. */
 import { controllerMemberId, MAX_LISTED_MEMBERS, nameOf } from "../../base/ids.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
 import { controller as controllerCodec, MACHINE_NAME } from "./controllerOptions.ts";
 import { replicaCountOf } from "./defaults.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
@@ -16,36 +15,10 @@ type ControllerFile = Parameters<typeof controllerCodec.read>[0];
 
 const PATH = ["cluster", "controller"];
 
-const DURATION_LIMITS = [
-  ["pingInterval", LIMITS.timing],
-  ["failoverAfter", LIMITS.controllerTimeout],
-  ["maxLag", LIMITS.controllerTimeout],
-  ["lease", LIMITS.controllerTimeout],
-  ["followerTimeout", LIMITS.controllerTimeout],
-  ["dropFollowerAfter", LIMITS.delay],
-  ["demoteAfter", LIMITS.delay],
-  ["leaderTimeout", LIMITS.delay],
-  ["electionTime", LIMITS.delay],
-  ["promotionTime", LIMITS.delay],
-] as const;
-
 const RENEWED_BY_PINGS = [
   ["failoverAfter", "healthy replicas would be declared down"],
   ["lease", "a healthy leader would lose its lease"],
 ] as const;
-
-function checkRanges(given: ControllerFile): Problem {
-  return findFirstProblem(DURATION_LIMITS, ([option, { min, max }]) => {
-    const text = given[option];
-    if (text === undefined) return undefined;
-    const value = parseDuration(text);
-    if (value >= min && value <= max) return undefined;
-    if (option === "lease" && value === 0)
-      return problemAt([...PATH, option], "must be longer than zero. For no lease, remove this option.");
-    const bound = value < min ? `at least ${serializeDuration(min)}` : `at most ${serializeDuration(max)}`;
-    return problemAt([...PATH, option], `must be ${bound}`, text);
-  });
-}
 
 function checkTimeouts(given: ControllerFile): Problem {
   const config = controllerCodec.read(given);
@@ -144,9 +117,8 @@ export function validateController(file: ScenarioFile): Problem {
       "A leaderless cluster has no leader to appoint. Use a mode with a leader, or remove this option.",
     );
   // A saved run must open even if the user has since changed the timeouts, replicas or regions. The model tolerates that.
-  if (file.inclusive) return checkRanges(given);
+  if (file.inclusive) return undefined;
   return (
-    checkRanges(given) ??
     checkTimeouts(given) ??
     checkDropTimeout(file, given) ??
     checkCounts(file, given) ??

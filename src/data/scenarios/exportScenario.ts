@@ -15,6 +15,7 @@ import {
 } from "../../model/protocol/config.ts";
 import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
+import { clusterCodec as clusterForm } from "./clusterSchema.ts";
 import { omitDefaults } from "./codecs.ts";
 import { commandsToActions } from "./commandsToActions.ts";
 import { MACHINE_NAME } from "./controllerOptions.ts";
@@ -24,15 +25,9 @@ import { ALWAYS_WRITTEN_OPTIONS } from "./legacyDefaults.ts";
 import { toMachineName } from "./modelNames.ts";
 import { explicitLinkQuality, network as networkForm } from "./networkSchema.ts";
 import { compileScenario, type ScenarioResult } from "./scenario.ts";
-import {
-  clusterCodec as clusterForm,
-  SCENARIO_FORMAT,
-  SCENARIO_VERSION,
-  type ScenarioFile,
-  type WorkloadFile,
-  workloadCodec as workloadForm,
-} from "./schema.ts";
+import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, type WorkloadFile } from "./schema.ts";
 import { shardsCodec as shardsForm } from "./shardsSchema.ts";
+import { workloadCodec as workloadForm } from "./workloadSchema.ts";
 
 interface ExportMetadata {
   readonly title?: string | undefined;

@@ -1,43 +1,31 @@
 /** The scenario options for retries, load balancing and queues, and the checks that they suit the cluster. */
 
-import * as z from "zod/mini";
 import { LIMITS } from "../../model/protocol/limits.ts";
-import { findOverloadOption, LOAD_BALANCING_POLICIES, QUEUE_ORDERS } from "../../model/protocol/overload.ts";
-import { optionalField } from "./codecs.ts";
-import { parseDuration, serializeDuration } from "./duration.ts";
-import { problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
+import {
+  findOverloadOption,
+  LOAD_BALANCING_POLICIES,
+  type OverloadSections,
+  QUEUE_ORDERS,
+} from "../../model/protocol/overload.ts";
+import { durationOption, option } from "./optionFields.ts";
+import type { ScenarioProblem } from "./scenarioProblem.ts";
 import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";
-import { integerInLimit, numberWithin, oneOf } from "./validators.ts";
-import { durationCodec } from "./valueCodecs.ts";
+import { integerInLimit, numberInLimit, oneOf } from "./validators.ts";
 
 export const retries = integerInLimit(LIMITS.retries);
-export const retryBackoff = optionalField(durationCodec);
-export const retryBudget = z.optional(numberWithin(LIMITS.retryBudget.min, LIMITS.retryBudget.max));
+export const retryBackoff = durationOption(LIMITS.retryBackoff, {
+  neutral: "0s",
+  about: "The wait before the first retry. It doubles for each further retry.",
+});
+export const retryBudget = option(numberInLimit(LIMITS.retryBudget), {
+  ifOmitted: "no budget",
+  about:
+    "The tokens that an answer earns. Each client has up to ten tokens, a timeout costs one, and retries stop at five or fewer.",
+});
 export const loadBalancing = oneOf(LOAD_BALANCING_POLICIES);
 export const queueOrder = oneOf(QUEUE_ORDERS);
 
-type OverloadFile = ScenarioShape & {
-  readonly cluster?: { readonly queueTimeout?: string | undefined } | undefined;
-  readonly workload?: { readonly retryBackoff?: string | undefined } | undefined;
-};
-
-function checkLimit(
-  section: string,
-  option: "retryBackoff" | "queueTimeout",
-  value = "0s",
-): ScenarioProblem | undefined {
-  const { max } = LIMITS[option];
-  return parseDuration(value) > max
-    ? problemAt([section, option], `must be at most ${serializeDuration(max)}`, value)
-    : undefined;
-}
-
-export function validateOverloadOptions(file: OverloadFile): ScenarioProblem | undefined {
-  const { cluster, workload } = file;
+export function validateOverloadOptions(file: ScenarioShape & OverloadSections): ScenarioProblem | undefined {
   const path = findOverloadOption(file);
-  return (
-    (path && findFeatureProblem("overload", file, path, "Remove this option.")) ??
-    checkLimit("workload", "retryBackoff", workload?.retryBackoff) ??
-    checkLimit("cluster", "queueTimeout", cluster?.queueTimeout)
-  );
+  return path && findFeatureProblem("overload", file, path, "Remove this option.");
 }

@@ -18,9 +18,10 @@ import { DEFAULT_SHARDS, type ShardsConfig, spreadOverZones } from "../../model/
 import { PRESETS, type Preset, selectVariant } from "../databases/presets.ts";
 import { listMappedOptions, readSettings } from "../databases/settings/settingTable.ts";
 import { buildRunConfig } from "./buildConfig.ts";
+import { clusterCodec } from "./clusterSchema.ts";
 import { parseDuration } from "./duration.ts";
 import { withoutOptions } from "./optionPaths.ts";
-import { clusterCodec, SCENARIO_FORMAT, SCENARIO_VERSION } from "./schema.ts";
+import { SCENARIO_FORMAT, SCENARIO_VERSION } from "./schema.ts";
 
 function buildPresetCluster({ name }: Preset, replicas?: number): ClusterConfig {
   return buildRunConfig({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, cluster: { preset: name, replicas } })

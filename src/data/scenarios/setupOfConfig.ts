@@ -11,11 +11,13 @@ import { spreadOverZones } from "../../model/protocol/shards.ts";
 import type { PresetName } from "../databases/presets.ts";
 import { configOfSetup, setupOfScenario } from "../drill/clusterSetup.ts";
 import type { ClusterSetup } from "../drill/drillTypes.ts";
+import { clusterCodec } from "./clusterSchema.ts";
 import { NEUTRAL_CONTROLLER_OPTIONS } from "./controllerOptions.ts";
 import { encodeRunConfig } from "./exportScenario.ts";
+import { NEUTRAL_METADATA_OPTIONS } from "./metadataOptions.ts";
 import { withOption } from "./optionPaths.ts";
 import { findAppliedPreset, NEUTRAL_WORKLOAD_OPTIONS } from "./presetOptions.ts";
-import { clusterCodec } from "./schema.ts";
+import { NEUTRAL_SHARD_OPTIONS } from "./shardsSchema.ts";
 
 /** Options that stay even if they have their default value, because a reader wants to see them. */
 const ALWAYS_WRITTEN = ["cluster.preset", "cluster.replicas", "shards.count", "shards.machines"];
@@ -60,18 +62,18 @@ export function encodeEveryOption(config: RunConfig, preset: PresetName | undefi
   const hasEvenZones = zones.length > 0 && deepEqual(zones, spreadOverZones(replicaIds(machines), zones.length));
   const controller =
     all.controller && preset
-      ? { lease: "0s", ...NEUTRAL_CONTROLLER_OPTIONS, ...copyPlain(all.controller) }
+      ? { lease: "0s", ...NEUTRAL_CONTROLLER_OPTIONS.values, ...copyPlain(all.controller) }
       : all.controller;
   const waits = preset && { predecessorTimeout: "0s", fetchGrace: "0s" };
   const leaderless = preset &&
     !hasLeader(config.cluster) && {
       leaderless: { repairDelay: "0s", ...copyPlain(all.leaderless ?? {}) },
-      metadata: all.metadata ? { excludeAfter: "0s", ...copyPlain(all.metadata) } : { enabled: false },
+      metadata: all.metadata ? { ...NEUTRAL_METADATA_OPTIONS.values, ...copyPlain(all.metadata) } : { enabled: false },
     };
   return copyPlain({
     cluster: { preset, ...waits, ...copyPlain(all), ...leaderless, rules: config.cluster.rules, controller },
     shards: shards && {
-      ...(preset && { omitAfter: "0s" }),
+      ...(preset && NEUTRAL_SHARD_OPTIONS.values),
       ...copyPlain(shards),
       ...(hasEvenZones && { zones: zones.length }),
     },

@@ -14,8 +14,9 @@ import {
   spreadOverZones,
 } from "../../model/protocol/shards.ts";
 import { spellingIn } from "./aliases.ts";
-import { aliasedField, defineCodec, objectCodec, optionalField } from "./codecs.ts";
+import { aliasedField, defineCodec, objectCodec } from "./codecs.ts";
 import { serializeDuration } from "./duration.ts";
+import { collectNeutralOptions, durationOption, option } from "./optionFields.ts";
 import { findFirstProblem, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";
 import { flag, integerWithin, listSchema, oneOf, orMissing } from "./validators.ts";
@@ -37,44 +38,88 @@ const zones = defineCodec(
       : Object.fromEntries(model.map(({ name, machines }) => [name, machines.map(machine.write)])),
 );
 
-export const shardsCodec = objectCodec({
-  /** Number of shards, which never changes during a run. */
-  count: z.optional(integerWithin(1, MAX_SHARDS)),
-  /** Number of machines. Each shard has `cluster.replicas` replicas on them. */
-  machines: z.optional(integerWithin(1, 50)),
-  /** Distribution of items over the shards: by a hash of their id, or so that similar items are in the same shard. */
-  by: z.optional(oneOf(["hash", "nearness"])),
-  /** For "nearness": the number of shards that a search asks, those with the nearest centres. Absent: all shards. */
-  nprobe: z.optional(integerWithin(1, MAX_SHARDS)),
-  /** True: every shard has some items, and the workload's writes go to the shards in turn. */
-  evenLoad: z.optional(flag),
-  placement: z.optional(oneOf(PLACEMENTS)),
-  /** For "ring": number of points on the hash ring for each machine. */
-  virtualNodes: z.optional(integerWithin(1, 1_000)),
-  /** Which replica of a shard a client queries. */
-  routing: z.optional(oneOf(ROUTINGS)),
-  /** False: a search fails when one of its shards does not answer. True: it returns what the others found. */
-  partialAnswers: z.optional(flag),
-  /** How long a shard can be unreachable before searches silently leave it out. Absent or "0s": they never do. */
-  omitAfter: optionalField(durationCodec),
-  /** How long a leader waits before it replaces an unresponsive replica. By default it never does. */
-  healAfter: optionalField(durationCodec),
+const OMIT_AFTER_RANGE = {
+  ...LIMITS.delay,
+  tooLong: `must be at most ${serializeDuration(LIMITS.delay.max)}. Use "0s" for never.`,
+};
+
+export const shardsShape = {
+  count: option(integerWithin(1, MAX_SHARDS), {
+    default: DEFAULT_SHARDS.count,
+    about: "The number of shards. It cannot change during a run.",
+  }),
+  machines: option(integerWithin(1, 50), {
+    default: DEFAULT_SHARDS.machines,
+    about: "The number of machines, at least `cluster.replicas`.",
+  }),
+  by: option(oneOf(["hash", "nearness"]), {
+    default: DEFAULT_SHARDS.by,
+    about: "Assigns items to shards by a hash of their id, or so that similar items share a shard.",
+  }),
+  nprobe: option(integerWithin(1, MAX_SHARDS), {
+    type: "integer, 1 to `count`",
+    ifOmitted: "all shards",
+    about: "With `nearness`, how many shards a search queries. It chooses those with the nearest centres.",
+  }),
+  evenLoad: option(flag, {
+    default: false,
+    about:
+      "Sends the workload's writes to the shards in turn, and within each shard from every client in turn. A shard that would start with fewer than 10 items gets copies, with ids such as `p-235~C1`. The [failover drill](../guides/failover-drill.md) sets it.",
+  }),
+  placement: option(oneOf(PLACEMENTS), {
+    default: DEFAULT_SHARDS.placement,
+    about: "How replicas are assigned to machines.",
+  }),
+  virtualNodes: option(integerWithin(1, 1_000), {
+    default: DEFAULT_SHARDS.virtualNodes,
+    about: "With `ring`, each machine's number of points on the hash ring.",
+  }),
+  routing: option(oneOf(ROUTINGS), {
+    default: DEFAULT_SHARDS.routing,
+    about: "Which replica of a shard a client queries.",
+  }),
+  partialAnswers: option(flag, {
+    default: DEFAULT_SHARDS.partialAnswers,
+    about: "Whether a search returns the other shards' results when a shard does not answer.",
+  }),
+  omitAfter: durationOption(OMIT_AFTER_RANGE, {
+    neutral: "0s",
+    about:
+      'How long a client can reach no replica of a shard before its searches silently leave that shard out. `"0s"` means never.',
+  }),
+  healAfter: option(durationCodec, {
+    ifOmitted: "never",
+    about:
+      "How long a replica may be unresponsive before it is rebuilt on another machine. It needs a leader and, without a controller, at least three replicas. A machine that joins takes missing replicas at once.",
+  }),
   /** Whether a machine that joins rebuilds missing replicas at once, or waits until `healAfter` has expired. */
   onJoin: z.optional(oneOf(["rebuild", "wait"])),
-  /** Unlimited by default. */
-  ...aliasedField("maxReplicasPerMachine", z.optional(integerWithin(1, MAX_SHARDS))),
-  /** The machines of each zone by name, or a number of equal zones. Each shard is spread over the zones. */
-  zones: optionalField(zones),
-});
+  ...aliasedField(
+    "maxReplicasPerMachine",
+    option(integerWithin(1, MAX_SHARDS), {
+      ifOmitted: "no limit",
+      about: "The most replicas that one machine can hold.",
+    }),
+  ),
+  zones: option(zones, {
+    type: "integer or object",
+    ifOmitted: "none",
+    about:
+      'Either a number of equal zones, named `a`, `b` and so on, or the machines of each zone: `{ "east": ["m1", "m2"], "west": ["m3"] }`. Every machine must be in exactly one zone.',
+  }),
+};
+
+export const shardsCodec = objectCodec(shardsShape);
+
+export const NEUTRAL_SHARD_OPTIONS = collectNeutralOptions(shardsShape);
 
 export type ShardsFile = z.output<typeof shardsCodec.check>;
 
 export function buildShardsConfig(given: ShardsFile): ShardsConfig {
-  const { onJoin = "rebuild", zones: layout, omitAfter, ...options } = shardsCodec.read(given);
+  const { onJoin = "rebuild", zones: layout, ...options } = shardsCodec.read(given);
   const config = {
     ...DEFAULT_SHARDS,
-    ...options,
-    ...(Boolean(omitAfter) && { omitAfter }),
+    ...NEUTRAL_SHARD_OPTIONS.omitFrom(options),
     onJoin: onJoin === "wait" ? undefined : onJoin,
   };
   if (layout === undefined) return config;
@@ -132,12 +177,6 @@ export function validateShards(
       nprobe,
     );
   }
-  if ((config.omitAfter ?? 0) > LIMITS.delay.max)
-    return problemAt(
-      ["shards", "omitAfter"],
-      `must be at most ${serializeDuration(LIMITS.delay.max)}. Use "0s" for never.`,
-      given.omitAfter,
-    );
   if (nprobe > count) {
     return problemAt(["shards", "nprobe"], `must be at most ${count} (the number of shards)`, nprobe);
   }

@@ -7,22 +7,20 @@ import { featureOfRule } from "../../model/protocol/commandFeatures.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import {
-  allowsUncleanElection,
   anyMayAnswer,
   effectiveReadPolicy,
-  minFollowersOf,
   onlyLeaderAnswers,
-  replicasToAcknowledge,
   waitsForR,
   waitsForW,
 } from "../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../model/protocol/features.ts";
 import { isSetting } from "../../model/protocol/settingParts.ts";
 import { currentSpelling, isRandomFaults } from "./aliases.ts";
-import { NEUTRAL_CONTROLLER_OPTIONS } from "./controllerOptions.ts";
 import { parseDuration } from "./duration.ts";
 import { isLegacyValue } from "./legacyDefaults.ts";
 import { RULE_NAMES } from "./modelNames.ts";
+import { listOptionFields } from "./optionFields.ts";
+import { OPTION_SECTIONS } from "./optionSections.ts";
 import { formatScenarioProblem, type JsonPath, problemAt, valueAt } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 
@@ -59,14 +57,6 @@ function unlessLegacy(option: string, { isUsed, why }: OptionCondition): readonl
   ];
 }
 
-const controllerMembers: OptionCondition = {
-  isUsed: ({ cluster }) => cluster.controller?.members !== undefined || cluster.metadata !== undefined,
-  why: 'It applies only to a controller with "members"',
-};
-const followersInSync: OptionCondition = {
-  isUsed: ({ cluster }) => cluster.mode === "synchronous" || replicasToAcknowledge(cluster) > 1,
-  why: 'Writes wait only for the leader. Use mode "sync", or mode "quorum" with a "writeQuorum" of 2 or more',
-};
 const reads: OptionCondition = {
   isUsed: (_, { hasReads }) => hasReads,
   why: 'It applies only to reads and searches, and this run has none. Set "readsPerSecond" or "searchesPerSecond"',
@@ -81,8 +71,11 @@ const retries: OptionCondition = {
   why: 'It applies only to retries. Set "retries" next to it to 1 or more',
 };
 
-/** The conditions that an option needs. Its warning gives the first condition that is never met. */
+const FIELDS = Object.values(OPTION_SECTIONS).flatMap(listOptionFields);
+
+/** Conditions by name, for sections and actions alike. A warning gives the first one that is never met. */
 const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition])[] = [
+  ...FIELDS.flatMap(([name, { facts }]) => (facts.needs ? [[name, facts.needs] as const] : [])),
   [
     "writeQuorum",
     { isUsed: ({ cluster }) => waitsForW(cluster), why: 'It applies only in the modes "quorum" and "leaderless"' },
@@ -127,32 +120,6 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     isUsed: ({ cluster, shards }) => hasLeader(cluster) || shards !== undefined,
     why: 'Mode "leaderless" uses it only to move the replicas of shards',
   }),
-  ["minInSync", followersInSync],
-  ["dropFollowerAfter", followersInSync],
-  [
-    "maxFailoverLag",
-    {
-      isUsed: ({ cluster }) => allowsUncleanElection(cluster),
-      why: 'It limits only unclean elections, which are off. Set "uncleanElection" to true',
-    },
-  ],
-  // The other options for members describe a database, so an exported preset has them wherever its controller runs.
-  ["firstMember", controllerMembers],
-  [
-    "handover",
-    {
-      isUsed: ({ cluster }) => allowsUncleanElection(cluster),
-      why: "It applies only where unclean elections are allowed",
-    },
-  ],
-  [
-    "failsafe",
-    { isUsed: ({ cluster }) => cluster.controller?.lease !== undefined, why: 'It applies only with a "lease"' },
-  ],
-  [
-    "followerTimeout",
-    { isUsed: ({ cluster }) => minFollowersOf(cluster) > 0, why: 'It applies only with "minFollowers"' },
-  ],
   ...["predecessorTimeout", "fetchGrace"].flatMap((option) => [
     [option, leaders] as const,
     [option, noController] as const,
@@ -207,20 +174,17 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   ["queueOrder", queues],
 ];
 
-/** These values turn a feature off, which promises no effect. Scenarios also use some of them to keep their hash. */
+/**
+ * Like neutral values, these turn a feature off, which promises no effect. Scenarios also use some of them to keep
+ * their hash.
+ */
 const OFF_VALUES: Readonly<Record<string, unknown>> = {
   findLeaderAfter: "0s",
   visitTime: "0s",
   hedgeAfter: "0s",
-  retries: 0,
   minInSync: 1,
-  ...NEUTRAL_CONTROLLER_OPTIONS,
-  predecessorTimeout: "0s",
-  fetchGrace: "0s",
-  retryBackoff: "0s",
-  queueTimeout: "0s",
-  queueOrder: "fifo",
   quorumOf: "all",
+  ...Object.fromEntries(FIELDS.flatMap(([name, { facts }]) => ("neutral" in facts ? [[name, facts.neutral]] : []))),
 };
 
 /** A configuration, and the time at which the next one replaces it. */

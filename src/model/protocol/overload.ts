@@ -37,7 +37,7 @@ export type OverloadCommand =
   | { readonly kind: "setQueueOrder"; readonly queueOrder: QueueOrder };
 
 /** A run's configuration or a scenario file. */
-interface OverloadSections {
+export interface OverloadSections {
   readonly cluster?: { readonly [Option in keyof QueueOptions]?: unknown } | undefined;
   readonly workload?: { readonly [Option in keyof ClientLoadOptions]?: unknown } | undefined;
 }

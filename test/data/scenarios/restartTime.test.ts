@@ -25,9 +25,12 @@ describe("cluster.restartTime", () => {
     expect(again.config.cluster.restartTime).toBe(inputs.config.cluster.restartTime);
   });
 
-  it.each(["0s", "3601s"])("refuses %s", (restartTime) => {
+  it.each([
+    ["0s", "at least 1ms"],
+    ["3601s", "at most 3600s"],
+  ])("refuses %s", (restartTime, bound) => {
     expect(checkSetup({ cluster: { restartTime } })).toMatchObject({
-      problem: expect.stringContaining("cluster.restartTime: must be from 1ms to"),
+      problem: expect.stringContaining(`cluster.restartTime: must be ${bound}`),
     });
   });
 });

@@ -1,8 +1,33 @@
 /** Names the settings that the form does not show and that a change cannot keep. */
 import { deepEqual } from "../../../../base/equality.ts";
+import { controllerShape } from "../../../../data/scenarios/controllerOptions.ts";
+import { readOption } from "../../../../data/scenarios/optionPaths.ts";
 import type { RunConfig } from "../../../../model/protocol/config.ts";
 
 type HiddenSetting = readonly [name: string, read: (config: RunConfig) => unknown];
+
+/** These have a field in the form or a check of their own below, or they are part of the database that is replaced. */
+const EXEMPT_CONTROLLER_OPTIONS: readonly string[] = [
+  "pingInterval",
+  "failoverAfter",
+  "lease",
+  "maxLag",
+  "minInSync",
+  "region",
+  "members",
+  "firstMember",
+  "oddMembers",
+  "minMembers",
+  "failsafe",
+  "minFollowers",
+  "followerTimeout",
+  "client",
+  "announcesDown",
+] satisfies (keyof typeof controllerShape)[];
+
+const OTHER_CONTROLLER_OPTIONS = Object.keys(controllerShape).filter(
+  (name) => !EXEMPT_CONTROLLER_OPTIONS.includes(name),
+);
 
 const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
   ["the read policy", ({ cluster }) => [cluster.readPolicy, cluster.stalenessBound]],
@@ -20,15 +45,7 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
     "the controller’s other options",
     ({ cluster: { controller: own } }) =>
       own && [
-        ...[
-          own.detectsDisconnect,
-          own.uncleanElection,
-          own.maxFailoverLag,
-          own.demoteAfter,
-          own.dropFollowerAfter,
-          own.keepsTimers,
-        ],
-        ...[own.leaderTimeout, own.electionTime, own.promotionTime, own.silenceFrom, own.inSyncChanges, own.handover],
+        ...OTHER_CONTROLLER_OPTIONS.map((name) => readOption(own, name)),
         own.maxLag === own.failoverAfter ? undefined : own.maxLag,
       ],
   ],
