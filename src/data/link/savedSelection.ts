@@ -22,13 +22,19 @@ const column = strictRecord({
 });
 
 export const savedSelectionSchema = strictRecord({
+  /** The open shard, counted from 0. */
   shard: z.optional(count),
+  /** The selected replica, or the replica that the map shows. r1 is 1. */
   replica: z.optional(ordinal),
   pair: z.optional(z.tuple([ordinal, ordinal])),
+  /** The id of the history's product, or of the item whose neighbours the map shows. */
   item: z.optional(z.string()),
+  /** The map's search text. A sharded cluster has none, because its searches are part of the run. */
   query: z.optional(z.string()),
   spacetime: z.optional(z.union([event, message])),
+  /** The subject of the open explanation. A `fact` is an entry of the Events panel. */
   why: z.optional(z.union([event, message, fact])),
+  /** `seconds` is the compared duration, and `branch` the index of the other branch. */
   compare: z.optional(
     strictRecord({
       basis: z.optional(oneOf(COMPARISON_BASES)),
