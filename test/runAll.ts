@@ -1,6 +1,6 @@
 // Runs `npm test` and, with `--long`, `npm run test:long`, continuing after failures. Pass step names to run a subset:
-// `npm test -- unit view`. The last line is "N passed, N failed", where the type check, linter and build each count as
-// one test.
+// `npm test -- unit view`, or `--shard=2/5` to run a fifth of `npm test`. The last line is "N passed, N failed", where
+// the type check, linter and build each count as one test.
 
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,10 +19,12 @@ import {
   type TestStepOutcome,
   vitestCounts,
 } from "./support/stepOutcome.ts";
+import { parseTestShard, type TestShard } from "./support/testShard.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const reports = mkdtempSync(join(tmpdir(), "replicascope-test-"));
 const isLong = process.argv.includes("--long");
+const shardFlag = process.argv.find((word) => word.startsWith("--shard"));
 
 type Print = (text: string) => void;
 type Environment = Readonly<Record<string, string>>;
@@ -63,11 +65,15 @@ async function builtCommand(): Promise<Environment> {
 // Each worker loads and compiles the code again, so steps use few workers. Unit tests occupy half the cores while the
 // other steps run in sequence on the rest, including the end-to-end tests, which mostly wait. Short steps come last to
 // keep all cores busy.
-const regularSteps = (): readonly Step[] => [
+const regularSteps = ({ flags, isFirst }: TestShard): readonly Step[] => [
   build,
-  vitest("view", ["--project=view", HALF_THE_CORES]),
-  vitest("unit", ["--project=unit", HALF_THE_CORES], builtCommand),
-  playwright([]),
+  vitest("view", ["--project=view", HALF_THE_CORES, ...flags]),
+  vitest("unit", ["--project=unit", HALF_THE_CORES, ...flags], builtCommand),
+  playwright(flags),
+  ...(isFirst ? undividedSteps() : []),
+];
+
+const undividedSteps = (): readonly Step[] => [
   vitest("browser", ["--project=browser"]),
   // The compiler frees little memory, so collect garbage less often.
   script("types", "typecheck", { GOGC: "400" }),
@@ -103,7 +109,10 @@ interface StepResult {
 async function main(): Promise<void> {
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, interrupted);
   const startedAt = Date.now();
-  const ended = await runSteps(selectSteps(isLong ? await longSteps() : regularSteps()));
+  const shard = parseTestShard(shardFlag);
+  if ("problem" in shard) refuse(shard.problem);
+  if (isLong && shardFlag !== undefined) refuse("The long suite has no shards. Name some of its steps instead.");
+  const ended = await runSteps(selectSteps(isLong ? await longSteps() : regularSteps(shard)));
 
   const sum = sumTestCounts(ended.map(({ outcome }) => outcome));
   console.log(["", `=== all, ${secondsSince(startedAt)}`, ...ended.map(({ line }) => line)].join("\n"));
@@ -114,14 +123,11 @@ async function main(): Promise<void> {
 
 /** Selects the steps named on the command line, or all of them. `e2e` implies `build`. */
 function selectSteps(steps: readonly Step[]): readonly Step[] {
-  const asked = process.argv.slice(2).filter((word) => word !== "--long");
+  const asked = process.argv.slice(2).filter((word) => word !== "--long" && word !== shardFlag);
   if (asked.length === 0) return steps;
   const known = steps.map(({ name }) => name);
   const unknown = asked.find((name) => !known.includes(name));
-  if (unknown !== undefined) {
-    console.error(`There is no step "${unknown}". The steps are: ${known.join(", ")}.`);
-    process.exit(2);
-  }
+  if (unknown !== undefined) refuse(`There is no step "${unknown}". The steps are: ${known.join(", ")}.`);
   const names = asked.includes("e2e") ? [...asked, build.name] : asked;
   return steps.filter(({ name }) => names.includes(name));
 }
@@ -199,6 +205,11 @@ function readCounts(report: string, read: (report: unknown) => TestCounts | unde
 /** The silence limit is generous because a single file in the long suite can take many minutes. */
 function npm(args: readonly string[], print: Print, environment: Environment = {}): Promise<StepExit> {
   return runNpm(args, { folder: root, environment, print, silentMinutes: isLong ? 120 : 20 });
+}
+
+function refuse(problem: string): never {
+  console.error(problem);
+  process.exit(2);
 }
 
 function interrupted(): void {

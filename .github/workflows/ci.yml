@@ -1,4 +1,4 @@
-# Runs `npm test` on a clean machine, and publishes the page if the tests pass on main.
+# Runs `npm test` in shards on clean machines, and publishes the page if the tests pass on main.
 name: CI
 
 on:
@@ -24,6 +24,7 @@ jobs:
       matrix:
         # The oldest and the newest release line that package.json names.
         node: [20, 24]
+        shard: [1, 2, 3, 4, 5]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -37,11 +38,11 @@ jobs:
         timeout-minutes: 45
         # Naming the shell turns on pipefail, without which tee would hide a failure.
         shell: bash
-        run: .ci/run 2>&1 | tee test.log
+        run: .ci/run --shard=${{ matrix.shard }}/5 2>&1 | tee test.log
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-output-node-${{ matrix.node }}-attempt-${{ github.run_attempt }}
+          name: test-output-node-${{ matrix.node }}-shard-${{ matrix.shard }}-attempt-${{ github.run_attempt }}
           path: |
             test.log
             test-results/
