@@ -51,14 +51,10 @@ export async function createHeadlessPage(clock = systemClock) {
   onTestFinished(() => {
     isOver = true;
   });
-  const openComparison = () => {
-    throw new Error("nothing is compared here");
-  };
   return {
     session,
     frames,
     store,
-    openComparison,
     ...inlineServices,
   };
 }

@@ -3,10 +3,12 @@
 import { datasetByName } from "../../src/data/dataset.ts";
 import type { OpenTrialPool, TrialResult, TrialTask } from "../../src/data/drill/drillTypes.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
+import { createCompareApi } from "../../src/host/compareService.ts";
 import { WorkerPool } from "../../src/host/workerPool.ts";
 import { computeExerciseOutcome } from "../../src/model/history/exerciseOutcome.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
 import type { MeasureExercises } from "../../src/model/protocol/classExercise.ts";
+import type { OpenComparison } from "../../src/model/protocol/comparison.ts";
 import type { PlanMany, PlanScenes } from "../../src/model/protocol/lessonScenes.ts";
 import type { JudgePuzzle } from "../../src/model/protocol/puzzle.ts";
 import type { MeasureCapacities } from "../../src/model/protocol/shardingCapacity.ts";
@@ -46,7 +48,25 @@ export const openInlineTrialPool: OpenTrialPool = () =>
     };
   });
 
+/** Caches unmodified comparisons by request, since most tests ask for the same one. */
+const comparisons = new Map<string, ReturnType<typeof createCompareApi>>();
+
+/** Runs a real comparison in this thread, yielding between slices. */
+const compareInline: OpenComparison = (order) => {
+  const key = JSON.stringify(order);
+  const api = comparisons.get(key) ?? createCompareApi(order);
+  comparisons.set(key, api);
+  const { advance, pictures } = api;
+  const choose: typeof api.choose = (columns) => {
+    comparisons.delete(key);
+    return api.choose(columns);
+  };
+  const pause = () => new Promise((resolve) => setTimeout(resolve));
+  return { advance: () => pause().then(advance), choose, pictures, close: () => undefined };
+};
+
 export const inlineServices = {
+  openComparison: compareInline,
   openTrialPool: openInlineTrialPool,
   planScenes: planInline,
   planMany: planManyInline,

@@ -17,9 +17,6 @@ async function aPage() {
   await session.open(defaultInputs(), FIRST_RUN_START_TIME);
   const frames = new FrameSource();
   frames.publish(await session.pull());
-  const openComparison: AppServices["openComparison"] = () => {
-    throw new Error("nothing is compared here");
-  };
   const readFileInWorker: AppServices["readFileInWorker"] = () => {
     throw new Error("nothing is read here");
   };
@@ -27,7 +24,6 @@ async function aPage() {
     session,
     frames,
     store: createViewStore(),
-    openComparison,
     ...inlineServices,
     readFileInWorker,
   };

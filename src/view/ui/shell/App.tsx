@@ -6,7 +6,7 @@ import { isDiagramName } from "../../../model/protocol/diagrams.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isPreviewShown } from "../../store/searchPanel.ts";
-import { getViewName, isPageView } from "../../store/views.ts";
+import { getViewName } from "../../store/views.ts";
 import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "../shared/hooks/appContext.ts";
 import { Diagram } from "../views/Diagram.tsx";
 import "./app.css";
@@ -46,18 +46,13 @@ import { Stage } from "../views/cluster/stage/Stage.tsx";
 import { StoryPanel } from "../views/cluster/storyPanel/StoryPanel.tsx";
 import { FailureBanner } from "./notices/FailureBanner.tsx";
 import { LiveRegion } from "./notices/LiveRegion.tsx";
-import { NoticeCard } from "./notices/NoticeCard.tsx";
-import { RunLoadingCard } from "./notices/ProgressCard.tsx";
 import { RandomFaultsBadge } from "./notices/RandomFaultsBadge.tsx";
-import { RewindBanner } from "./notices/RewindBanner.tsx";
-import { ScenarioCard } from "./notices/ScenarioCard.tsx";
+import { StageCards } from "./notices/StageCards.tsx";
 import { SidePanel } from "./panels/SidePanel.tsx";
 import { useSearchPolling } from "./panels/search/useSearchPolling.ts";
 import { TimePanel } from "./timeline/TimePanel.tsx";
 import { Toolbar } from "./toolbar/Toolbar.tsx";
 
-/** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
-const IndexingCard = lazyComponent("The indexing progress", () => import("./notices/IndexingCard.tsx"));
 const LessonPlayer = lazyComponent("The lesson", () => import("../teaching/lessons/LessonPlayer.tsx"));
 const PuzzlePanel = lazyComponent("The puzzle", () => import("../teaching/puzzle/PuzzlePanel.tsx"));
 const Presentation = lazyComponent("The presentation", () => import("../teaching/presenter/Presentation.tsx"));
@@ -103,29 +98,6 @@ function OpenDialog() {
   const close = useCloseDialog();
   if (kind === undefined) return null;
   return kind === "palette" ? <CommandPalette onClose={close} /> : <Dialogs onClose={close} />;
-}
-
-/** Messages and progress beside the stage, of which only one is visible at a time. */
-function StageCards() {
-  const looksBack = useView((state) => state.lookBack !== undefined);
-  const hasNotice = useView((state) => state.notice !== undefined);
-  const isOpening = useView((state) => state.opening !== undefined);
-  const isIndexing = useView((state) => state.indexing !== undefined);
-  const isCourse = useView(hasLessonText);
-  const hidesScenario = useView((state) => isPageView(state.picture) || isWatchingDrillRun(state));
-  const isFree = !looksBack && !isOpening && !isIndexing;
-  return (
-    <div className="stage-notes">
-      {isOpening ? <RunLoadingCard /> : null}
-      {isIndexing ? <IndexingCard /> : null}
-      {looksBack ? <RewindBanner /> : null}
-      {/* This element always exists: screen readers do not announce one that appears with its message. */}
-      <div className="notice-place" role="status">
-        {hasNotice && isFree ? <NoticeCard /> : null}
-      </div>
-      {isFree && !hasNotice && !isCourse && !hidesScenario ? <ScenarioCard /> : null}
-    </div>
-  );
 }
 
 const StoreMap = lazyComponent("The map", () => import("../views/map/shardMap/ShardMap.tsx"));

@@ -24,7 +24,6 @@ import CompareView from "../../../../src/view/ui/views/compare/CompareView.tsx";
 import { Diagram } from "../../../../src/view/ui/views/Diagram.tsx";
 import { isLongSuite } from "../../../support/cases.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
-import { compareInline } from "../../../support/renderApp.tsx";
 import { readScenario } from "../../../support/scenarioText.ts";
 
 interface Cluster {
@@ -98,7 +97,7 @@ const withOption = (option: object) => inFile(({ cluster }) => ({ cluster: { ...
 const withScene = (scene: object) => inFile(() => ({ lesson: LESSON, scenes: [{ at: "1s", say: "Look.", ...scene }] }));
 
 async function openPage(cluster: Cluster) {
-  const page = { ...(await createHeadlessPage()), openComparison: compareInline };
+  const page = await createHeadlessPage();
   await page.session.open({ ...compile(cluster), modelVersion: MODEL_VERSION }, seconds(3));
   await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(3)));
   return page;

@@ -9,6 +9,7 @@ import { healthyTrio } from "../../../support/frames.ts";
 import { chooseFromMainMenu, chooseMenuItem } from "../../../support/menus.ts";
 import { mockDesktopViewport, mockPhoneViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
+import { renderPart } from "../../../support/renderPart.tsx";
 
 beforeEach(mockDesktopViewport);
 afterEach(() => vi.restoreAllMocks());
@@ -90,7 +91,7 @@ it("shows every control, initially or after one click", async () => {
 });
 
 it("keeps every released view in the View switcher", async () => {
-  const { user } = await renderApp({ frame: healthyTrio, shows: "plain", only: <Toolbar /> });
+  const { user } = await renderPart(<Toolbar />, { frame: healthyTrio, shows: "plain" });
   await user.click(screen.getByRole("button", { name: "View: Cluster" }));
   for (const name of [/^Space-time diagram/, /^Embedding map/, /^Compare modes/, /^Conflict resolution/, /^History of/])
     expect(await screen.findByRole("menuitemradio", { name })).toBeVisible();
@@ -115,7 +116,7 @@ it.each([
   ["phone", mockPhoneViewport],
 ])("keeps every menu entry within 15 rows on a %s", async (_, mockViewport) => {
   mockViewport();
-  const { user, store } = await renderApp({ frame: healthyTrio, shows: "plain", only: <Toolbar /> });
+  const { user, store } = await renderPart(<Toolbar />, { frame: healthyTrio, shows: "plain" });
   await chooseFromMainMenu(user);
   await expectMenuItems(TOP_LEVEL);
   expect(screen.getAllByRole("menuitem")).toHaveLength(15);

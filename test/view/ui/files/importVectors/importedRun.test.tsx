@@ -1,16 +1,18 @@
 // Tests the side panel in a run with imported vectors.
+
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
 import type { ImportedDataset } from "../../../../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
+import { PollingPanel } from "../../../../support/renderPanel.tsx";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
 import "../../../../../src/view/ui/files/importVectors/SearchByItem.tsx";
 import { submitReplicaCount } from "../../../../support/clusterForm.ts";
 import { aConfig, aFrame, healthyTrio } from "../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../support/menus.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 import { readVectorTable, sampleJsonLines } from "../../../../support/sampleVectorFiles.ts";
 import { openSettings } from "../../../../support/settings.ts";
 
@@ -27,7 +29,7 @@ describe("a run with imported vectors", () => {
   it("searches by item, and explains why text queries are unavailable", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
-    const { user, session } = await renderApp({ frame: frameOf(table.data) });
+    const { user, session } = await renderDialogs({ beside: <PollingPanel />, frame: frameOf(table.data) });
     expect(await screen.findByText(/Text search needs the model that produced these vectors/)).toBeVisible();
     expect(screen.queryByRole("textbox", { name: "Search products" })).toBeNull();
     await user.type(screen.getByRole("textbox", { name: "Search by item" }), "plain 4");
@@ -42,7 +44,7 @@ describe("a run with imported vectors", () => {
   it("focuses the search field on /, and reports a failed search", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
-    const { user, session } = await renderApp({ frame: frameOf(table.data) });
+    const { user, session } = await renderDialogs({ beside: <PollingPanel />, frame: frameOf(table.data) });
     session.answers.search = () => Promise.reject(new Error("no answer"));
     const field = await screen.findByRole("textbox", { name: "Search by item" });
     await user.keyboard("/");
@@ -55,7 +57,7 @@ describe("a run with imported vectors", () => {
   it("picks the best match with Enter, and moves through suggestions with the arrow keys", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
-    const { user, session } = await renderApp({ frame: frameOf(table.data) });
+    const { user, session } = await renderDialogs({ beside: <PollingPanel />, frame: frameOf(table.data) });
     const field = await screen.findByRole("textbox", { name: "Search by item" });
     await user.type(field, "plain 47{Enter}");
     expect(await screen.findByText("similar to plain 47")).toBeVisible();
@@ -72,7 +74,10 @@ describe("a run with imported vectors", () => {
   it("keeps a row's vector on update, and requires a vector for a new item", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
-    const { user, session } = await renderApp({ frame: { ...frameOf(table.data), clients: healthyTrio.clients } });
+    const { user, session } = await renderDialogs({
+      beside: <PollingPanel />,
+      frame: { ...frameOf(table.data), clients: healthyTrio.clients },
+    });
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
     await chooseMenuItem(user, "Write");
     await user.type(await screen.findByRole("textbox", { name: "Create an item or update an existing one" }), "row-12");
@@ -107,7 +112,7 @@ describe("a run with imported vectors", () => {
 
   it("shows the file's name in the settings, and offers to import another", async () => {
     const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
-    const { user, store } = await renderApp({ frame: frameOf(data) });
+    const { user, store } = await renderDialogs({ beside: <PollingPanel />, frame: frameOf(data) });
     await openSettings({ user, store }, "Run");
     expect(await screen.findByRole("combobox", { name: "Dataset" })).toHaveDisplayValue("items.jsonl");
     await user.click(screen.getByRole("button", { name: /Import vectors/ }));
@@ -118,7 +123,11 @@ describe("a run with imported vectors", () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
     const comparison = { at: seconds(5), k: 5, truth: [], answers: [], standing: [] };
-    const { user, session, store } = await renderApp({ frame: frameOf(table.data), comparison });
+    const { user, session, store } = await renderDialogs({
+      beside: <PollingPanel />,
+      frame: frameOf(table.data),
+      comparison,
+    });
     act(() => store.getState().setPanel("shop"));
     expect(await screen.findByRole("article", { name: "größe 0" })).toBeVisible();
     await user.type(screen.getByRole("textbox", { name: "Product" }), "row-41");
@@ -129,7 +138,10 @@ describe("a run with imported vectors", () => {
 
   it("estimates memory use before adding replicas to a large data set", async () => {
     const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
-    const { user, store } = await renderApp({ frame: frameOf({ ...data, rows: 50_000, dimension: 384 }) });
+    const { user, store } = await renderDialogs({
+      beside: <PollingPanel />,
+      frame: frameOf({ ...data, rows: 50_000, dimension: 384 }),
+    });
     await openSettings({ user, store }, "Run");
     await submitReplicaCount(user, 5);
     expect(

@@ -34,14 +34,10 @@ function inputsOf(dataset: DatasetName, seed = 1): RunInputs {
 
 /** App services whose frames the test delivers by hand. */
 async function aPage() {
-  const openComparison = () => {
-    throw new Error("nothing is compared here");
-  };
   const services = {
     session: new FakeSession(),
     frames: new FrameSource(),
     store: createViewStore(),
-    openComparison,
     ...inlineServices,
   };
   const apply = createFrameApplier(services.store);

@@ -3,11 +3,11 @@ import { act, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { buildPaletteGroups, searchPalette } from "../../../../../src/view/ui/shell/palette/paletteGroups.ts";
 import { fillClusterForm } from "../../../../support/clusterForm.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 import { openClusterMenu } from "../../../../support/toolbar.ts";
 
 async function openForm() {
-  const app = await renderApp();
+  const app = await renderDialogs();
   await app.user.click((await openClusterMenu(app.user)).getByRole("button", { name: "Describe your cluster…" }));
   return { ...app, form: within(await fillClusterForm(app.user, {})) };
 }
@@ -81,7 +81,7 @@ it("asks where the controller runs in the database's own word, and warns if one 
 });
 
 it("opens with the size that the sharding benchmark shows", async () => {
-  const { user, store } = await renderApp();
+  const { user, store } = await renderDialogs();
   act(() => store.getState().openDialog({ kind: "cluster", size: { shards: 12, machines: 7 } }));
   const form = within(await fillClusterForm(user, {}));
   expect(form.getByRole("textbox", { name: "Shards" })).toHaveValue("12");
@@ -89,7 +89,7 @@ it("opens with the size that the sharding benchmark shows", async () => {
 });
 
 it("is found in the command palette by what it sets", async () => {
-  const { store } = await renderApp();
+  const { store } = await renderDialogs();
   const groups = buildPaletteGroups(store.getState(), undefined);
   const findTitles = (query: string) =>
     searchPalette(groups, query).flatMap(({ items }) => items.map(({ item }) => item.title));

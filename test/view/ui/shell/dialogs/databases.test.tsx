@@ -4,22 +4,24 @@ import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { DATABASES } from "../../../../../src/data/databases/databases.ts";
 import "../../../../../src/view/ui/shell/dialogs/DatabasesDialog.tsx";
+import { SidePanel } from "../../../../../src/view/ui/shell/panels/SidePanel.tsx";
 import { compileRun } from "../../../../support/compileInputs.ts";
 import { aConfig } from "../../../../support/frames.ts";
 import { chooseFromMainMenu } from "../../../../support/menus.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderDialogs } from "../../../../support/renderDialogs.tsx";
+import type { RenderedPart } from "../../../../support/renderPart.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 
 const theDialog = () => screen.findByRole("dialog", { name: "Equivalent database settings" });
 
-async function openFromMenu(app: Awaited<ReturnType<typeof renderApp>>) {
+async function openFromMenu(app: RenderedPart) {
   await chooseFromMainMenu(app.user, "Cluster", "Equivalent database settings");
   return theDialog();
 }
 
 describe("the database equivalents dialog", () => {
   it("updates with the settings, and says when there is no equivalent", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     await app.emit({ config: aConfig(5, { mode: "quorum", writeQuorum: 3 }) });
     const dialog = await openFromMenu(app);
     const weaviate = within(within(dialog).getByRole("region", { name: "Weaviate" }));
@@ -31,7 +33,7 @@ describe("the database equivalents dialog", () => {
   });
 
   it("starts with the running preset's database, source and differences", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     await app.emit({ config: compileRun({ cluster: { preset: "opensearch", replicas: 3 } }).config });
     const dialog = await openFromMenu(app);
     expect(dialog).toHaveAccessibleDescription(/the in-sync set: 3 of 3 replicas, or as few as 1 after failures/);
@@ -44,7 +46,7 @@ describe("the database equivalents dialog", () => {
   });
 
   it("copies its content as text, including the pitfalls", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     await app.emit({ config: aConfig(3, { mode: "synchronous" }) });
     const dialog = within(await openFromMenu(app));
     await app.user.click(dialog.getByRole("button", { name: "Copy all as text" }));
@@ -58,7 +60,7 @@ describe("the database equivalents dialog", () => {
   });
 
   it("opens from the leaderless settings, and uses R for reads", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     await app.emit({ config: aConfig(3, { mode: "leaderless", readPolicy: "any", readQuorum: 2 }) });
     await openSettings(app, "Leaderless replication");
     await app.user.click(await screen.findByRole("button", { name: /^Equivalent database settings/ }));
@@ -68,7 +70,7 @@ describe("the database equivalents dialog", () => {
   });
 
   it("opens by keyboard and has no axe violations", async () => {
-    const { user, store } = await renderApp();
+    const { user, store } = await renderDialogs({ beside: <SidePanel /> });
     await openSettings({ user, store }, "Reads and searches");
     const button = await screen.findByRole("button", { name: /^Equivalent database settings/ });
     button.focus();

@@ -19,14 +19,10 @@ import { renderApp } from "../../../../support/renderApp.tsx";
 import { done } from "../../../store/eventFixtures.ts";
 
 function within(store: ViewStore, children: ReactNode) {
-  const openComparison = () => {
-    throw new Error("nothing is compared here");
-  };
   const services = {
     session: new FakeSession({}),
     frames: new FrameSource(),
     store,
-    openComparison,
     ...inlineServices,
   };
   return <AppContext value={services}>{children}</AppContext>;

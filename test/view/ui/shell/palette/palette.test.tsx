@@ -10,7 +10,9 @@ import { buildSettingItems } from "../../../../../src/view/ui/shell/palette/sett
 import { loadCatalogRows, searchCatalog } from "../../../../../src/view/ui/teaching/catalog/catalogRows.ts";
 import { rankMatches } from "../../../../../src/view/ui/teaching/glossary/rankMatches.ts";
 import { aConfig } from "../../../../support/frames.ts";
-import { renderApp, renderPanel } from "../../../../support/renderApp.tsx";
+import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 const catalogRows = loadCatalogRows();
 
@@ -105,7 +107,7 @@ describe("the palette's search", () => {
     ["isolating r1", ["Isolate r1"]],
     ["import", ["Import vectors…"]],
   ])("finds what %s refers to", async (query, titles) => {
-    const { store } = await renderApp({ only: <div /> });
+    const { store } = await renderPart(<div />);
     const results = searchPalette(buildPaletteGroups(store.getState(), undefined), query);
     expect(results.flatMap(({ items }) => items.map(({ item }) => item.title))).toEqual(expect.arrayContaining(titles));
   });
@@ -127,7 +129,7 @@ describe("the palette's search", () => {
     ["Replication is not a backup", "An accidental delete"],
     ["Acknowledged but not searchable", "Index refreshes"],
   ])("finds the lesson for “%s” among a few, as the lessons dialog does", async (query, title) => {
-    const { store } = await renderApp({ only: <div /> });
+    const { store } = await renderPart(<div />);
     const groups = searchPalette(buildPaletteGroups(store.getState(), undefined), query);
     const found = groups.find(({ name }) => name.startsWith("Lessons"))?.items.map(({ item }) => item.title);
     expect(found?.slice(0, 5)).toContain(title);
@@ -141,7 +143,7 @@ describe("the palette's search", () => {
   });
 
   it("covers every action except those that only make sense as keys", async () => {
-    const { store } = await renderApp({ only: <div /> });
+    const { store } = await renderPart(<div />);
     const titles = [...buildActionItems(store.getState(), undefined), ...buildViewItems(store.getState())].map(
       ({ title }) => title,
     );

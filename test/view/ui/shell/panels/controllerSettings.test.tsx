@@ -6,7 +6,7 @@ import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
 import { buildSettingItems } from "../../../../../src/view/ui/shell/palette/settingItems.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
-import { renderPanel } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 
 async function renderSettings(setup: ClusterSetup) {

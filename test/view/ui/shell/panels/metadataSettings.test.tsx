@@ -4,7 +4,7 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
 import { DEFAULT_METADATA } from "../../../../../src/model/protocol/metadata.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
-import { renderPanel } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 
 it("replays a leaderless run with metadata, but not while a field is invalid", async () => {

@@ -14,7 +14,7 @@ import { describeDroppedOptions } from "../../../../../src/view/store/droppedOpt
 import { convertRunToMode, describeModeConversion } from "../../../../../src/view/store/modeConversion.ts";
 import { aConfig, healthyTrio } from "../../../../support/frames.ts";
 import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
-import { renderPanel } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 
 async function renderSettings(frame: Frame) {

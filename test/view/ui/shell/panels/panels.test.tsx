@@ -8,7 +8,8 @@ import type { Receipt } from "../../../../../src/model/protocol/receipt.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/searchComparison.ts";
 import { aConfig, aFrame, c1, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
-import { renderApp, renderPanel } from "../../../../support/renderApp.tsx";
+import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 import { acknowledged, done, lost, replicaEvent, rolledBack } from "../../../store/eventFixtures.ts";
 

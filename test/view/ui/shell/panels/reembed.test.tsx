@@ -2,16 +2,17 @@
 import { screen } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
+import { StageCards } from "../../../../../src/view/ui/shell/notices/StageCards.tsx";
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 
 const [c1, c2, c3] = [clientId(1), clientId(2), clientId(3)];
 
 describe("the embedding model in the settings", () => {
   it("migrates all clients in one click", async () => {
-    const { user, store, session } = await renderApp({ frame: aFrame() });
+    const { user, store, session } = await renderPanel({ beside: <StageCards />, frame: aFrame() });
     await openSettings({ user, store }, "Embedding model");
     await user.click(await screen.findByRole("button", { name: "Change everybody" }));
     expect(session.commands).toEqual([{ kind: "reembed", clients: [c1, c2, c3], perSecond: expect.any(Number) }]);
@@ -24,7 +25,7 @@ describe("the embedding model in the settings", () => {
       { name: "east", replicas: [replicaId(2), replicaId(3)] },
     ];
     const placed = { ...healthyTrio, config: { ...config, cluster: { ...cluster, regions } } };
-    const app = await renderApp({ frame: aFrame(placed) });
+    const app = await renderPanel({ beside: <StageCards />, frame: aFrame(placed) });
     await openSettings(app, "Embedding model");
     const names = () => screen.getAllByRole("button", { name: /^Change / }).map(({ textContent }) => textContent);
     expect(await screen.findByRole("button", { name: "Change west" })).toBeDefined();
@@ -39,7 +40,10 @@ describe("the embedding model in the settings", () => {
   it("offers to restart with the letter-based model if the run is already semantic", async () => {
     const { workload, ...config } = aConfig(3);
     const byMeaning = { ...config, workload: { ...workload, embedding: "meaning" as const } };
-    const { user, store, session, emit } = await renderApp({ frame: aFrame({ config: byMeaning }) });
+    const { user, store, session, emit } = await renderPanel({
+      beside: <StageCards />,
+      frame: aFrame({ config: byMeaning }),
+    });
     await openSettings({ user, store }, "Embedding model");
     await user.click(await screen.findByRole("button", { name: "Start with spelling" }));
     expect(await screen.findByText(/^Products are now embedded by spelling\./)).toBeDefined();

@@ -7,10 +7,11 @@ import type { SearchIndexConfig } from "../../../../../src/model/protocol/config
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { DivergentQuery, IndexReport, SearchPath } from "../../../../../src/model/protocol/indexReports.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/searchComparison.ts";
+import { StageCards } from "../../../../../src/view/ui/shell/notices/StageCards.tsx";
 import { reportInterval } from "../../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
-import { renderApp, renderPanel } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
@@ -168,7 +169,7 @@ describe("a query on which identical replicas disagree", () => {
 
 describe("building an index", () => {
   it("shows progress and can be cancelled", async () => {
-    const app = await renderApp({ frame: healthyTrio });
+    const app = await renderPanel({ beside: <StageCards />, frame: healthyTrio });
     await app.emit({ indexing: { done: 3_200, total: 30_000, canCancel: true } });
     const card = within(await screen.findByRole("region", { name: "Building search indexes" }));
     expect(card.getByText(/3,200 of 30,000/)).toBeVisible();
@@ -181,7 +182,7 @@ describe("building an index", () => {
   });
 
   it("offers an undoable switch to exact search for the open run", async () => {
-    const app = await renderApp({ frame: indexed() });
+    const app = await renderPanel({ beside: <StageCards />, frame: indexed() });
     await app.emit({ indexing: { done: 1, total: 10_000, canCancel: false } });
     const card = within(await screen.findByRole("region", { name: "Building search indexes" }));
     await app.user.click(card.getByRole("button", { name: "Use exact search" }));
@@ -201,7 +202,11 @@ describe("building an index", () => {
 
 describe("the search path", () => {
   it("is shown as a diagram and a list for indexed replicas", async () => {
-    const app = await renderApp({ frame: indexed({ ...index, replicas: [r1, r2] }), comparison });
+    const app = await renderPanel({
+      beside: <StageCards />,
+      frame: indexed({ ...index, replicas: [r1, r2] }),
+      comparison,
+    });
     app.session.searchPathNow = path;
     await act(async () =>
       app.store
@@ -231,7 +236,8 @@ describe("the search path", () => {
   const answersOf = (alive: boolean) => [{ replicaId: r1, alive, neighbours: [], vectorCount: 240 }];
 
   async function shown(searchPath: () => Promise<SearchPath | undefined>, alive = true) {
-    const app = await renderApp({
+    const app = await renderPanel({
+      beside: <StageCards />,
       frame: indexed({ ...index, replicas: [r1] }),
       comparison: { ...comparison, answers: answersOf(alive) },
     });

@@ -9,7 +9,7 @@ import {
   summarizeWorkload,
 } from "../../../../../src/view/ui/shell/panels/settings/sectionSummaries.ts";
 import { aConfig, r1, r3 } from "../../../../support/frameBuilders.ts";
-import { renderPanel } from "../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 
 it("starts folded, with summaries that follow the run", async () => {

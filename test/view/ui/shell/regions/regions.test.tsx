@@ -20,13 +20,15 @@ import {
 } from "../../../../../src/view/ui/shell/regions/regionDraft.ts";
 import "../../../../../src/view/ui/shell/regions/RegionsDialog.tsx";
 import { replayWithLeader } from "../../../../../src/view/controllers/runLifecycle.ts";
+import { SidePanel } from "../../../../../src/view/ui/shell/panels/SidePanel.tsx";
 import { isLongSuite } from "../../../../support/cases.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderDialogs } from "../../../../support/renderDialogs.tsx";
+import type { RenderedPart } from "../../../../support/renderPart.tsx";
 import { openSettings } from "../../../../support/settings.ts";
 import { tinyDataset } from "../../../../support/tinyDataset.ts";
 
-async function openDialog(app: Awaited<ReturnType<typeof renderApp>>) {
+async function openDialog(app: RenderedPart) {
   await openSettings(app, "Regions");
   await app.user.click(await screen.findByRole("button", { name: /^Set up regions/ }));
   return within(await screen.findByRole("dialog", { name: "Regions" }));
@@ -34,7 +36,7 @@ async function openDialog(app: Awaited<ReturnType<typeof renderApp>>) {
 
 describe("the dialog for regions", () => {
   it("previews write latency and fault tolerance, then starts the run", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
     await app.user.click(dialog.getByRole("button", { name: /^Three regions Virginia 1/ }));
     const costs = within(dialog.getByRole("region", { name: "Latency by write quorum" }));
@@ -65,7 +67,7 @@ describe("the dialog for regions", () => {
   });
 
   it("selects a preset on a click anywhere in its row", async () => {
-    const dialog = await openDialog(await renderApp());
+    const dialog = await openDialog(await renderDialogs({ beside: <SidePanel /> }));
     const two = dialog.getByRole("button", { name: /^Two regions/ });
     await userEvent.click(present(within(present(two.closest("tr"), "its row")).getAllByRole("cell")[0], "a cell"));
     expect(two).toHaveAttribute("aria-pressed", "true");
@@ -73,7 +75,7 @@ describe("the dialog for regions", () => {
   });
 
   it("focuses an invalid round-trip field instead of starting", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
     await app.user.click(dialog.getByRole("button", { name: /^Two regions/ }));
     await app.user.click(dialog.getByText("Custom regions and latencies"));
@@ -87,7 +89,7 @@ describe("the dialog for regions", () => {
   });
 
   it.runIf(isLongSuite)("accepts custom regions, replica counts, round trips and leader", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
     await app.user.click(dialog.getByRole("button", { name: /^Two regions/ }));
     await app.user.click(dialog.getByText("Custom regions and latencies"));
@@ -111,7 +113,7 @@ describe("the dialog for regions", () => {
   });
 
   it("rejects more replicas than the page can show", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
     await app.user.click(dialog.getByRole("button", { name: /^Two regions/ }));
     await app.user.click(dialog.getByText("Custom regions and latencies"));
@@ -126,7 +128,7 @@ describe("the dialog for regions", () => {
   });
 
   it("has no axe violations", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
     await app.user.click(dialog.getByText("Custom regions and latencies"));
     const rules = { "color-contrast": { enabled: false } };
@@ -137,7 +139,7 @@ describe("the dialog for regions", () => {
 
 describe("choosing a leader in another region", () => {
   it("replays the same commands to the same time with the new leader", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     await replayWithLeader(app.services, replicaId(2), "Ireland");
     const [opened] = app.session.opened;
     const { inputs, at } = await app.session.inputs();
@@ -147,7 +149,7 @@ describe("choosing a leader in another region", () => {
   });
 
   it("drops earlier leadership transfers from the replay", async () => {
-    const app = await renderApp();
+    const app = await renderDialogs({ beside: <SidePanel /> });
     const { inputs, at } = await app.session.inputs();
     const heal = { at: millis(2), command: { kind: "heal" } } as const;
     const handOver = { at: millis(1), command: { kind: "transfer", replicaId: replicaId(1) } } as const;

@@ -14,7 +14,7 @@ import {
 } from "../../../../../src/view/ui/shell/share/shareTarget.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { aFrame } from "../../../../support/frames.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 
 declare global {
   interface Window {
@@ -27,7 +27,7 @@ beforeEach(() => history.replaceState(null, "", "/r/"));
 afterEach(() => history.replaceState(null, "", before));
 
 async function openShare(lesson?: LoadedScenario) {
-  const app = await renderApp({ frame: aFrame() });
+  const app = await renderDialogs({ frame: aFrame() });
   if (lesson !== undefined) act(() => app.store.setState({ lesson }));
   await app.user.keyboard("s");
   const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
@@ -45,7 +45,7 @@ function whoLeads() {
 describe("a run that is still being computed", () => {
   it("gets its link only once it is ready", async () => {
     const opening = { reached: seconds(7), end: seconds(109) };
-    const app = await renderApp({ frame: { ...aFrame(), virtualNow: seconds(0), opening } });
+    const app = await renderDialogs({ frame: { ...aFrame(), virtualNow: seconds(0), opening } });
     await app.user.keyboard("s");
     const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
     for (let picture = 0; picture < 4; picture += 1) await app.emit();

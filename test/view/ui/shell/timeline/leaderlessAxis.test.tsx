@@ -3,9 +3,10 @@ import { screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { millis } from "../../../../../src/base/units.ts";
 import type { WriteSample } from "../../../../../src/model/protocol/frame.ts";
+import { TimePanel } from "../../../../../src/view/ui/shell/timeline/TimePanel.tsx";
 import { aConfig, r1, r2, r4 } from "../../../../support/frames.ts";
 import { leaderlessFive } from "../../../../support/leaderlessFrames.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(1_064);
@@ -26,7 +27,7 @@ describe("the axis without a leader", () => {
     const replicas = leaderlessFive.replicas.map((replica) =>
       replica.replicaId === r4 ? { ...replica, lag: millis(700), queueDepth: 3 } : replica,
     );
-    await renderApp({ frame: { ...leaderlessFive, replicas, writes } });
+    await renderPart(<TimePanel />, { frame: { ...leaderlessFive, replicas, writes } });
     expect(row(/^Via/)).toBe("r2");
     expect(row(/^Stale/)).toBe("3");
     expect(screen.queryByText(/^(Term|Queue)/, { selector: "dt" })).not.toBeInTheDocument();
@@ -35,7 +36,7 @@ describe("the axis without a leader", () => {
   });
 
   it("shows the term again in a leader-based run", async () => {
-    const { emit } = await renderApp({ frame: { ...leaderlessFive, writes } });
+    const { emit } = await renderPart(<TimePanel />, { frame: { ...leaderlessFive, writes } });
     await emit({ runId: 2, config: aConfig(5), written: undefined });
     expect(screen.getByText("Term", { selector: "dt" })).toBeInTheDocument();
   });

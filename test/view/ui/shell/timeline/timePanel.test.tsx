@@ -9,6 +9,7 @@ import { TimePanel } from "../../../../../src/view/ui/shell/timeline/TimePanel.t
 import { aFrame, aLeadership, aReplica, leading, r1, r2, r3 } from "../../../../support/frames.ts";
 import { mockDesktopViewport, mockPhoneViewport } from "../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 /** 1000 px for the axis and 68 for its values; the whole run, 12.742 s, takes 930 of them. */
 const PLOT_WIDTH = 1_068;
@@ -65,14 +66,12 @@ const aHistory: Partial<Frame> = {
 
 /** Shows the time panel alone. Its menus open in the section around it. */
 const showHistory = () =>
-  renderApp({
-    frame: aFrame(aHistory),
-    only: (
-      <section>
-        <TimePanel />
-      </section>
-    ),
-  });
+  renderPart(
+    <section>
+      <TimePanel />
+    </section>,
+    { frame: aFrame(aHistory) },
+  );
 /** Shows the whole page, for keys and parts outside the time panel. */
 const showWholePage = () => renderApp({ frame: aFrame(aHistory) });
 const axis = () => screen.getByRole("slider", { name: "Playhead" });

@@ -11,7 +11,7 @@ import { saveSolvedPuzzle } from "../../../../../src/view/storage/solvedPuzzles.
 import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
 import { loadCatalogRows, searchCatalog } from "../../../../../src/view/ui/teaching/catalog/catalogRows.ts";
 import { getNextLessonName } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 
 const rows = loadCatalogRows();
 afterEach(() => localStorage.clear());
@@ -50,7 +50,7 @@ it.each([
 
 /** Opens the catalog for a user who has finished one lesson and one puzzle. */
 async function openCatalog(lesson = "one-write", guess = "two") {
-  const app = await renderApp({ shows: "plain" });
+  const app = await renderDialogs({ shows: "plain" });
   saveCompletedLesson(lesson, [guess]);
   saveSolvedPuzzle("one-cut", 1);
   await app.user.keyboard("l");

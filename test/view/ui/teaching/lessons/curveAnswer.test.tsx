@@ -1,4 +1,5 @@
 /** Tests answering a question by drawing a curve. */
+
 import { act, screen, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
@@ -11,14 +12,15 @@ import {
 } from "../../../../../src/view/store/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { getHandleValue } from "../../../../../src/view/ui/teaching/lessons/drawnCurve.ts";
-import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
+import { Shortcuts } from "../../../../support/Shortcuts.tsx";
 
 /** Opens the lag lesson at its question. Between 6 s and 14 s, r3's lag rises to 6 s and then falls from 12 s. */
 async function asking() {
   const lesson = loadBuiltInLesson("six-seconds");
   if ("problem" in lesson) throw new Error(lesson.problem);
-  const page = await renderApp();
+  const page = await renderPart(<LessonPlayer />, { beside: <Shortcuts /> });
   const curve = [0, 2, 4, 6, 0];
   const plan = [
     { at: seconds(4), answer: undefined },

@@ -14,7 +14,7 @@ import { Stage } from "../../../../../src/view/ui/views/cluster/stage/Stage.tsx"
 import { isLongSuite } from "../../../../support/cases.ts";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 beforeEach(mockDesktopViewport);
 
@@ -55,7 +55,7 @@ const clientsIn = (text: string): readonly string[] => [...new Set(text.match(/\
 async function renderLessonStage(lesson: LoadedLesson) {
   const { stopAt } = await lessonStops(lesson);
   const { frame: first } = await stopAt(0, "said");
-  const { store, emit } = await renderApp({ frame: first, shows: "plain", only: <Stage /> });
+  const { store, emit } = await renderPart(<Stage />, { frame: first, shows: "plain" });
   return async (at: number, step: LessonPhase) => {
     const { course, frame } = await stopAt(at, step);
     act(() => store.setState({ lesson, course }));

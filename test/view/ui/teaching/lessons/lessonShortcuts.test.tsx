@@ -1,14 +1,16 @@
 // With "Single keys" off, speech input that types a letter or a digit neither answers a question nor goes back.
+
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../../src/base/units.ts";
 import { createLessonProgress, selectLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
-import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { lessonNamed } from "../../../../support/lessonStops.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
+import { Shortcuts } from "../../../../support/Shortcuts.tsx";
 
 it("handles B and digits in a lesson only while single-key shortcuts are enabled", async () => {
-  const { store, user } = await renderApp();
+  const { store, user } = await renderPart(<LessonPlayer />, { beside: <Shortcuts /> });
   const lesson = lessonNamed("who-leads");
   const { scenes } = lesson.chapter;
   const plan = scenes.map(() => ({ at: ZERO, answer: { reveal: ZERO, value: 3, curve: [], provided: [] } }));

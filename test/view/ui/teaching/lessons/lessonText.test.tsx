@@ -5,17 +5,17 @@ import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { buildWhatIfInputs } from "../../../../../src/data/scenarios/whatIfInputs.ts";
 import { getSceneSentence } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
-import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { LessonSearchResults } from "../../../../../src/view/ui/teaching/lessons/LessonSearchResults.tsx";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 const lesson = lessonNamed("write-meets-read");
 const question = present(lesson.chapter.scenes[1]?.ask, "the first question");
 
 it("shows the premise before the question", async () => {
   const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "asking");
-  const { store } = await renderApp({ frame, shows: "plain" });
+  const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
   act(() => store.setState({ lesson, course }));
   const heading = await screen.findByRole("heading", { name: question.words });
   expect(heading.previousElementSibling).toHaveTextContent(getSceneSentence(course, 1));
@@ -24,7 +24,7 @@ it("shows the premise before the question", async () => {
 it("lists the results that the client got with the dragged quorums", async () => {
   const run = await lessonStops(lesson);
   const { course, frame } = await run.stopAt(1, "answered");
-  const { store } = await renderApp({ frame, shows: "plain", only: <LessonSearchResults /> });
+  const { store } = await renderPart(<LessonSearchResults />, { frame, shows: "plain" });
   const drag = present(question.drag, "the what-if question");
   for (const [quorums, tag] of [
     [[4, 2], "TH"],

@@ -3,11 +3,11 @@ import { act } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
-import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 it("shows the stage again when the next lesson needs it", async () => {
-  const { store } = await renderApp();
+  const { store } = await renderPart(<LessonPlayer />);
   const open = async (name: string) => {
     const lesson = loadBuiltInLesson(name);
     if ("problem" in lesson) throw new Error(lesson.problem);

@@ -3,11 +3,11 @@ import { act, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { explainWrongGuess, formatAnswerExplanation } from "../../../../../src/data/scenarios/lessonAnswers.ts";
-import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
+import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { tryGuess } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 const lesson = lessonNamed("one-write");
 const question = present(lesson.chapter.scenes[1]?.ask, "the question");
@@ -16,7 +16,7 @@ const WRONG_GUESS = 2;
 async function renderWrongGuess() {
   const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "answered");
   const truth = present(course.plan[1]?.answer, "the answer");
-  const { store } = await renderApp({ frame, shows: "plain" });
+  const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
   act(() => store.setState({ lesson, course: { ...course, guesses: [undefined, WRONG_GUESS] } }));
   await screen.findByText("Your guess: three");
   return { store, truth, reason: present(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };

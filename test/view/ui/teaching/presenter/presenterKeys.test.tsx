@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from "vitest";
 import type { PresenterButton } from "../../../../../src/view/store/lectureState.ts";
 import { installPresenterKeys } from "../../../../../src/view/ui/teaching/presenter/presenterKeys.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
-import { renderStage } from "../../../../support/renderApp.tsx";
+import { renderStage } from "../../../../support/renderStage.tsx";
 
 it("arrow keys move between focused replicas, while Page Down still advances the lecture", async () => {
   const { user } = await renderStage({ frame: healthyTrio });

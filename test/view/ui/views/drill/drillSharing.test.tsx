@@ -3,15 +3,16 @@ import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { drillLinkFragment, type LinkedCluster } from "../../../../../src/data/drill/drillLink.ts";
 import { loadShownDrill } from "../../../../../src/view/storage/shownDrill.ts";
+import DrillView from "../../../../../src/view/ui/views/drill/DrillView.tsx";
 import { getDrillSession } from "../../../../../src/view/ui/views/drill/drillSession.ts";
 import { createWorkers } from "../../../../support/drillWorkers.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 const QUORUM: LinkedCluster = { name: "Quorum", setup: {} };
 
 async function renderCompleteDrill() {
   const { workers, open } = createWorkers();
-  const app = await renderApp({ shows: "plain", openTrialPool: open });
+  const app = await renderPart(<DrillView />, { shows: "plain", openTrialPool: open });
   act(() => app.store.setState({ picture: "drill", drillLink: drillLinkFragment([QUORUM]) }));
   await screen.findByText(/^The drill is complete/);
   return { ...app, workers };

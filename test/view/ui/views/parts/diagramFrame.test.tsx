@@ -5,7 +5,7 @@ import { createLessonProgress } from "../../../../../src/view/store/lessonProgre
 import { useView } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { DiagramFrame } from "../../../../../src/view/ui/views/parts/diagramFrame/DiagramFrame.tsx";
 import { lessonNamed } from "../../../../support/lessonStops.ts";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 function OpenDiagram() {
   const isOpen = useView(({ picture }) => picture === "history");
@@ -29,7 +29,7 @@ it.each([
     false,
   ],
 ])("a diagram %s", async (_name, state, hasFocus) => {
-  const { store } = await renderApp({ only: <OpenDiagram /> });
+  const { store } = await renderPart(<OpenDiagram />);
   await act(async () => store.setState({ ...state, picture: "history" }));
   expect(document.activeElement === screen.getByRole("region", { name: "Diagram" })).toBe(hasFocus);
 });

@@ -6,7 +6,7 @@ import { DIM_DELAY_MS, UPDATING_TEXT } from "../../../../../src/view/ui/shared/h
 import { useRunQuery } from "../../../../../src/view/ui/shared/hooks/useRunQuery.ts";
 import { DiagramFrame } from "../../../../../src/view/ui/views/parts/diagramFrame/DiagramFrame.tsx";
 import { DiagramStory } from "../../../../../src/view/ui/views/parts/diagramFrame/DiagramStory.tsx";
-import { renderApp } from "../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../support/renderPart.tsx";
 
 beforeEach(() => vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] }));
 afterEach(() => vi.useRealTimers());
@@ -30,7 +30,7 @@ async function open() {
       </>
     );
   }
-  const app = await renderApp({ only: <Diagram /> });
+  const app = await renderPart(<Diagram />);
   const answer = (text: string) => act(async () => waiting.shift()?.resolve(text));
   await app.emit({ playing: false, virtualNow: seconds(60) });
   while (waiting.length > 0) await answer("late");

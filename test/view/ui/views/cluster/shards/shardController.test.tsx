@@ -4,10 +4,10 @@ import { beforeEach, expect, it } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
 import { CONTROLLER, replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../../src/base/units.ts";
+import ShardGrid from "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
-import { renderApp } from "../../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../../support/renderPart.tsx";
 import { captureShardedFrame, runAfter, startShardsWithController } from "../../../../../support/shardedClusters.ts";
-import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 
 beforeEach(mockDesktopViewport);
@@ -15,7 +15,12 @@ beforeEach(mockDesktopViewport);
 async function renderPausedMachine(elapsed: number) {
   const run = startShardsWithController({ failoverAfter: seconds(10), maxLag: seconds(60) }, { machines: 3 });
   runAfter(run, elapsed, { kind: "pause", replicaId: replicaId(3) });
-  const app = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+  const app = await renderPart(
+    <main>
+      <ShardGrid />
+    </main>,
+    { frame: captureShardedFrame(run), shows: "plain" },
+  );
   return { ...app, button: await screen.findByRole("button", { name: "controller running" }) };
 }
 
@@ -44,14 +49,24 @@ it("shows what the controller has decided, and keeps it on the larger side of a 
 it("says in words that further machines are silent", async () => {
   const run = startShardsWithController({ failoverAfter: seconds(10), maxLag: seconds(60) }, { machines: 3 });
   for (const id of [3, 2]) runAfter(run, 2, { kind: "pause", replicaId: replicaId(id) });
-  await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+  await renderPart(
+    <main>
+      <ShardGrid />
+    </main>,
+    { frame: captureShardedFrame(run), shows: "plain" },
+  );
   expect(await screen.findByText("m3 silent for 4 of 10 s (and 1 more)")).toBeVisible();
 });
 
 it("stops saying where a replica came from a few seconds after its move", async () => {
   const run = startShardsWithController({}, { machines: 3 });
   runAfter(run, 2, { kind: "addMachine" });
-  const { emit } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+  const { emit } = await renderPart(
+    <main>
+      <ShardGrid />
+    </main>,
+    { frame: captureShardedFrame(run), shows: "plain" },
+  );
   expect(await screen.findByText(/^from m\d$/)).toBeVisible();
   runAfter(run, 4);
   await emit(captureShardedFrame(run));

@@ -4,8 +4,9 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../../src/base/units.ts";
 import type { ShardsConfig } from "../../../../../../src/model/protocol/shards.ts";
+import ShardGrid from "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
-import { renderApp } from "../../../../../support/renderApp.tsx";
+import { renderPart } from "../../../../../support/renderPart.tsx";
 import { buildZones } from "../../../../../support/selfHealingFuzzer.ts";
 import {
   captureShardedFrame,
@@ -13,7 +14,6 @@ import {
   shardedTestConfig,
 } from "../../../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../../../support/tinyDataset.ts";
-import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 
 beforeEach(mockDesktopViewport);
@@ -24,7 +24,12 @@ async function shown(shards: Partial<ShardsConfig>) {
   run.runUntil(seconds(0.2));
   run.command({ kind: "crash", replicaId: replicaId(1) });
   run.runUntil(seconds(1.2));
-  const app = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+  const app = await renderPart(
+    <main>
+      <ShardGrid />
+    </main>,
+    { frame: captureShardedFrame(run), shows: "plain" },
+  );
   return { ...app, table: within(await screen.findByRole("table", { name: /^Rows are shards/ })) };
 }
 

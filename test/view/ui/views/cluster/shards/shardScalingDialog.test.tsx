@@ -2,7 +2,7 @@
 import { act, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { MeasureCapacities } from "../../../../../../src/model/protocol/shardingCapacity.ts";
-import { renderApp } from "../../../../../support/renderApp.tsx";
+import { renderDialogs } from "../../../../../support/renderDialogs.tsx";
 
 /** Fake measurements whose throughput encodes the cluster's size. */
 const measureStores: MeasureCapacities = async (_, sizes, tell) => {
@@ -11,7 +11,7 @@ const measureStores: MeasureCapacities = async (_, sizes, tell) => {
 };
 
 it("describes the selected cluster size", async () => {
-  const { store, user } = await renderApp({ measureStores });
+  const { store, user } = await renderDialogs({ measureStores });
   act(() => store.getState().openDialog({ kind: "worth" }));
   const said = await screen.findByText("6 shards on 6 machines: 606 writes per second, and a search takes 6 ms.");
   await user.click(screen.getByRole("button", { name: "12 shards" }));

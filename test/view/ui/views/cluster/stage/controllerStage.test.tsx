@@ -15,7 +15,7 @@ import {
 } from "../../../../../../src/view/ui/drawing/figures/controllerText.ts";
 import { aConfig, aFlight, aReplica, healthyTrio, r1, r2, r3, r4, r6, r7 } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";
-import { renderStage } from "../../../../../support/renderApp.tsx";
+import { renderStage } from "../../../../../support/renderStage.tsx";
 
 const NOW = seconds(13);
 

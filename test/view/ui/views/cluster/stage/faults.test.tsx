@@ -9,7 +9,8 @@ import "../../../../../../src/view/ui/shell/dialogs/Dialogs.tsx";
 import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../../../../../support/frameBuilders.ts";
 import { healthyTrio, partitionOfFive } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";
-import { renderApp, renderStage } from "../../../../../support/renderApp.tsx";
+import { renderApp } from "../../../../../support/renderApp.tsx";
+import { renderStage } from "../../../../../support/renderStage.tsx";
 import { openSettings } from "../../../../../support/settings.ts";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });

@@ -21,7 +21,9 @@ import {
 } from "../../../../../../src/view/ui/views/parts/compactCluster/clusterMembers.ts";
 import { compileInputs } from "../../../../../support/compileInputs.ts";
 import { lessonNamed, lessonStops } from "../../../../../support/lessonStops.ts";
-import { renderApp, renderPanel, renderStage } from "../../../../../support/renderApp.tsx";
+import { renderPanel } from "../../../../../support/renderPanel.tsx";
+import { renderPart } from "../../../../../support/renderPart.tsx";
+import { renderStage } from "../../../../../support/renderStage.tsx";
 import { openPausedSession } from "../../../../../support/runRoundTrip.ts";
 import { openSettings } from "../../../../../support/settings.ts";
 
@@ -116,7 +118,7 @@ describe("the page during a rebuild", () => {
   });
 
   it("shows it above a map, and nothing there in a run without an index", async () => {
-    const app = await renderApp({ only: <IndexIndicator replicaId={replicaId(2)} /> });
+    const app = await renderPart(<IndexIndicator replicaId={replicaId(2)} />);
     expect(document.querySelector(".index-indicator")).toBeNull();
     await app.emit(await frameAt(5_000, INDEXED, RESTART));
     expect(document.querySelector(".index-indicator")).toHaveTextContent("240 stored, 120 indexed, 3.0 s left");

@@ -11,7 +11,7 @@ import {
   leaderlessFive,
   leaderlessTrouble,
 } from "../../../../../support/leaderlessFrames.ts";
-import { renderStage } from "../../../../../support/renderApp.tsx";
+import { renderStage } from "../../../../../support/renderStage.tsx";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
 const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);

@@ -27,7 +27,8 @@ import {
   r4,
 } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";
-import { renderApp, renderStage } from "../../../../../support/renderApp.tsx";
+import { renderStage } from "../../../../../support/renderStage.tsx";
+import { Shortcuts } from "../../../../../support/Shortcuts.tsx";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
 const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);
@@ -182,7 +183,7 @@ describe("a log strip", () => {
       ...[r2, r3].map((id) => aReplica(id, { strip: aStrip("122222222") })),
     ];
     const stripIndices = [1, 2, 3, 8, 9, 10, 11, 12, 13, 14].map(logIndex);
-    await renderApp({ frame: aFrame({ replicas, stripIndices }), shows: "plain" });
+    await renderStage({ beside: <Shortcuts />, frame: aFrame({ replicas, stripIndices }), shows: "plain" });
     expect(figure(/^replica r1/).querySelectorAll('.stage-cell-strike:not([display="none"])')).toHaveLength(7);
     const boxes = [...figure(/^replica r2/).querySelectorAll(".stage-cell rect")];
     expect(new Set(boxes.map((box) => box.getAttribute("width"))).size).toBe(1);
@@ -242,7 +243,7 @@ describe("links and clients", () => {
       reordering: 0,
     } as const;
     const config = { ...aConfig(3), network: { ...network, overrides: [{ from: r2, to: r3, quality }] } };
-    const { user } = await renderApp({ frame: aFrame({ config }) });
+    const { user } = await renderStage({ beside: <Shortcuts />, frame: aFrame({ config }) });
     await user.click(screen.getByText(/30/, { selector: ".stage-link-label" }));
     expect(await screen.findByRole("menuitem", { name: "Disconnect r3 → r2" })).toBeVisible();
     expect(figure(/^link r2 to r3/)).toHaveAttribute("aria-expanded", "true");
@@ -340,7 +341,7 @@ describe("action menus", () => {
   });
 
   it("opens the write panel from a client", async () => {
-    const { user, store } = await renderApp({ frame: healthyTrio });
+    const { user, store } = await renderStage({ beside: <Shortcuts />, frame: healthyTrio });
     await user.click(figure(/^client c1/));
     await user.click(await screen.findByRole("menuitem", { name: "Write…" }));
     expect(store.getState().panel).toBe("write");
@@ -350,7 +351,7 @@ describe("action menus", () => {
 
 describe("the keyboard", () => {
   it("focuses a replica with its digit key, and opens its menu with Enter", async () => {
-    const { user, store } = await renderApp({ frame: healthyTrio });
+    const { user, store } = await renderStage({ beside: <Shortcuts />, frame: healthyTrio });
     await user.keyboard("2");
     expect(figure(/^replica r2/)).toHaveFocus();
     expect(store.getState().selection).toEqual({ kind: "replica", replicaId: r2 });
@@ -422,7 +423,7 @@ describe("a dragged replica", () => {
   });
 
   it("takes its distance from the frame, and can be moved one step from its menu", async () => {
-    const { session, user, services } = await renderApp({ frame: far });
+    const { session, user, services } = await renderStage({ beside: <Shortcuts />, frame: far });
     const there = placeOf(/^replica r2/);
     for (const name of ["Increase latency: 93 ms", "Decrease latency: 33 ms"]) {
       act(() => figure(/^replica r2/).focus());

@@ -1,0 +1,35 @@
+import { isWatchingDrillRun } from "../../../controllers/drillNavigation.ts";
+import { hasLessonText } from "../../../store/lessonText.ts";
+import { isPageView } from "../../../store/views.ts";
+import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+import { NoticeCard } from "./NoticeCard.tsx";
+import { RunLoadingCard } from "./ProgressCard.tsx";
+import { RewindBanner } from "./RewindBanner.tsx";
+import { ScenarioCard } from "./ScenarioCard.tsx";
+
+/** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
+const IndexingCard = lazyComponent("The indexing progress", () => import("./IndexingCard.tsx"));
+
+/** Messages and progress beside the stage, of which only one is visible at a time. */
+export function StageCards() {
+  const looksBack = useView((state) => state.lookBack !== undefined);
+  const hasNotice = useView((state) => state.notice !== undefined);
+  const isOpening = useView((state) => state.opening !== undefined);
+  const isIndexing = useView((state) => state.indexing !== undefined);
+  const isCourse = useView(hasLessonText);
+  const hidesScenario = useView((state) => isPageView(state.picture) || isWatchingDrillRun(state));
+  const isFree = !looksBack && !isOpening && !isIndexing;
+  return (
+    <div className="stage-notes">
+      {isOpening ? <RunLoadingCard /> : null}
+      {isIndexing ? <IndexingCard /> : null}
+      {looksBack ? <RewindBanner /> : null}
+      {/* This element always exists: screen readers do not announce one that appears with its message. */}
+      <div className="notice-place" role="status">
+        {hasNotice && isFree ? <NoticeCard /> : null}
+      </div>
+      {isFree && !hasNotice && !isCourse && !hidesScenario ? <ScenarioCard /> : null}
+    </div>
+  );
+}
