@@ -1,7 +1,8 @@
 // Tests the public JavaScript API and runs the examples in its documentation.
-import { readFileSync } from "node:fs";
+
 import { describe, expect, expectTypeOf, it } from "vitest";
 import { drill, parseScenario, run, type Scenario, ScenarioError } from "../../src/cli/library.ts";
+import { readRepositoryFile } from "../docs/markdown.ts";
 import { isLongSuite } from "../support/cases.ts";
 
 const short: Scenario = { format: "replicascope-scenario", version: 1, seed: 5, until: "1s" };
@@ -42,7 +43,7 @@ describe("the library", () => {
 });
 
 describe("docs/reference/javascript-api.md", () => {
-  const text = readFileSync(new URL("../../docs/reference/javascript-api.md", import.meta.url), "utf8");
+  const text = readRepositoryFile("docs/reference/javascript-api.md");
   const blocks = [...text.matchAll(/```(js|json|text)\n(.*?)```/gs)].map(([, kind, content = ""]) => ({
     kind,
     content,

@@ -1,5 +1,5 @@
 // Each puzzle has several solutions, and cannot be solved by waiting or by a trick.
-import { readFileSync } from "node:fs";
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
@@ -14,6 +14,7 @@ import { findRuleViolation, movesIn } from "../../src/model/protocol/puzzleMoves
 import { evaluatePuzzle } from "../../src/model/report/puzzleOutcome.ts";
 import { readRequirementValue } from "../../src/model/report/requirementValue.ts";
 import { compileTestScenario } from "../cli/scenarioHelpers.ts";
+import { readRepositoryFile } from "../docs/markdown.ts";
 import { caseCount } from "../support/cases.ts";
 
 function fileOf(name: string): ScenarioFile {
@@ -211,7 +212,7 @@ describe("sim", () => {
   const sim = (file: unknown) => runSeeds(compileTestScenario(file), { seeds: undefined, host: "inline" }, []);
 
   it("says that the puzzle in the manual is solved by its script", async () => {
-    const manual = readFileSync(new URL("../../docs/guides/writing-lessons.md", import.meta.url), "utf8");
+    const manual = readRepositoryFile("docs/guides/writing-lessons.md");
     const [, text = ""] = /## Write a puzzle\n.*?```json\n(.*?)```/s.exec(manual) ?? [];
     expect(await sim(JSON.parse(text))).toMatchObject({
       exitCode: 0,

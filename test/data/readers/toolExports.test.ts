@@ -1,7 +1,8 @@
 // Output from every documented tool is read correctly, and files without vectors get a specific error.
-import { readFileSync } from "node:fs";
+
 import { describe, expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
+import { readRepositoryFile } from "../../docs/markdown.ts";
 import { textFile } from "./fileBuilders.ts";
 import { toolFile, toolRows, tools } from "./toolExports.ts";
 
@@ -55,7 +56,7 @@ const taken: Readonly<Record<string, readonly [ids: string, texts: string, vecto
 
 describe("a tool's output", () => {
   it("has a fixture for every tool in the documentation", () => {
-    const page = readFileSync(new URL("../../../docs/guides/own-embeddings.md", import.meta.url), "utf8");
+    const page = readRepositoryFile("docs/guides/own-embeddings.md");
     const named =
       /The tests cover sample files in the export formats of (.+?)\.\n/s.exec(page)?.[1]?.split(/,\s+|\s+and\s+/) ?? [];
     expect(named.length).toBeGreaterThan(10);

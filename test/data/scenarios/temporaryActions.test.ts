@@ -1,9 +1,10 @@
 // Checks every statement of the reference's section on what `for` restores, by running the actions.
-import { readFileSync } from "node:fs";
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
+import { readRepositoryFile } from "../../docs/markdown.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
 import { openPausedSession } from "../../support/runRoundTrip.ts";
 
@@ -105,7 +106,7 @@ it("does not bring back a pause that a crash ended", async () => {
 });
 
 it("covers every action that the reference says can be undone", () => {
-  const page = readFileSync("docs/reference/scenario.md", "utf8");
+  const page = readRepositoryFile("docs/reference/scenario.md");
   const namesIn = (text: string) => [...text.matchAll(/`(\w+)`/g)].map(([, name]) => name);
   const section = present(/^### What `for` restores$(.*?)^### /ms.exec(page)?.[1], "the section");
   const explained = section.match(/^\| `.*?\|/gm)?.flatMap(namesIn);

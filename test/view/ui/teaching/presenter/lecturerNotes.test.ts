@@ -1,9 +1,10 @@
 // Checks that lecturer notes mention only documented shortcuts, and no controls that a presentation hides.
-import { readFileSync } from "node:fs";
+
 import { expect, it } from "vitest";
 import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { readRepositoryFile } from "../../../../docs/markdown.ts";
 
-const manual = readFileSync(new URL("../../../../../docs/reference/shortcuts.md", import.meta.url), "utf8");
+const manual = readRepositoryFile("docs/reference/shortcuts.md");
 const [, inFront = ""] = manual.split("## While presenting");
 const keys = new Set([...inFront.matchAll(/<kbd>(.+?)<\/kbd>/g)].map(([, key]) => key));
 
