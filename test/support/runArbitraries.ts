@@ -5,14 +5,9 @@ import { type Micros, micros } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { embedProduct, embedQuery } from "../../src/data/embedQuery.ts";
 import { isMessageKind, MESSAGE_KINDS, READ_POLICIES, RULE_NAMES } from "../../src/data/scenarios/modelNames.ts";
-import type {
-  Command,
-  RandomFault,
-  SelectorCommand,
-  UntargetedCommand,
-  WriteDraft,
-} from "../../src/model/protocol/commands.ts";
+import type { Command, RandomFault, SelectorCommand, WriteDraft } from "../../src/model/protocol/commands.ts";
 import { DEFAULT_RULES, type LinkQuality, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config.ts";
+import type { UntargetedCommand } from "../../src/model/protocol/faultTable.ts";
 import type { LatencyModel } from "../../src/model/protocol/latency.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { isSetting, partsOf } from "../../src/model/protocol/settingParts.ts";

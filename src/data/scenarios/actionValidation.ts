@@ -1,5 +1,6 @@
 /** Checks that an action's timing is complete, and that its targets exist. */
 
+import { findFault, type ReplicaCommand } from "../../model/protocol/faultTable.ts";
 import { partsOf } from "../../model/protocol/settingParts.ts";
 import { shardName, shardNamed } from "../../model/protocol/shards.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
@@ -8,7 +9,6 @@ import { ALIASES, isRandomFaults } from "./aliases.ts";
 import { indexShape } from "./clusterOptions.ts";
 import { suggestMemberName } from "./didYouMean.ts";
 import { parseDuration } from "./duration.ts";
-import { invertAction } from "./inverseAction.ts";
 import { isMessageKind, MESSAGE_KINDS, toOptionName } from "./modelNames.ts";
 import { findRangeProblem } from "./optionFields.ts";
 import { findFirstProblem, type JsonPath, problemAt, VALUE_PLACEHOLDER } from "./scenarioProblem.ts";
@@ -81,7 +81,7 @@ export function timingProblem(path: JsonPath, action: ActionFile): Problem {
   const { at, every } = action;
   if (at === undefined && every === undefined)
     return problemAt([...path, "at"], 'is missing. Say when the action runs, as in "at": "5s".');
-  if (action.for !== undefined && invertAction(action) === undefined && !isReversibleSetting(action)) {
+  if (action.for !== undefined && findFault(action.do)?.repair === undefined && !isReversibleSetting(action)) {
     return problemAt([...path, "for"], `"${action.do}" cannot be undone automatically. Remove "for".`, action.for);
   }
   if (every === undefined || parseDuration(every) > 0) return undefined;
@@ -150,7 +150,13 @@ function leftOutProblem(path: JsonPath, action: ActionFile): Problem {
   );
 }
 
+function isReplicaAction(action: ActionFile): action is FileActionOf<ReplicaCommand["kind"]> {
+  const target = findFault(action.do)?.target;
+  return target === "machine" || target === "replica";
+}
+
 function verbProblem(topology: Topology, path: JsonPath, action: ActionFile): Problem {
+  if (isReplicaAction(action)) return targetProblem(topology, path, action);
   switch (action.do) {
     case "cut":
     case "restore":
@@ -182,25 +188,6 @@ function verbProblem(topology: Topology, path: JsonPath, action: ActionFile): Pr
         memberProblem(topology, [...path, "client"], action.client) ??
         memberProblem(topology, [...path, "to"], action.to)
       );
-    case "crash":
-    case "restart":
-    case "wipe":
-    case "pause":
-    case "resume":
-    case "slow":
-    case "refuseWrites":
-    case "acceptWrites":
-    case "clock":
-    case "disk":
-    case "distance":
-    case "corrupt":
-    case "promote":
-    case "transfer":
-    case "isolate":
-    case "removeReplica":
-    case "replaceReplica":
-    case "forceNewCluster":
-      return targetProblem(topology, path, action);
     case "setMembers":
       return setMembersProblem(path, action, topology.replicas);
     case "addReplica":

@@ -1,6 +1,6 @@
 /** Reports that a scenario uses a feature which its cluster lacks, and suggests what to write instead. */
 
-import { FEATURE_OF_COMMAND, featureOfCommand } from "../../model/protocol/commandFeatures.ts";
+import { featureOfCommand, featureOfKind } from "../../model/protocol/commandFeatures.ts";
 import type { Command, SelectorCommand } from "../../model/protocol/commands.ts";
 import { DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
 import type { FeatureGap } from "../../model/protocol/features.ts";
@@ -83,7 +83,7 @@ const ALTERNATIVES: ReadonlyMap<string, Partial<Advice>> = new Map<Command["kind
 const CONTROLLER_ADVICE = 'Set "cluster.controller" in a mode with a leader, or remove this action.';
 
 function describeGap(kind: string, { cause, reason }: FeatureGap): string {
-  if (FEATURES_BY_NAME.get(kind) === "controller") return `${reason} ${CONTROLLER_ADVICE}`;
+  if (featureOfKind(kind) === "controller") return `${reason} ${CONTROLLER_ADVICE}`;
   return `${reason} ${ALTERNATIVES.get(kind)?.[cause] ?? USUAL_ADVICE[cause]}`;
 }
 
@@ -94,12 +94,10 @@ export function explainUnsupportedStep(step: Command | SelectorCommand, config: 
   return gap && describeGap(step.kind === "aimed" ? step.verb.kind : step.kind, gap);
 }
 
-const FEATURES_BY_NAME: ReadonlyMap<string, Feature | undefined> = new Map(Object.entries(FEATURE_OF_COMMAND));
-
 /** Refuses an action of a sharded scenario by its name alone. Most actions have the name of their command. */
 export function explainUnsupportedVerb(verb: string, file: ScenarioShape): string | undefined {
   const kind = verb === "setMembers" ? "changeMembers" : verb;
-  const feature = FEATURES_BY_NAME.get(kind);
+  const feature = featureOfKind(kind);
   const gap = feature && file.shards && findShardingGap(feature, shapeOfScenario(file));
   return gap && describeGap(kind, gap);
 }

@@ -5,8 +5,8 @@
 
 import { type Address, CONTROLLER, controllerMemberId } from "../../base/ids.ts";
 import { hasDisconnection, type Network } from "../network/network.ts";
-import { featureOfCommand } from "../protocol/commandFeatures.ts";
-import type { Command, ReplicaCommand, ReplicaSelectorCommand, SelectorCommand } from "../protocol/commands.ts";
+import type { Command, ReplicaSelectorCommand, SelectorCommand } from "../protocol/commands.ts";
+import { FAULTS, hasEffect, isControllerCommand, type ReplicaCommand } from "../protocol/faultTable.ts";
 import { problem, type ResolvedCommand } from "./valueChecks.ts";
 import type { ActiveFault } from "./world.ts";
 
@@ -19,7 +19,7 @@ interface FaultState {
 type Fault = ActiveFault["fault"];
 
 function hasTarget(command: Command | SelectorCommand): command is Fault {
-  return "replicaId" in command || featureOfCommand(command) === "controller";
+  return "replicaId" in command || isControllerCommand(command);
 }
 
 function targetOf(fault: Fault): Address {
@@ -27,18 +27,12 @@ function targetOf(fault: Fault): Address {
   return fault.member === undefined ? CONTROLLER : controllerMemberId(fault.member);
 }
 
-/** For each kind of lasting fault, the commands that end it regardless of its id. */
-const ENDED_BY: Readonly<Partial<Record<Fault["kind"], readonly Fault["kind"][]>>> = {
-  crash: ["restart", "wipe"],
-  pause: ["resume", "crash", "wipe"],
-  refuseWrites: ["acceptWrites"],
-  crashController: ["restartController"],
-  pauseController: ["resumeController", "crashController"],
-  slow: [],
-  clock: [],
-  disk: [],
-  distance: [],
-};
+/** True if `command` ends the fault regardless of its id. A command of the same kind only covers the fault. */
+function isEndedBy({ fault }: ActiveFault, command: Fault): boolean {
+  const { repair, alsoEndedBy = [] } = FAULTS[fault.kind];
+  if (command.kind === fault.kind || targetOf(command) !== targetOf(fault)) return false;
+  return command.kind === repair?.kind || alsoEndedBy.includes(command.kind);
+}
 
 /** True if `one` is a fault of the same kind on the same target as `fault`. */
 function isSameFault({ fault: one }: ActiveFault, fault: Fault): boolean {
@@ -48,10 +42,12 @@ function isSameFault({ fault: one }: ActiveFault, fault: Fault): boolean {
 /** Records a command that was executed. Without a number it replaces all faults of its kind on its target. */
 export function recordFault(state: Pick<FaultState, "lasting">, fault: Command, number: number | undefined): void {
   if (!hasTarget(fault)) return;
-  const isOver = (one: ActiveFault) =>
-    targetOf(one.fault) === targetOf(fault) && (ENDED_BY[one.fault.kind]?.includes(fault.kind) ?? false);
-  const others = state.lasting.filter((one) => !isOver(one) && !(number === undefined && isSameFault(one, fault)));
-  state.lasting = fault.kind in ENDED_BY ? [...others, { fault, number }] : others;
+  const others = state.lasting.filter(
+    (one) => !isEndedBy(one, fault) && !(number === undefined && isSameFault(one, fault)),
+  );
+  // The network tracks its own disconnections.
+  const isTracked = FAULTS[fault.kind].repair !== undefined && !hasEffect(fault, "disconnect");
+  state.lasting = isTracked ? [...others, { fault, number }] : others;
 }
 
 /** Records a fault that extends an existing fault, such as a crash of a replica that is already down. */
@@ -100,7 +96,7 @@ export function resolveFaultEnd(state: FaultState, number: number, asked: Comman
   const left = state.lasting.findLastIndex((one) => isSameFault(one, ended.fault));
   const other = state.lasting[left];
   if (other === undefined) return aimAtTarget(asked, ended.fault);
-  const hasValues = kind === "slow" || kind === "clock" || kind === "disk" || kind === "distance";
+  const hasValues = FAULTS[kind].repair?.kind === kind;
   if (hasValues && left < place) return { command: other.fault };
   return { problem: problem("ends", "Another fault of the same kind is still active there.") };
 }

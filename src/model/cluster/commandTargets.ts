@@ -14,9 +14,9 @@ import {
   type SkippedScriptStep,
   type TargetSelector,
   type TimedCommand,
-  type UntargetedCommand,
   type UserCommand,
 } from "../protocol/commands.ts";
+import type { UntargetedCommand } from "../protocol/faultTable.ts";
 import { getClusterTypeHooks } from "./clusterTypes.ts";
 import { comesBefore } from "./state.ts";
 import { validateCommand } from "./validateCommand.ts";

@@ -18,6 +18,7 @@ import type {
 } from "../protocol/controller.ts";
 import { type GroupConfig, groupConfigOf, listControllerMembers, listPlaces } from "../protocol/controllerMembers.ts";
 import type { CommandSource } from "../protocol/events.ts";
+import { FAULTS, isControllerCommand } from "../protocol/faultTable.ts";
 import { countVotesToElect, type Threshold } from "../protocol/quorumRules.ts";
 
 interface Vacancy {
@@ -162,6 +163,11 @@ export function recordMemberFault(
   by: CommandSource | undefined,
 ): void {
   const target = "member" in command && command.member !== undefined ? controllerMemberId(command.member) : CONTROLLER;
+  const status = isControllerCommand(command) ? FAULTS[command.kind].to : undefined;
+  if (status === "down" && (target === CONTROLLER || target === group.leader))
+    endProcess(group, now, target === CONTROLLER);
+  if (status === "up") group.faults.delete(target);
+  else if (status !== undefined) group.faults.set(target, status);
   switch (command.kind) {
     case "crash":
       if (command.replicaId !== group.leader) break;
@@ -174,24 +180,13 @@ export function recordMemberFault(
       if (group.config.runs === "controller" && group.members.some(({ address }) => address === command.replicaId))
         group.wiped = [...group.wiped, command.replicaId];
       break;
-    case "crashController":
-      if (target === CONTROLLER || target === group.leader) endProcess(group, now, target === CONTROLLER);
-      group.faults.set(target, "down");
-      break;
-    case "pauseController":
-      group.faults.set(target, "paused");
-      break;
     case "restartController":
       // Restarting the whole controller stands for the operator who rebuilds a group that has lost its majority's disks.
       if (target === CONTROLLER) group.wiped = [];
-      group.faults.delete(target);
       break;
     case "restoreBackup":
       // A cluster that is restored as a whole gets a new controller too.
       if (command.only === undefined) group.wiped = [];
-      break;
-    case "resumeController":
-      group.faults.delete(target);
       break;
     default:
   }

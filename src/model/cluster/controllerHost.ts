@@ -2,7 +2,8 @@
 import { present } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { CONTROLLER, isReplica, nameOf } from "../../base/ids.ts";
-import type { ControllerCommand, ControllerStatus } from "../protocol/controller.ts";
+import type { ControllerStatus } from "../protocol/controller.ts";
+import { type ControllerCommand, FAULTS } from "../protocol/faultTable.ts";
 import { dropOnArrival, HashTag, recordTraceLine, sendMessage } from "./applyEffects.ts";
 import { stepController } from "./controller.ts";
 import { feedEffect } from "./hashInput.ts";
@@ -50,17 +51,8 @@ export function deliverToController(state: ClusterState, flight: InFlightMessage
   else controller.inbox = [...controller.inbox.filter(({ from }) => from !== flight.from), flight];
 }
 
-const TRANSITIONS: Readonly<
-  Record<ControllerCommand["kind"], { readonly from: readonly ControllerStatus[]; readonly to: ControllerStatus }>
-> = {
-  crashController: { from: ["up", "paused"], to: "down" },
-  restartController: { from: ["down"], to: "up" },
-  pauseController: { from: ["up"], to: "paused" },
-  resumeController: { from: ["paused"], to: "up" },
-};
-
 function validateTransition(name: string, status: ControllerStatus, kind: ControllerCommand["kind"]): Problem {
-  const { from, to } = TRANSITIONS[kind];
+  const { from, to } = FAULTS[kind];
   if (from.includes(status)) return undefined;
   return problem("do", `${name} is ${status === to ? "already " : ""}${status === "up" ? "running" : status}.`);
 }
@@ -78,11 +70,27 @@ export function validateControllerCommand({ controller }: World, { kind, member 
   return validateTransition(`The controller’s member ${member}`, own, kind);
 }
 
-export function applyControllerCommand(state: ClusterState, { kind, member }: ControllerCommand): void {
-  if (member !== undefined) return;
-  const controller = present(state.controller, "a controller");
+type Handler = (controller: HostedController, state: ClusterState, command: ControllerCommand) => void;
+
+function takeInbox(controller: HostedController): readonly InFlightMessage[] {
   const { inbox } = controller;
-  controller.status = TRANSITIONS[kind].to;
   controller.inbox = [];
-  if (kind === "resumeController") for (const flight of inbox) processMessage(state, controller, flight);
+  return inbox;
+}
+
+/** What each command does to the whole controller, besides changing its status. */
+const HANDLERS: Readonly<Record<ControllerCommand["kind"], Handler>> = {
+  crashController: takeInbox,
+  restartController: takeInbox,
+  pauseController: takeInbox,
+  resumeController: (controller, state) => {
+    for (const flight of takeInbox(controller)) processMessage(state, controller, flight);
+  },
+};
+
+export function applyControllerCommand(state: ClusterState, command: ControllerCommand): void {
+  if (command.member !== undefined) return;
+  const controller = present(state.controller, "a controller");
+  controller.status = FAULTS[command.kind].to ?? controller.status;
+  HANDLERS[command.kind](controller, state, command);
 }

@@ -10,6 +10,7 @@ import type { Command } from "../protocol/commands.ts";
 import { type ClusterConfig, INDEX_LIMITS, type ReplicationMode, type RunConfig } from "../protocol/config.ts";
 import { changesClusterType } from "../protocol/convertClusterType.ts";
 import { tooSmallRegion } from "../protocol/effectiveConfig.ts";
+import type { FaultCommand } from "../protocol/faultTable.ts";
 import { findFeatureGap, findProtocolGap } from "../protocol/features.ts";
 import { LIMITS, MAX_DURATION } from "../protocol/limits.ts";
 import { quoteIfAmbiguous } from "../protocol/shards.ts";
@@ -201,6 +202,13 @@ export function explainUnsupportedCommand(config: RunConfig, command: Command): 
   return validateFeature(config, command) ?? validateValues(config, command);
 }
 
+/** The faults that have a number, and so need a range. */
+type KindWithNumber<Fault = FaultCommand> = Fault extends FaultCommand
+  ? Extract<Fault[Exclude<keyof Fault, "replicaId" | "member" | "from" | "to">], number> extends never
+    ? never
+    : Fault["kind"]
+  : never;
+
 function validateValues(config: RunConfig, command: Command): Problem {
   switch (command.kind) {
     case "pause":
@@ -280,6 +288,7 @@ function validateValues(config: RunConfig, command: Command): Problem {
     case "search":
       return checkNumberRange("k", command.k, LIMITS.neighbours, "");
     default:
+      command.kind satisfies Exclude<Command["kind"], KindWithNumber>;
       return undefined;
   }
 }

@@ -6,6 +6,7 @@ import { type Address, isClient, isControllerMember, nameOf } from "../../base/i
 import { validateUserVector } from "../client/userVectors.ts";
 import { linkKey } from "../network/network.ts";
 import type { Command, WriteDraft } from "../protocol/commands.ts";
+import { isControllerCommand } from "../protocol/faultTable.ts";
 import type { RequestId } from "../protocol/log.ts";
 import { hasItem } from "./acknowledgedItems.ts";
 import { validateBackup, validateRestore } from "./backups.ts";
@@ -129,14 +130,10 @@ export function validateCommand(state: World, command: Command): Problem {
 
 function validateAgainstState(state: World, command: Command): Problem {
   if (isFault(command)) return validateFault(state, command);
+  if (isControllerCommand(command)) return validateControllerCommand(state, command);
   switch (command.kind) {
     case "message":
       return validateMessageInFlight(state, command);
-    case "crashController":
-    case "restartController":
-    case "pauseController":
-    case "resumeController":
-      return validateControllerCommand(state, command);
     case "partition":
       return validatePartition(state, command.groups);
     case "cut":

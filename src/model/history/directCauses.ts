@@ -3,8 +3,9 @@ import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { restoresReplica } from "../protocol/backups.ts";
 import type { ChronicleEvent, ChronicleMessage, EventId } from "../protocol/chronicle.ts";
-import type { Command, UntargetedCommand } from "../protocol/commands.ts";
+import type { Command } from "../protocol/commands.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
+import type { UntargetedCommand } from "../protocol/faultTable.ts";
 import type { MessageSummary } from "../protocol/messageSummary.ts";
 import type { WrittenChronicle } from "./chronicleJob.ts";
 

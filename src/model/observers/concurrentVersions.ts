@@ -9,6 +9,7 @@ import { mergeVersion } from "../leaderless/conflictResolution.ts";
 import { linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
 import type { ConflictText, PartitionConflict } from "../protocol/conflict.ts";
+import { hasEffect } from "../protocol/faultTable.ts";
 import { compareVersions, type Item } from "../protocol/item.ts";
 import type { StoredVersion } from "../protocol/leaderless.ts";
 import { partsOfRequest } from "../protocol/log.ts";
@@ -123,8 +124,6 @@ function findPartitionConflict(cluster: ClusterView, at: Micros): PartitionConfl
   return undefined;
 }
 
-const PARTITION_COMMANDS: ReadonlySet<Command["kind"]> = new Set(["partition", "isolate", "cut"]);
-
 /** The conflict to show after a command that is about to be executed. `before` is the conflict shown so far. */
 export function conflictAfter(
   before: PartitionConflict | undefined,
@@ -132,7 +131,7 @@ export function conflictAfter(
   cluster: ClusterView,
   at: Micros,
 ): PartitionConflict | undefined {
-  if (PARTITION_COMMANDS.has(kind)) return undefined;
+  if (hasEffect({ kind }, "disconnect")) return undefined;
   if (kind !== "heal") return before;
   const stood = [...cluster.network.links.values()].some(({ cut }) => cut);
   return stood ? findPartitionConflict(cluster, at) : before;

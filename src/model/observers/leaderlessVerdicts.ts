@@ -16,6 +16,7 @@ import type { RequestId } from "../protocol/log.ts";
 import type { ClientReply } from "../protocol/messages.ts";
 import { countGuaranteedCopies } from "../protocol/quorumRules.ts";
 import type { Effect } from "../protocol/step.ts";
+import { isImpaired } from "../protocol/step.ts";
 import { localClock } from "../replica/state.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { GroundTruth } from "./groundTruth.ts";
@@ -244,10 +245,7 @@ function isFaultFree({ members, network, config }: ClusterView): boolean {
   if (config.network.quality.loss > 0) return false;
   if (config.network.overrides.some(({ quality }) => quality.loss > 0)) return false;
   for (const { cut } of network.links.values()) if (cut) return false;
-  return members.every(({ alive, conditions, lying }) => {
-    const { paused, slowFactor, refusesWrites, distance } = conditions;
-    return alive && !paused && slowFactor === 1 && !refusesWrites && lying === undefined && distance === undefined;
-  });
+  return members.every(({ alive, conditions, lying }) => alive && !isImpaired(conditions) && lying === undefined);
 }
 
 /** `repairDelay` compares a write's stamp with a replica's clock, so an error in either can postpone the repair. */

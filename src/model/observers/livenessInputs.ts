@@ -19,6 +19,7 @@ import type { ReplicaEvent } from "../protocol/events.ts";
 import { longestLatency } from "../protocol/latency.ts";
 import { allMembersOf, voterSetsOf } from "../protocol/membership.ts";
 import type { ObservedState } from "../protocol/replicaWork.ts";
+import { isImpaired } from "../protocol/step.ts";
 import { effectiveMembers, membershipFromDisk, writtenMembers } from "../replica/configurations.ts";
 import { lastLogIndex } from "../replica/log.ts";
 import { ControllerChecks } from "./controllerChecks.ts";
@@ -61,12 +62,11 @@ export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers
 
 /** True if a replica has no fault that would excuse a lack of progress. */
 function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lying, disk }: Member): boolean {
-  const { paused, slowFactor, refusesWrites, clockDrift, extraDiskSync } = conditions;
-  const well = !paused && slowFactor === 1 && !refusesWrites && clockDrift === 0 && extraDiskSync === 0;
+  const well = !isImpaired(conditions) && conditions.clockDrift === 0 && conditions.extraDiskSync === 0;
   const sound = lying === undefined && disk.quarantinedUntil === undefined;
   const offer = catchingUp.get(id);
   const isCatchingUp = offer !== undefined && offer.count <= MAX_EXCUSED_OFFERS;
-  return alive && well && sound && conditions.distance === undefined && !isCatchingUp;
+  return alive && well && sound && !isCatchingUp;
 }
 
 /**

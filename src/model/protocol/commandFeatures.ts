@@ -1,17 +1,14 @@
 /** The feature that each command needs. */
 import type { Command, SelectorCommand, TimedCommand } from "./commands.ts";
 import type { Rules } from "./config.ts";
+import { type FaultKind, findFault } from "./faultTable.ts";
 import type { Feature } from "./featureTable.ts";
 
-/** Undefined means that the command works in every cluster. */
-export const FEATURE_OF_COMMAND: Readonly<Record<Exclude<Command["kind"], "setRule">, Feature | undefined>> = {
+/** Undefined means that the command works in every cluster. Faults name their feature in `FAULTS`. */
+export const FEATURE_OF_COMMAND: Readonly<
+  Record<Exclude<Command["kind"], "setRule" | FaultKind>, Feature | undefined>
+> = {
   setTimings: "elections",
-  promote: "leaderChange",
-  transfer: "leaderChange",
-  crashController: "controller",
-  restartController: "controller",
-  pauseController: "controller",
-  resumeController: "controller",
   setPolicy: "readPolicy",
   setDegrade: "degradedMode",
   setLeaderless: "leaderlessSettings",
@@ -25,35 +22,15 @@ export const FEATURE_OF_COMMAND: Readonly<Record<Exclude<Command["kind"], "setRu
   deleteCategory: "bulkDelete",
   reembed: "reembedding",
   setGameDay: "randomFaults",
-  distance: "distance",
   addReplica: "manualMembership",
-  removeReplica: "manualMembership",
-  replaceReplica: "manualMembership",
   changeMembers: "manualMembership",
   setMembership: "membershipRules",
-  forceNewCluster: "forceNewCluster",
   restartAll: "rollingRestart",
   addMachine: "machines",
   removeMachine: "machines",
   setNprobe: "searchRouting",
   setRouting: "searchRouting",
   setAskAgain: "hedgeChange",
-  crash: undefined,
-  restart: undefined,
-  wipe: undefined,
-  pause: undefined,
-  resume: undefined,
-  slow: undefined,
-  refuseWrites: undefined,
-  acceptWrites: undefined,
-  clock: undefined,
-  disk: undefined,
-  corrupt: undefined,
-  isolate: undefined,
-  partition: undefined,
-  heal: undefined,
-  cut: undefined,
-  restore: undefined,
   message: undefined,
   cancelOrder: undefined,
   setMode: undefined,
@@ -83,10 +60,16 @@ export function featureOfRule(rule: keyof Rules): Feature | undefined {
   return rule === "persistLog" || rule === "checksum" ? undefined : "raftRules";
 }
 
+/** Undefined also for "setRule", and for a name that no command has. */
+export function featureOfKind(kind: string): Feature | undefined {
+  const fault = findFault(kind);
+  const others: Readonly<Record<string, Feature | undefined>> = FEATURE_OF_COMMAND;
+  return fault?.feature ?? (fault?.target === "controller" ? "controller" : others[kind]);
+}
+
 export function featureOfCommand(command: Command | SelectorCommand): Feature | undefined {
-  if (command.kind === "leftOut" || command.kind === "nextMessage") return undefined;
   if (command.kind === "setRule") return featureOfRule(command.rule);
-  return FEATURE_OF_COMMAND[command.kind === "aimed" ? command.verb.kind : command.kind];
+  return featureOfKind(command.kind === "aimed" ? command.verb.kind : command.kind);
 }
 
 export function usesFeature(commands: readonly TimedCommand[], feature: Feature): boolean {

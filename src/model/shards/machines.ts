@@ -2,12 +2,13 @@
 import { type Address, MAX_REPLICAS, type ReplicaId, replicaId } from "../../base/ids.ts";
 import { after, type Micros, NEVER, ZERO } from "../../base/units.ts";
 import { recordFault } from "../cluster/activeFaults.ts";
-import { conditionsAfter, lyingDiskDelay } from "../cluster/faults.ts";
+import { conditionsAfter, lyingDiskDelay, validateStatus } from "../cluster/faults.ts";
 import { applyPartitionCommand } from "../cluster/partitionCommands.ts";
 import { problem } from "../cluster/valueChecks.ts";
 import type { ActiveFault } from "../cluster/world.ts";
 import { isDisconnected, type Network, replaceDisconnections } from "../network/network.ts";
 import type { Command, CommandProblem, FaultIds } from "../protocol/commands.ts";
+import { FAULTS, type FaultKind, hasEffect } from "../protocol/faultTable.ts";
 import type { PlacementTable } from "../protocol/placement.ts";
 import { type MachineId, machineName, sideToJoin, withMachine } from "../protocol/shards.ts";
 import { type FaultConditions, HEALTHY } from "../protocol/step.ts";
@@ -94,21 +95,12 @@ export function hasCapacity(
   return [...state.table.flat(), ...state.moves.map(({ to }) => to)].filter((machine) => machine === id).length < room;
 }
 
-function validateProcessCommand(
-  state: MachinesState,
-  id: ReplicaId,
-  kind: Command["kind"],
-): CommandProblem | undefined {
+function validateProcessCommand(state: MachinesState, id: ReplicaId, kind: FaultKind): CommandProblem | undefined {
   const machine = machineOf(state, id);
   const name = machineName(id);
   if (machine === undefined) return problem("replicaId", `There is no ${name} in this cluster.`);
-  const paused = isPaused(machine, state.now);
-  if (kind === "restart" && machine.isUp) return problem("replicaId", `${name} is already running.`);
-  if ((kind === "crash" || kind === "pause" || kind === "resume") && !machine.isUp) {
-    return problem("replicaId", `${name} is already down.`);
-  }
-  if (kind === "pause" && paused) return problem("replicaId", `${name} is already paused.`);
-  return kind === "resume" && !paused ? problem("replicaId", `${name} is not paused.`) : undefined;
+  const status = machine.isUp ? (isPaused(machine, state.now) ? "paused" : "up") : "down";
+  return validateStatus(name, status, FAULTS[kind].from);
 }
 
 /** The reason why a machine cannot be removed now; undefined if it can. */
@@ -142,23 +134,15 @@ export function validateMachineCommand(state: MachinesState, command: Command): 
 export function recordOnMachines(state: MachinesState, command: Command, { starts, ends }: FaultIds): void {
   const { now } = state;
   applyPartitionCommand(state, command, { starts, ends });
-  const machine = "replicaId" in command ? machineOf(state, command.replicaId) : undefined;
   if (ends === undefined) recordFault(state, command, starts);
+  if (!("replicaId" in command)) return;
+  const machine = machineOf(state, command.replicaId);
   if (machine === undefined) return;
   machine.conditions = conditionsAfter(machine.conditions, command, state);
-  switch (command.kind) {
-    case "crash":
-    case "wipe":
-    case "restart":
-      clearWork(machine.processor, now, machine.isUp);
-      machine.isUp = command.kind !== "crash";
-      break;
-    case "pause":
-      machine.pausedUntil = command.lasts === undefined ? NEVER : after(now, command.lasts);
-      break;
-    case "disk":
-      machine.lyingFor = lyingDiskDelay(command);
-      break;
-    default:
+  if (hasEffect(command, "stop", "start")) {
+    clearWork(machine.processor, now, machine.isUp);
+    machine.isUp = hasEffect(command, "start");
   }
+  if (command.kind === "pause") machine.pausedUntil = command.lasts === undefined ? NEVER : after(now, command.lasts);
+  if (command.kind === "disk") machine.lyingFor = lyingDiskDelay(command);
 }

@@ -6,6 +6,7 @@ import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
 import { resolveFaultEnd } from "../cluster/activeFaults.ts";
 import { recoveryCommandFor } from "../cluster/faults.ts";
 import type { Command, RandomFaultPlan } from "../protocol/commands.ts";
+import { FAULTS } from "../protocol/faultTable.ts";
 import { isPossible, runInternalCommand } from "./internalCommands.ts";
 import { recordCrashDuringRestart } from "./rollingRestart.ts";
 import type { InternalCommand, ShardedState, ShardedWorld, ShardLifecycle } from "./state.ts";
@@ -23,7 +24,7 @@ function listTargets({ state, clusters }: ShardedWorld, { fault, byZone }: Rando
     const command = { ...fault, replicaId };
     return { command, shard, recovery: recoveryCommandFor(command) };
   };
-  if (fault.kind === "refuseWrites")
+  if (FAULTS[fault.kind].target === "replica")
     return clusters.flatMap(({ members }, shard) =>
       members.filter(({ alive }) => alive).map(({ id }) => [strike(id, shard)]),
     );

@@ -10,6 +10,7 @@ import { nextEventAt } from "../cluster/lookaheadWindow.ts";
 import { nextScheduledFaultAt } from "../cluster/randomFaults.ts";
 import type { Command, FaultIds } from "../protocol/commands.ts";
 import type { CommandSource } from "../protocol/events.ts";
+import { hasEffect } from "../protocol/faultTable.ts";
 import { computeTargetPlacement, machinesOfShard } from "../protocol/placement.ts";
 import type { MachineId, ReplicaMove } from "../protocol/shards.ts";
 import { reviewSharedGroup } from "./controllerMachines.ts";
@@ -18,12 +19,6 @@ import { admitMachine, hasCapacity, hostsReplicas, machineOf, reaches, recordOnM
 import { reviewAbsences } from "./omittedShards.ts";
 import { beginMove, continueMove, reportMove, startMovedReplica } from "./replicaMove.ts";
 import type { Move, ShardedState, ShardedWorld, ShardLifecycle } from "./state.ts";
-
-/** Commands that change which machines can reach each other, and so which moves are possible. */
-const REACHABILITY_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
-  ...(["crash", "wipe", "restart"] as const),
-  ...(["partition", "isolate", "cut", "restore", "heal"] as const),
-]);
 
 /** Applies a command to the machines. Returns instructions to restart replicas whose move was cancelled. */
 export function applyToMachines(
@@ -44,7 +39,8 @@ export function applyToMachines(
   }
   recordOnMachines(state, command, numbers);
   if (state.controllerGroup) recordMemberFault(state.controllerGroup, command, state.now, by);
-  if (!REACHABILITY_COMMANDS.has(command.kind)) return [];
+  // Only a change in which machines can reach each other changes which moves are possible.
+  if (!hasEffect(command, "stop", "start", "disconnect", "reconnect")) return [];
   // Poll now, so that a removed replica shuts down before it can send anything over a healed link.
   if (state.healing.nextAt < NEVER) state.healing.nextAt = state.now;
   const struck = command.kind === "crash" || command.kind === "wipe" ? command.replicaId : undefined;

@@ -25,6 +25,7 @@ import { bytesOfDisk, bytesOfEmbedding, HEADER_BYTES, RECORD_BYTES } from "../pr
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import { machinesOfShard } from "../protocol/placement.ts";
 import type { MachineId, MoveEvent, ReplicaMove } from "../protocol/shards.ts";
+import { pickOwnConditions } from "../protocol/step.ts";
 import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK, SMALL_CHUNK } from "../replica/snapshotTransfer.ts";
 import { disconnectionsForShard, networkForShard } from "./commandTranslation.ts";
 import { isCutOffFromController } from "./controllerMachines.ts";
@@ -294,8 +295,7 @@ export function inheritMachineFaults(state: ShardedState, cluster: ClusterState,
   );
   const member = memberOf(cluster, copy);
   const paused = isPaused(machine, state.now);
-  const { refusesWrites } = member.conditions;
-  member.conditions = { ...machine.conditions, paused, refusesWrites };
+  member.conditions = { ...machine.conditions, paused, ...pickOwnConditions(member.conditions) };
   member.lying = machine.lyingFor === undefined ? undefined : beginLying(member.disk, machine.lyingFor);
   if (paused && machine.pausedUntil < NEVER) {
     const resuming = { command: { kind: "resume", replicaId: copy }, by: "time" } as const;

@@ -3,6 +3,7 @@ import { replicaIds } from "../../base/ids.ts";
 import { type Micros, seconds, ZERO } from "../../base/units.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
+import { hasEffect } from "../../model/protocol/faultTable.ts";
 import type { WhatIfQuestion } from "../../model/protocol/lessonScenes.ts";
 import type { ModeSwitch } from "../../model/protocol/modeCounts.ts";
 import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
@@ -15,11 +16,9 @@ import { rewriteRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
 import type { WhatIfOffer } from "./whatIfPreviews.ts";
 
-const FAULT_KINDS: ReadonlySet<string> = new Set<Command["kind"]>(["partition", "isolate", "cut", "crash"]);
-
 /** True for a partition or crash that the user caused, rather than the script. */
 function isUserFault({ command, script }: TimedCommand): boolean {
-  return script !== true && FAULT_KINDS.has(command.kind === "aimed" ? command.verb.kind : command.kind);
+  return script !== true && hasEffect(command.kind === "aimed" ? command.verb : command, "stop", "disconnect");
 }
 
 function buildQuorumCommands(copies: number, { cluster }: RunInputs["config"]): readonly Command[] {

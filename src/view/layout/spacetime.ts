@@ -10,8 +10,9 @@ import {
   replicaIds,
 } from "../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage, InitialReplicaState } from "../../model/protocol/chronicle.ts";
-import type { ControllerCommand, ControllerStatus } from "../../model/protocol/controller.ts";
+import type { ControllerStatus } from "../../model/protocol/controller.ts";
 import type { InitialControllerState } from "../../model/protocol/controllerChronicle.ts";
+import { FAULTS, isControllerCommand } from "../../model/protocol/faultTable.ts";
 import type { Role } from "../../model/protocol/step.ts";
 
 /** A contiguous part of a run, with its events in time order. Times are in virtual microseconds. */
@@ -141,13 +142,6 @@ function shownOf({ alive, paused, standing }: InitialReplicaState): Pick<Lifelin
   return { state, term: standing?.term ?? 0, role: standing?.role ?? "follower" };
 }
 
-const STATUS_AFTER_COMMAND: Readonly<Record<string, ControllerStatus>> = {
-  crashController: "down",
-  restartController: "up",
-  pauseController: "paused",
-  resumeController: "up",
-} satisfies Record<ControllerCommand["kind"], ControllerStatus>;
-
 export function controllerStatusAfter(
   before: ControllerStatus,
   { who, trigger, facts }: ChronicleEvent,
@@ -156,8 +150,8 @@ export function controllerStatusAfter(
   if (facts.some(({ fact }) => fact.kind === "controllerResumed")) return "up";
   if (who !== CONTROLLER && before === "up" && facts.some(({ fact }) => fact.kind === "controllerStopped"))
     return "down";
-  return who === CONTROLLER && trigger.kind === "command"
-    ? (STATUS_AFTER_COMMAND[trigger.command.kind] ?? before)
+  return who === CONTROLLER && trigger.kind === "command" && isControllerCommand(trigger.command)
+    ? (FAULTS[trigger.command.kind].to ?? before)
     : before;
 }
 

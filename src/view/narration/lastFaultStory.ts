@@ -4,6 +4,7 @@ import { nameOf } from "../../base/ids.ts";
 import { between, type Micros, seconds } from "../../base/units.ts";
 import { electsLeader } from "../../model/protocol/clusterTraits.ts";
 import type { Command } from "../../model/protocol/commands.ts";
+import type { FaultKind } from "../../model/protocol/faultTable.ts";
 import { describeDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { hasBacklog } from "./backlogStories.ts";
@@ -45,6 +46,14 @@ const MESSAGE_STORIES: Readonly<Record<Extract<Command, { kind: "message" }>["ac
   },
 };
 
+/** Commands that other stories cover, or that leave nothing to explain. */
+type ToldElsewhere =
+  | Exclude<Command["kind"], FaultKind>
+  | ("crash" | "restart" | "wipe" | "pause" | "resume" | "slow" | "acceptWrites" | "distance" | "isolate")
+  | ("promote" | "transfer" | "removeReplica" | "replaceReplica" | "forceNewCluster")
+  | ("crashController" | "restartController" | "pauseController" | "resumeController")
+  | ("partition" | "heal" | "restore");
+
 function narrateActiveFault(context: StoryContext, { command, replica, leader }: LastFault): Story | undefined {
   switch (command.kind) {
     case "cut":
@@ -60,6 +69,7 @@ function narrateActiveFault(context: StoryContext, { command, replica, leader }:
     case "refuseWrites":
       return replica && narrateRejectedReplication(context, replica, leader);
     default:
+      command.kind satisfies ToldElsewhere;
       return undefined;
   }
 }

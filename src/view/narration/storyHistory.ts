@@ -2,6 +2,8 @@
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
+import { hasEffect, isFaultKind } from "../../model/protocol/faultTable.ts";
+import { FAULT_DISPLAY } from "../store/faultDisplay.ts";
 import type { RunState } from "../store/runState.ts";
 
 interface ExecutedCommand {
@@ -39,22 +41,13 @@ export function selectStoryHistory({ feed, travelled }: Pick<RunState, "feed" | 
   return { events, done };
 }
 
-const PARTITION_COMMANDS: ReadonlySet<Command["kind"]> = new Set(["partition", "isolate", "cut"]);
-
-export function isPartitionCommand({ kind }: Command): boolean {
-  return PARTITION_COMMANDS.has(kind);
+export function isPartitionCommand(command: Command): boolean {
+  return hasEffect(command, "disconnect");
 }
 
-const DISABLING_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
-  ...PARTITION_COMMANDS,
-  "crash",
-  "pause",
-  "refuseWrites",
-]);
-
 /** True if the command stops a replica from participating. */
-export function disablesReplica({ kind }: Command): boolean {
-  return DISABLING_COMMANDS.has(kind);
+export function disablesReplica(command: Command): boolean {
+  return hasEffect(command, "stop", "stall", "disconnect");
 }
 
 /** Returns the sides of the last partition once it has healed. Undefined if it affected only a single link. */
@@ -72,19 +65,10 @@ export function hasExecuted({ done }: StoryHistory, matches: (command: Command) 
   return done.some(({ command }) => matches(command));
 }
 
-/** These commands do not end a story about lost writes, because recovery is often what reveals the loss. */
-const RECOVERY_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
-  "heal",
-  "restart",
-  "resume",
-  "restartController",
-  "resumeController",
-]);
-
-/** Returns the last lost write, unless a command other than {@link RECOVERY_COMMANDS} has followed it. */
+/** Returns the last lost write, unless a command without `revealsLoss` has followed it. */
 export function findRecentLoss({ events, done }: StoryHistory): ClusterEvent | undefined {
   const loss = events.findLast(({ fact }) => fact.kind === "writeLost");
-  const last = done.findLast(({ command }) => !RECOVERY_COMMANDS.has(command.kind));
+  const last = done.findLast(({ command: { kind } }) => !(isFaultKind(kind) && FAULT_DISPLAY[kind].revealsLoss));
   return loss === undefined || (last !== undefined && last.event.sequence > loss.sequence) ? undefined : loss;
 }
 

@@ -6,9 +6,10 @@ import { describe, expect, it, vi } from "vitest";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
 import { runScenario } from "../../../../src/cli/headless.ts";
 import { whyPhonesCannotFollow } from "../../../../src/data/classroom/followedRun.ts";
-import { FEATURE_OF_COMMAND, featureOfCommand } from "../../../../src/model/protocol/commandFeatures.ts";
+import { FEATURE_OF_COMMAND, featureOfCommand, featureOfKind } from "../../../../src/model/protocol/commandFeatures.ts";
 import { MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
 import { healingTime } from "../../../../src/model/protocol/effectiveConfig.ts";
+import { FAULTS } from "../../../../src/model/protocol/faultTable.ts";
 import { whyUnsupported } from "../../../../src/model/protocol/features.ts";
 import { FEATURES, type Feature } from "../../../../src/model/protocol/featureTable.ts";
 import { setReplicationMode } from "../../../../src/view/controllers/replicationMode.ts";
@@ -259,7 +260,9 @@ function listTriedCommands() {
 
 it("tries every command that needs a feature", () => {
   const tried = new Set<string>(listTriedCommands().map(({ command }) => command.kind));
-  const untried = Object.entries(FEATURE_OF_COMMAND).filter(([kind, feature]) => feature && !tried.has(kind));
+  const untried = Object.keys({ ...FEATURE_OF_COMMAND, ...FAULTS }).filter(
+    (kind) => featureOfKind(kind) && !tried.has(kind),
+  );
   expect(untried).toEqual([]);
 });
 

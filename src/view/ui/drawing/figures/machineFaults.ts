@@ -1,6 +1,7 @@
 /** Labels and icons for the faults of a replica's machine, used by the stage, menus and screen readers. */
 import { type Micros, micros, ZERO } from "../../../../base/units.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import type { FaultConditions } from "../../../../model/protocol/step.ts";
 import { describeDuration, formatPercent } from "../../../store/format.ts";
 
 export interface MachineFault {
@@ -15,6 +16,9 @@ function fault(isThere: boolean, kind: MachineFault["kind"], words: string, spok
   return isThere ? [{ kind, words, spoken }] : [];
 }
 
+type WithoutBadge = "clockDrift" | "clockSince" | "distance" | "lacksMetadata" | "excluded";
+type DiskBadge = "quarantined" | "lies" | "damaged";
+
 /** All faults of a replica, the most important first. */
 export function listMachineFaults({
   alive,
@@ -23,22 +27,23 @@ export function listMachineFaults({
 }: Pick<ReplicaFrame, "alive" | "status" | "disk">): readonly MachineFault[] {
   const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync } = conditions;
   const clock = describeClockFault(clockOffset, clockDrift);
-  return [
-    ...fault(paused && alive, "paused", "paused"),
-    ...fault(quarantined && alive, "quarantined", "quarantined", "quarantined: its log is corrupt"),
+  const badges: Record<Exclude<keyof FaultConditions, WithoutBadge> | DiskBadge, readonly MachineFault[]> = {
+    paused: fault(paused && alive, "paused", "paused"),
+    quarantined: fault(quarantined && alive, "quarantined", "quarantined", "quarantined: its log is corrupt"),
     // Clock skew ranks above the remaining faults because elections and timestamps depend on the clock.
-    ...fault(clock !== "", "clock", clock),
-    ...fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
-    ...fault(slowFactor !== 1, "slow", `slow ×${slowFactor}`, `${slowFactor} times slower`),
-    ...fault(disk.lies, "lying", "unsafe sync", "its disk reports syncs too early"),
-    ...fault(
+    clockOffset: fault(clock !== "", "clock", clock),
+    refusesWrites: fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
+    slowFactor: fault(slowFactor !== 1, "slow", `slow ×${slowFactor}`, `${slowFactor} times slower`),
+    lies: fault(disk.lies, "lying", "unsafe sync", "its disk reports syncs too early"),
+    extraDiskSync: fault(
       extraDiskSync > 0,
       "slowDisk",
       "slow disk",
       `its disk takes ${describeDuration(extraDiskSync)} longer to sync`,
     ),
-    ...fault(disk.damaged, "damaged", "corrupt record", "a record on its disk is corrupt"),
-  ];
+    damaged: fault(disk.damaged, "damaged", "corrupt record", "a record on its disk is corrupt"),
+  };
+  return Object.values(badges).flat();
 }
 
 /** The fault of a clock in words: "clock 1.0 s ahead", "clock 20% fast", "clock twice as fast". */

@@ -5,35 +5,20 @@ import { groupBy } from "../../../../base/groupBy.ts";
 import { later, type Micros } from "../../../../base/units.ts";
 import type { Command, SelectorCommand, TimedCommand } from "../../../../model/protocol/commands.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
+import { findFault } from "../../../../model/protocol/faultTable.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { FAULT_DISPLAY } from "../../../store/faultDisplay.ts";
 
 type CommandKind = (Command | SelectorCommand)["kind"];
 
 /** Includes every membership change, so that the cluster still has its first members before the first fault. */
 const FAULT_NAMES: Readonly<Partial<Record<CommandKind, string>>> = {
-  crash: "a crash",
-  crashController: "a controller crash",
-  pauseController: "a paused controller",
-  wipe: "a wiped disk",
-  pause: "a pause",
-  slow: "a slow replica",
-  refuseWrites: "a replica that rejects writes",
-  clock: "a clock error",
-  disk: "a disk fault",
-  corrupt: "a corrupt record",
-  promote: "a forced promotion",
-  transfer: "a leadership transfer",
-  isolate: "an isolated replica",
-  partition: "a partition",
-  cut: "a disconnected link",
+  ...Object.fromEntries(Object.entries(FAULT_DISPLAY).map(([kind, { noun }]) => [kind, noun])),
   setLink: "a changed link",
   setGameDay: "random faults",
   restartAll: "a rolling restart",
   addReplica: "an added replica",
-  removeReplica: "a removed replica",
-  replaceReplica: "a replaced replica",
   changeMembers: "a membership change",
-  forceNewCluster: "a forced new cluster",
   deleteCategory: "a bulk delete",
   restoreBackup: "a restore",
 };
@@ -51,25 +36,15 @@ export function nameAction(command: Command | SelectorCommand): string {
 
 const MAX_NAMED_FAULTS = 3;
 
+const REPAIRS = Object.entries(FAULT_DISPLAY).flatMap(([kind, { noun }]) => (noun && findFault(kind)?.repair) || []);
+
 function isRepair({ command, ends }: TimedCommand): boolean {
   if (ends !== undefined) return true;
   const verb = command.kind === "aimed" ? command.verb : command;
-  switch (verb.kind) {
-    case "slow":
-      return verb.factor === 1;
-    case "clock":
-      return verb.offset === 0 && verb.drift === 0;
-    case "disk":
-      return verb.syncTime === 0 && !verb.lies;
-    case "setLink":
-      return verb.quality === undefined;
-    case "setGameDay":
-      return verb.plan === undefined;
-    default:
-      return ["restart", "resume", "restartController", "resumeController", "acceptWrites", "heal", "restore"].includes(
-        verb.kind,
-      );
-  }
+  if (verb.kind === "setLink") return verb.quality === undefined;
+  if (verb.kind === "setGameDay") return verb.plan === undefined;
+  const fields = new Map<string, unknown>(Object.entries(verb));
+  return REPAIRS.some((repair) => Object.entries(repair).every(([name, value]) => fields.get(name) === value));
 }
 
 function listFaults({ commands }: RunInputs): readonly { readonly at: Micros; readonly name: string }[] {

@@ -154,8 +154,7 @@ function Groups({ groups }: { readonly groups: readonly MenuGroup[] }) {
 
 /** The parts of a replica's state that decide which entries its menu has, as one text. */
 function menuStateOf({ replicaId, alive, role, conditions }: ReplicaSummary): string {
-  const { paused, refusesWrites, distance, slowFactor } = conditions;
-  return [replicaId, alive ? role : "down", paused, refusesWrites, distance, slowFactor].join();
+  return JSON.stringify([replicaId, alive ? role : "down", conditions]);
 }
 
 function EntryItem({ entry: { name, note, key, choices, perform } }: { readonly entry: MenuEntry }) {

@@ -1,8 +1,9 @@
 /** The controller's menu: kill, restart, pause, resume, isolate or disconnect it. */
 
 import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
-import type { ControllerCommand, ControllerFrame, ControllerStatus } from "../../../../../model/protocol/controller.ts";
+import type { ControllerFrame, ControllerStatus } from "../../../../../model/protocol/controller.ts";
 import { listOwnMembers } from "../../../../../model/protocol/controllerMembers.ts";
+import { type ControllerCommand, FAULTS } from "../../../../../model/protocol/faultTable.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import {
   commandMenuEntry,
@@ -17,13 +18,17 @@ type ControllerState = Pick<ControllerFrame, "status" | "group">;
 
 /** The entries for the whole controller, or for the member with this number. */
 function processEntries(status: ControllerStatus, member?: number): MenuGroup {
-  const entry = (id: string, name: string, kind: ControllerCommand["kind"]) =>
-    commandMenuEntry(`${id}${member ?? ""}`, name, member === undefined ? { kind } : { kind, member });
-  const kill = entry("kill", "Kill", "crashController");
-  if (status === "down") return [entry("restart", "Restart", "restartController")];
-  return status === "up"
-    ? [kill, entry("pause", "Pause", "pauseController")]
-    : [entry("resume", "Resume", "resumeController"), kill];
+  const entry = (id: string, name: string, command: ControllerCommand): MenuGroup =>
+    FAULTS[command.kind].from.includes(status)
+      ? [commandMenuEntry(`${id}${member ?? ""}`, name, member === undefined ? command : { ...command, member })]
+      : [];
+  const entries: Record<ControllerCommand["kind"], MenuGroup> = {
+    restartController: entry("restart", "Restart", { kind: "restartController" }),
+    resumeController: entry("resume", "Resume", { kind: "resumeController" }),
+    crashController: entry("kill", "Kill", { kind: "crashController" }),
+    pauseController: entry("pause", "Pause", { kind: "pauseController" }),
+  };
+  return Object.values(entries).flat();
 }
 
 /** A member on a data machine fails with that machine, so it has no entries here. */

@@ -3,6 +3,7 @@
 import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
 import { createKillCommand } from "../../../../../model/protocol/commands.ts";
+import type { ReplicaCommand } from "../../../../../model/protocol/faultTable.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { chooseSlowFactor } from "../../../../../model/protocol/slowdown.ts";
 import { buildReplicaMembershipItems } from "../../../../controllers/membershipMenu.ts";
@@ -107,19 +108,25 @@ function slowDownEntries(
   return [{ id: "slowDown", name: "Slow down", perform }];
 }
 
+/** The commands whose entries are outside the Process submenu. */
+type ListedElsewhere =
+  | ("restart" | "isolate" | "distance" | "disk" | "corrupt" | "wipe" | "clock")
+  | ("promote" | "transfer" | "removeReplica" | "replaceReplica" | "forceNewCluster");
+
 /** Entries that cause or end faults of a replica's process. */
 function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusing }: ClusterKindText): MenuGroup {
-  const pausing = conditions.paused
-    ? commandMenuEntry("resume", "Resume", { kind: "resume", replicaId })
-    : { id: "pause", name: "Pause", choices: pauseEntries(replicaId) };
-  return [
-    ...(alive ? [pausing] : []),
-    { id: "slow", name: "Speed", choices: slowEntries(replicaId) },
-    ...(alive ? [commandMenuEntry("power", "Power off", { kind: "crash", replicaId })] : []),
-    conditions.refusesWrites
-      ? commandMenuEntry("acceptWrites", "Accept writes", { kind: "acceptWrites", replicaId })
-      : commandMenuEntry("refuseWrites", refusing.order, { kind: "refuseWrites", replicaId }),
-  ];
+  const { paused, refusesWrites } = conditions;
+  const entries: Record<Exclude<ReplicaCommand["kind"], ListedElsewhere>, MenuEntry | false> = {
+    pause: alive && !paused && { id: "pause", name: "Pause", choices: pauseEntries(replicaId) },
+    resume: alive && paused && commandMenuEntry("resume", "Resume", { kind: "resume", replicaId }),
+    slow: { id: "slow", name: "Speed", choices: slowEntries(replicaId) },
+    crash: alive && commandMenuEntry("power", "Power off", { kind: "crash", replicaId }),
+    refuseWrites:
+      !refusesWrites && commandMenuEntry("refuseWrites", refusing.order, { kind: "refuseWrites", replicaId }),
+    acceptWrites:
+      refusesWrites && commandMenuEntry("acceptWrites", "Accept writes", { kind: "acceptWrites", replicaId }),
+  };
+  return Object.values(entries).filter((entry) => entry !== false);
 }
 
 /** Entries that pause a machine for different durations. */
