@@ -1,20 +1,11 @@
 /** Checks that a lesson's cluster supports the picture, the measures and the exercise of a scene. */
 
-import { type DiagramName, isDiagramName } from "../../model/protocol/diagrams.ts";
+import { FEATURE_OF_DIAGRAM, isDiagramName } from "../../model/protocol/diagrams.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import { LOG_MEASURES } from "../../model/protocol/lessonScenes.ts";
 import { findFirstProblem, type JsonPath, type ScenarioProblem } from "./scenarioProblem.ts";
 import type { MeasureFile, SceneFile } from "./sceneSchema.ts";
 import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";
-
-/** The ring depends on the placement of the shards, which `validateRingPicture` checks. */
-const FEATURE_OF_DIAGRAM: Readonly<Record<DiagramName, Feature | undefined>> = {
-  history: "history",
-  logs: "logs",
-  load: "overload",
-  backups: "backups",
-  ring: undefined,
-};
 
 function featureOfMeasure(of: MeasureFile["of"]): Feature | undefined {
   if (of === "inSync" || of === "uncleanElections" || of === "oneInSync") return "controller";

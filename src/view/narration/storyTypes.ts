@@ -5,6 +5,7 @@ import type { Micros } from "../../base/units.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
+import type { DiagramName } from "../../model/protocol/diagrams.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
 import type { Wait } from "../store/countdowns.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -35,7 +36,7 @@ export type StoryAction =
   | { readonly kind: "showBreak"; readonly verdict: VerdictName }
   | { readonly kind: "open"; readonly dialog: "verdicts" | "lessons" }
   | { readonly kind: "compareRules" }
-  | { readonly kind: "showDiagram"; readonly diagram: "load" | "backups" }
+  | { readonly kind: "showDiagram"; readonly diagram: DiagramName }
   /** Partitions the network for three seconds while both sides update the same product. */
   | { readonly kind: "writeTwice" }
   /** Shows one shard on the stage, or the overview if `shard` is undefined. */

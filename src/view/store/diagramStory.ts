@@ -1,14 +1,13 @@
 /** Decides whether the open diagram narrates the run itself. */
+
+import { isDiagramName } from "../../model/protocol/diagrams.ts";
 import { isExploringLesson, isLessonOpen } from "./lessonProgress.ts";
 import { isPuzzleOpen } from "./puzzle.ts";
 import type { ViewState } from "./viewStore.ts";
-import type { MainViewName } from "./views.ts";
+import { VIEWS } from "./views.ts";
 
-const NARRATED_DIAGRAMS: readonly MainViewName[] = ["load", "backups"];
-
-/** These diagrams have their own story, and show no messages that would need slow motion. */
 export function isNarratedDiagram(picture: string | undefined): boolean {
-  return NARRATED_DIAGRAMS.some((name) => name === picture);
+  return isDiagramName(picture) && VIEWS[picture].hasStory;
 }
 
 /** False in lessons and puzzles, which have their own text. */

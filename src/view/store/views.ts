@@ -1,6 +1,6 @@
 /** The list of views. It feeds the View switcher, the command palette, the shortcuts and `?view=NAME`. */
 
-import { type DiagramName, isDiagramName } from "../../model/protocol/diagrams.ts";
+import { type DiagramName, FEATURE_OF_DIAGRAM } from "../../model/protocol/diagrams.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 
 /** The names in addresses, in the order of the switcher. */
@@ -32,22 +32,41 @@ interface View {
   readonly key?: string;
   readonly description: string;
   readonly synonyms: readonly string[];
-  readonly feature?: Feature;
+  readonly feature?: Feature | undefined;
+  /** A view that fills the "page" computes runs of its own, and the open run waits behind it. */
+  readonly replaces: "nothing" | "stage" | "page";
+  readonly fitsEmbed: boolean;
 }
 
-export const VIEWS: Readonly<Record<ViewName, View>> = {
+interface DiagramView extends View {
+  /** It tells its own story, and shows no messages that would need slow motion. */
+  readonly hasStory: boolean;
+  /** Whether a presentation shows the leaders below it. */
+  readonly hasLeaderStrip: boolean;
+  /** It stays open when a lesson's scene becomes a sandbox, because the stage cannot show its subject. */
+  readonly staysInSandbox: boolean;
+}
+
+export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, DiagramView>> = {
   cluster: {
     picture: "stage",
     label: "Cluster",
     description: "Replicas, clients and their messages",
     synonyms: ["topology"],
+    replaces: "nothing",
+    fitsEmbed: true,
   },
   logs: {
     picture: "logs",
     label: "Logs",
     description: "The replicas’ logs side by side",
     synonyms: ["entries"],
-    feature: "logs",
+    feature: FEATURE_OF_DIAGRAM.logs,
+    replaces: "stage",
+    fitsEmbed: true,
+    hasStory: false,
+    hasLeaderStrip: true,
+    staysInSandbox: false,
   },
   history: {
     picture: "history",
@@ -55,7 +74,12 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     title: "History of a product",
     description: "Whether its reads and writes are linearizable",
     synonyms: ["linearizability", "consistency", "operations", "Jepsen"],
-    feature: "history",
+    feature: FEATURE_OF_DIAGRAM.history,
+    replaces: "stage",
+    fitsEmbed: true,
+    hasStory: false,
+    hasLeaderStrip: true,
+    staysInSandbox: true,
   },
   spacetime: {
     picture: "both",
@@ -65,6 +89,8 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     description: "The messages over time",
     synonyms: ["Lamport", "sequence diagram"],
     feature: "spacetime",
+    replaces: "nothing",
+    fitsEmbed: false,
   },
   map: {
     picture: "map",
@@ -73,26 +99,44 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     key: "v",
     description: "The vectors that each replica holds",
     synonyms: ["similarity", "projection"],
+    replaces: "stage",
+    fitsEmbed: true,
   },
   load: {
     picture: "load",
     label: "Load",
     description: "Queues and requests per second",
     synonyms: ["goodput"],
-    feature: "overload",
+    feature: FEATURE_OF_DIAGRAM.load,
+    replaces: "stage",
+    fitsEmbed: true,
+    hasStory: true,
+    hasLeaderStrip: false,
+    staysInSandbox: true,
   },
   backups: {
     picture: "backups",
     label: "Backups",
     description: "Writes, backups and restores",
     synonyms: [],
-    feature: "backups",
+    feature: FEATURE_OF_DIAGRAM.backups,
+    replaces: "stage",
+    fitsEmbed: true,
+    hasStory: true,
+    hasLeaderStrip: false,
+    staysInSandbox: true,
   },
   ring: {
     picture: "ring",
     label: "Hash ring",
     description: "How consistent hashing places the shards",
     synonyms: [],
+    feature: FEATURE_OF_DIAGRAM.ring,
+    replaces: "stage",
+    fitsEmbed: true,
+    hasStory: false,
+    hasLeaderStrip: false,
+    staysInSandbox: false,
   },
   conflicts: {
     picture: "rules",
@@ -102,6 +146,8 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     description: "Ways to resolve concurrent writes",
     synonyms: ["last write wins", "LWW", "siblings"],
     feature: "conflictView",
+    replaces: "stage",
+    fitsEmbed: false,
   },
   compare: {
     picture: "compare",
@@ -111,6 +157,8 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     description: "This run in every replication mode",
     synonyms: ["trade-off"],
     feature: "comparison",
+    replaces: "page",
+    fitsEmbed: false,
   },
   drill: {
     picture: "drill",
@@ -118,6 +166,8 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     title: "Test my cluster",
     description: "The failover drill: outages and lost writes",
     synonyms: ["failover drill", "zone outage", "downtime", "RPO", "RTO"],
+    replaces: "page",
+    fitsEmbed: false,
   },
 };
 
@@ -129,12 +179,11 @@ export function isMainViewName(value: unknown): value is MainViewName {
   return value === "spacetime" || VIEW_NAMES.some((name) => VIEWS[name].picture === value);
 }
 
-/** These views compute runs of their own. They fill the page, and the open run waits behind them. */
 export function isPageView(picture: MainViewName): boolean {
-  return picture === "compare" || picture === "drill";
+  return VIEWS[getViewName(picture)].replaces === "page";
 }
 
 /** True for views that replace the stage and cannot explain why an event happened. */
 export function isStandaloneView(picture: MainViewName): boolean {
-  return picture === "map" || picture === "rules" || isPageView(picture) || isDiagramName(picture);
+  return VIEWS[getViewName(picture)].replaces !== "nothing";
 }

@@ -32,6 +32,7 @@ import { NoticeCard } from "../notices/NoticeCard.tsx";
 import { RandomFaultsBadge } from "../notices/RandomFaultsBadge.tsx";
 import { HealButton } from "./HealButton.tsx";
 import "./embed.css";
+import { getViewName, VIEWS } from "../../../store/views.ts";
 import { toFullPageUrl } from "../../shared/browser/embedUrl.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import ShardGrid from "../../views/cluster/shards/ShardGrid.tsx";
@@ -44,7 +45,7 @@ function useBlockPanels({ store }: AppServices): void {
   useEffect(() => {
     const block = (state: ViewState): void => {
       const { sheetOpen, picture, notify } = state;
-      if (!sheetOpen && (picture === "stage" || picture === "map" || isDiagramName(picture))) return;
+      if (!sheetOpen && VIEWS[getViewName(picture)].fitsEmbed) return;
       store.setState({ sheetOpen: false, ...withViews([]) });
       notify(
         `${picture === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,

@@ -22,7 +22,7 @@ import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import { isSearchOpen } from "../../../store/searchPanel.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { isPageView, type MainViewName } from "../../../store/views.ts";
+import { isPageView, type MainViewName, VIEWS } from "../../../store/views.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useWaitForView } from "../../shared/hooks/useViewReady.ts";
@@ -43,13 +43,11 @@ function getStepViewKey(state: ViewState): string | undefined {
   return isEmbedded() ? undefined : JSON.stringify(selectMessageDiagramSpan({ ...state, preview: undefined }));
 }
 
-/** The stage shows no prices, goodput or backups, so it cannot replace these diagrams. */
-const KEPT_DIAGRAMS: readonly DiagramName[] = ["history", "load", "backups"];
-
 /** The diagram that stays open in a sandbox that was opened from its scene. */
 function selectKeptDiagram(state: ViewState): DiagramName | undefined {
   const left = isExploringLesson(state) ? state.lesson?.within?.left : undefined;
-  return KEPT_DIAGRAMS.find((name) => name === left?.chapter.scenes[left.at]?.picture);
+  const picture = left?.chapter.scenes[left.at]?.picture;
+  return isDiagramName(picture) && VIEWS[picture].staysInSandbox ? picture : undefined;
 }
 
 /** False in a presentation of the user's own run, which keeps the views that are open. */

@@ -3,11 +3,11 @@
 import { NotebookText, Pause, Play, QrCodeIcon, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import type { DiagramName } from "../../../../model/protocol/diagrams.ts";
 import { openSearch } from "../../../controllers/storefront.ts";
 import { isLessonLoading } from "../../../store/lectureState.ts";
 import { getSceneQuestion, selectLessonProgress, selectSceneDiagram } from "../../../store/lessonProgress.ts";
 import { isSearchOpen } from "../../../store/searchPanel.ts";
+import { VIEWS } from "../../../store/views.ts";
 import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
@@ -16,9 +16,6 @@ import { LessonWhatIf } from "../lessons/LessonWhatIf.tsx";
 import { LeaderTimeline } from "./LeaderTimeline.tsx";
 import { openLecturerWindow } from "./presentationLifecycle.ts";
 import { handlePresenterInput } from "./presenterActions.ts";
-
-/** Leadership is not the subject of these diagrams. */
-const DIAGRAMS_WITHOUT_LEADER_STRIP: readonly DiagramName[] = ["load", "backups", "ring"];
 
 /** What-if values apply only to a lesson's original run, and orders from phones change that run. */
 function WhatIfUnavailableNote(): ReactNode {
@@ -96,7 +93,7 @@ function Clock(): ReactNode {
 
 export function PresentationFooter(): ReactNode {
   const diagram = useView(selectSceneDiagram);
-  const hasStrip = diagram === undefined || !DIAGRAMS_WITHOUT_LEADER_STRIP.includes(diagram);
+  const hasStrip = diagram === undefined || VIEWS[diagram].hasLeaderStrip;
   const whatIf = (
     <>
       <LessonWhatIf />
