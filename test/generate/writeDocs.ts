@@ -6,8 +6,9 @@ import { execSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { formatJsonSchema } from "../../src/data/scenarios/schema.ts";
-import { collectEvidence } from "../real/scoring/evidence.ts";
+import { collectEvidence, scorePreset } from "../real/scoring/evidence.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "./outagePlot.ts";
+import { REAL_SCORES_FILE, renderRealScores } from "./realScores.ts";
 import { RECORDED_RUNS, renderRecordedRuns } from "./recordedRuns.ts";
 import { GENERATED_PAGES, regenerateSections, type Sections } from "./referenceSections.ts";
 import { renderScorePages } from "./scorePages.ts";
@@ -30,6 +31,10 @@ function writeScores(): void {
   for (const [path, sections] of Object.entries(renderScorePages(evidence))) writePage(path, sections);
   writeFileSync(new URL(OUTAGE_PLOT, ROOT), renderOutagePlot(evidence));
   writeFileSync(new URL(RECORDED_RUNS, ROOT), renderRecordedRuns());
+  writeFileSync(
+    new URL(REAL_SCORES_FILE, ROOT),
+    renderRealScores((preset) => scorePreset(evidence, preset)),
+  );
 }
 
 const targets = [

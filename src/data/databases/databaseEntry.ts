@@ -83,12 +83,17 @@ interface PresetCluster
   readonly metadata?: AsOptions<Omit<MetadataConfig, "firstMember">>;
 }
 
-/** Of all recorded cases, the number in which the drill agrees. A test checks it against the recordings. */
+/** Of all recorded cases, the number in which the drill agrees. */
 export type Score = readonly [agreeing: number, all: number];
 
 export interface SideScores {
   readonly predicted?: Score;
   readonly calibrated: Score;
+}
+
+/** How the drill's writes, and its `searches`, fare against recordings of the real database. */
+export interface RealScore extends SideScores {
+  readonly searches?: SideScores;
 }
 
 /** Scenario options that make a cluster behave like a database. */
@@ -102,8 +107,6 @@ export interface PresetEntry {
   readonly alias?: string;
   /** Other names under which users look for the preset. */
   readonly keywords: readonly string[];
-  /** How the drill's writes, and its `searches`, fare against recordings of the real database. Absent without any. */
-  readonly realScore?: SideScores & { readonly searches?: SideScores };
   /**
    * The median time from a real server's launch to its first answer, rounded up to one digit, as a test of the
    * recordings checks. Only the drill uses it: in `cluster`, it would change the runs of stored files that name the preset.

@@ -34,7 +34,6 @@ export const ETCD: Database = {
       title: "etcd",
       summary: "Three replicas run Raft. Writes wait for a majority, and reads are linearizable.",
       keywords: ["Raft"],
-      realScore: { predicted: [3, 3], calibrated: [13, 18] },
       measuredRestartTime: millis(200),
       cluster: {
         replicas: 3,

@@ -42,7 +42,6 @@ export const MONGODB: Database = {
       title: "MongoDB",
       summary: "Three replicas elect a leader, which answers all reads. Writes wait for a majority.",
       keywords: ["Mongo", "Atlas", "replica set"],
-      realScore: { predicted: [3, 3], calibrated: [23, 26] },
       measuredRestartTime: millis(800),
       cluster: {
         replicas: 3,

@@ -67,7 +67,6 @@ export const OPENSEARCH: Database = {
         "Two replicas and a cluster manager. Writes wait for every in-sync replica, and are searchable within a second.",
       alias: "Elasticsearch",
       keywords: ["Elasticsearch", "Elastic"],
-      realScore: { predicted: [3, 3], calibrated: [34, 42], searches: { calibrated: [6, 9] } },
       measuredRestartTime: seconds(5),
       cluster: {
         replicas: 2,

@@ -132,7 +132,6 @@ export const POSTGRESQL: Database = {
       title: "PostgreSQL with Patroni",
       summary: "Two replicas with asynchronous replication. The leader holds a lease in etcd.",
       selectedBy: { synchronous_mode: false },
-      realScore: { predicted: [2, 3], calibrated: [44, 51], searches: { calibrated: [9, 9] } },
       cluster: { mode: "async", ...PATRONI.cluster },
       differences: [
         ...PATRONI.differences,
@@ -145,7 +144,6 @@ export const POSTGRESQL: Database = {
       title: "PostgreSQL with Patroni, synchronous",
       summary: "Two replicas. Writes wait for one follower while it is healthy, and the leader holds a lease in etcd.",
       selectedBy: { synchronous_mode: true },
-      realScore: { calibrated: [30, 31] },
       cluster: { mode: "quorum", writeQuorum: 2, ...PATRONI.cluster },
       derivation: ["W = 2 is synchronous_mode with one synchronous standby.", ...PATRONI.derivation],
       differences: [

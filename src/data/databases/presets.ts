@@ -7,9 +7,11 @@ import {
   type PresetAlias,
   type PresetEntry,
   type PresetName,
+  type RealScore,
   type SideScores,
 } from "./databaseEntry.ts";
 import { DATABASES } from "./databases.ts";
+import { REAL_SCORES } from "./realScores.ts";
 import type { SettingValues } from "./settings/settingTable.ts";
 
 export type { PresetName };
@@ -19,6 +21,8 @@ export interface Preset extends PresetEntry {
   /** The database's name for its controller, such as "cluster manager". */
   readonly controllerName: string | undefined;
   readonly database: Database;
+  /** Undefined without any recording. */
+  readonly realScore: RealScore | undefined;
 }
 
 export const PRESETS: readonly Preset[] = DATABASES.flatMap((database) =>
@@ -29,6 +33,7 @@ export const PRESETS: readonly Preset[] = DATABASES.flatMap((database) =>
         ...entry,
         controllerName: database.controller?.name,
         database,
+        realScore: REAL_SCORES[entry.name],
       })),
 ).sort((a, b) => PRESET_NAMES.indexOf(a.name) - PRESET_NAMES.indexOf(b.name));
 

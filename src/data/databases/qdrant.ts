@@ -135,7 +135,6 @@ export const QDRANT: Database = {
       summary:
         "Two replicas on at least three nodes, which also run the consensus. Writes wait for every in-sync replica.",
       keywords: [],
-      realScore: { predicted: [8, 8], calibrated: [13, 19], searches: { predicted: [4, 8], calibrated: [10, 21] } },
       measuredRestartTime: millis(300),
       cluster: {
         replicas: 2,

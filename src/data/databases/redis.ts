@@ -63,7 +63,6 @@ export const REDIS: Database = {
       shortTitle: "Redis",
       summary: "Three replicas with asynchronous replication. Sentinel replaces a leader that is silent for 30 s.",
       keywords: ["Redis", "Sentinel"],
-      realScore: { predicted: [3, 3], calibrated: [24, 29] },
       measuredRestartTime: millis(200),
       cluster: {
         replicas: 3,

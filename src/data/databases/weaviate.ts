@@ -93,7 +93,6 @@ export const WEAVIATE: Database = {
       summary:
         "Three replicas without a leader. Writes wait for two, and background repair updates the third, as in version 1.38 and later. Older versions run it only if you turn on asyncEnabled.",
       keywords: [],
-      realScore: { predicted: [6, 6], calibrated: [23, 26], searches: { predicted: [3, 6], calibrated: [23, 26] } },
       measuredRestartTime: seconds(3),
       cluster: {
         replicas: 3,

@@ -11,6 +11,7 @@ import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
 import { readRepositoryFile } from "../../docs/markdown.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "../../generate/outagePlot.ts";
+import { REAL_SCORES_FILE, renderRealScores } from "../../generate/realScores.ts";
 import { regenerateSections } from "../../generate/referenceSections.ts";
 import { renderScorePages } from "../../generate/scorePages.ts";
 import { isLongSuite } from "../../support/cases.ts";
@@ -146,6 +147,8 @@ describe("the published scores", () => {
     const evidence = RECORDINGS.map(readRecording)
       .filter(({ setup }) => presetOfSetup(setup) === preset)
       .flatMap(collectEvidenceOf);
+    const scores = renderRealScores((one) => (one === preset ? scorePreset(evidence, preset) : one.realScore));
+    expect(readRepositoryFile(REAL_SCORES_FILE), "Run npm run docs:generate").toBe(scores);
     expect(preset.realScore).toEqual(scorePreset(evidence, preset));
   });
 
