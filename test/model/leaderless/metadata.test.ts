@@ -181,7 +181,7 @@ it("writes again once a dead voter has been removed", () => {
 describe("the options of the metadata", () => {
   it.each([
     [{ metadata: { firstMember: "r4" } }, /metadata\.firstMember.*r1 to r3/],
-    [{ metadata: { excludeAfter: "900000s" } }, /metadata\.excludeAfter.*must be from/],
+    [{ metadata: { excludeAfter: "900000s" } }, /metadata\.excludeAfter.*must be at most 3600s/],
     [{ leaderless: { repairDelay: "900000s" } }, /leaderless\.repairDelay/],
   ])("refuse %j", (cluster, message) => {
     expect(() => compileTestScenario(buildFile(cluster))).toThrow(message);
