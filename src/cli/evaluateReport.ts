@@ -1,7 +1,8 @@
 /** Evaluates a report against the scenario's `expect` and `require` lists to decide the exit code of `sim`. */
+
+import type { Requirement } from "../model/protocol/guarantees/requirement.ts";
+import type { VerdictName } from "../model/protocol/guarantees/verdict.ts";
 import type { Report } from "../model/protocol/report.ts";
-import type { Requirement } from "../model/protocol/requirement.ts";
-import type { VerdictName } from "../model/protocol/verdict.ts";
 import { describeUncheckedRequirement, readRequirementValue } from "../model/report/requirementValue.ts";
 
 const UNITS = { ms: " ms", s: " s", share: "", count: "" } as const;

@@ -1,6 +1,6 @@
 /** Implements `--part` and `--merge`, which split an experiment across computers and combine the results. */
 import { decodeTextFile } from "../data/scenarios/fileText.ts";
-import { MODEL_VERSION } from "../model/protocol/config.ts";
+import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { InputError } from "./exit.ts";
 import type { Trial } from "./experiments/experiment.ts";
 import { tryReadFile } from "./readFile.ts";

@@ -16,9 +16,9 @@ import { combineObservers, type Observer } from "../model/observers/combineObser
 import type { RunLatencies } from "../model/observers/latencies.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import { isForOneShard } from "../model/protocol/commands.ts";
-import { MODEL_VERSION } from "../model/protocol/config.ts";
+import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import type { RunMoment } from "../model/protocol/session.ts";
-import { shardName } from "../model/protocol/shards.ts";
+import { shardName } from "../model/protocol/shards/shards.ts";
 import { measureRun, REPORT_MONITORING } from "../model/report/measureRun.ts";
 import { ShardedRun } from "../model/shards/shardedRun.ts";
 import { describeIgnoredAction } from "./ignoredActions.ts";

@@ -3,7 +3,7 @@ import { nameOf } from "../base/ids.ts";
 import { later, ZERO } from "../base/units.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
 import { type OperationEvent, OperationRecorder } from "../model/observers/operationRecorder.ts";
-import { shardName } from "../model/protocol/shards.ts";
+import { shardName } from "../model/protocol/shards/shards.ts";
 import type { LineSink } from "./trace.ts";
 
 /** A line that has not been written yet. */

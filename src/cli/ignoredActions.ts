@@ -3,7 +3,7 @@ import { type Micros, toSeconds } from "../base/units.ts";
 import { currentSpelling } from "../data/scenarios/aliases.ts";
 import { commandsToActions } from "../data/scenarios/commandsToActions.ts";
 import type { Command, CommandProblem, SelectorCommand } from "../model/protocol/commands.ts";
-import type { RunConfig } from "../model/protocol/config.ts";
+import type { RunConfig } from "../model/protocol/config/config.ts";
 
 interface IgnoredAction {
   readonly at: Micros;

@@ -14,11 +14,11 @@ import { filterReachable, listRunningReplicas } from "../model/cluster/quorumHea
 import type { ClusterState } from "../model/cluster/state.ts";
 import { liveLeader } from "../model/cluster/world.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
-import { usesRegionalQuorums } from "../model/protocol/effectiveConfig.ts";
-import type { Rebuild } from "../model/protocol/healing.ts";
-import { allMembersOf, isMajorityOf, type OperatorRequest } from "../model/protocol/membership.ts";
-import { countRequiredReplicas, quorumRulesOf, tallyQuorum } from "../model/protocol/quorumRules.ts";
-import { machineName, shardName } from "../model/protocol/shards.ts";
+import { usesRegionalQuorums } from "../model/protocol/config/effectiveConfig.ts";
+import { allMembersOf, isMajorityOf, type OperatorRequest } from "../model/protocol/membership/membership.ts";
+import { countRequiredReplicas, quorumRulesOf, tallyQuorum } from "../model/protocol/replication/quorumRules.ts";
+import type { Rebuild } from "../model/protocol/shards/healing.ts";
+import { machineName, shardName } from "../model/protocol/shards/shards.ts";
 import { listPendingMoves } from "../model/shards/rebalancing.ts";
 import type { ShardedState, ShardedWorld } from "../model/shards/state.ts";
 

@@ -3,9 +3,9 @@ import { type Address, nameOf } from "../base/ids.ts";
 import type { Micros } from "../base/units.ts";
 import type { ClientRecord, InFlightMessage } from "../model/cluster/world.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
-import type { ClusterEvent } from "../model/protocol/events.ts";
-import { summarizeMessage } from "../model/protocol/messageSummary.ts";
-import { type MergedAnswer, machineName, shardName } from "../model/protocol/shards.ts";
+import type { ClusterEvent } from "../model/protocol/events/events.ts";
+import { summarizeMessage } from "../model/protocol/network/messageSummary.ts";
+import { type MergedAnswer, machineName, shardName } from "../model/protocol/shards/shards.ts";
 
 /** A function that is called with each line of a trace or history, without the line break. */
 export type LineSink = (line: string) => void;

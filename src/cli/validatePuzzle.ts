@@ -2,9 +2,9 @@
 import { datasetByName } from "../data/dataset.ts";
 import { withoutSolution, withSolution } from "../data/scenarios/puzzleFile.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../model/protocol/config.ts";
-import type { PuzzleOutcome, PuzzleRules } from "../model/protocol/puzzle.ts";
-import { meetsRequirement, type Requirement, subjectOf } from "../model/protocol/requirement.ts";
+import { MODEL_VERSION } from "../model/protocol/config/config.ts";
+import { meetsRequirement, type Requirement, subjectOf } from "../model/protocol/guarantees/requirement.ts";
+import type { PuzzleOutcome, PuzzleRules } from "../model/protocol/lessons/puzzle.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
 import { evaluatePuzzle } from "../model/report/puzzleOutcome.ts";
 import type { ReportEvaluation } from "./evaluateReport.ts";

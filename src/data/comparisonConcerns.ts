@@ -1,6 +1,6 @@
 /** The concerns on which configurations are compared, their measures, and how large a difference must be to count. */
 import { formatCount } from "../base/formatText.ts";
-import { computeOrdinaryWaitSeconds } from "../model/protocol/stalledRequests.ts";
+import { computeOrdinaryWaitSeconds } from "../model/protocol/requests/stalledRequests.ts";
 import type { DataLossRisk } from "./dataLossRisk.ts";
 import { formatFileSize } from "./fileSize.ts";
 import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "./metricText.ts";

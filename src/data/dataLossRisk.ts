@@ -1,11 +1,11 @@
 /** Decides whether a cluster's settings allow a failure to lose acknowledged writes, even if a run lost none. */
 
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../model/checkers/guarantees.ts";
-import { hasLeader } from "../model/protocol/clusterTraits.ts";
 import type { ComparedSettings } from "../model/protocol/comparison.ts";
-import { type ClusterConfig, DEFAULT_NETWORK } from "../model/protocol/config.ts";
-import { forcesHandover, replicasToAcknowledge } from "../model/protocol/effectiveConfig.ts";
-import { mayDropAllFollowers } from "../model/protocol/quorumRules.ts";
+import { hasLeader } from "../model/protocol/config/clusterTraits.ts";
+import { type ClusterConfig, DEFAULT_NETWORK } from "../model/protocol/config/config.ts";
+import { forcesHandover, replicasToAcknowledge } from "../model/protocol/config/effectiveConfig.ts";
+import { mayDropAllFollowers } from "../model/protocol/replication/quorumRules.ts";
 
 /**
  * An event that endangers acknowledged writes. In a "failover" the leader stops and is replaced, in an "isolation" it is

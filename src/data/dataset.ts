@@ -1,5 +1,5 @@
 /** Looks up built-in and imported data sets, building each on first use. */
-import type { ShopEmbedding, WorkloadConfig } from "../model/protocol/config.ts";
+import type { ShopEmbedding, WorkloadConfig } from "../model/protocol/config/config.ts";
 import {
   type BuiltInDataset,
   type DatasetContent,

@@ -1,5 +1,5 @@
 /** Embeds text that the user types, without loading the catalogue. */
-import type { ShopEmbedding } from "../model/protocol/config.ts";
+import type { ShopEmbedding } from "../model/protocol/config/config.ts";
 import { type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
 import { embedColour } from "./colours.ts";
 import type { EmbeddingResult } from "./embedding.ts";

@@ -9,15 +9,15 @@ import {
   DEFAULT_NETWORK,
   DEFAULT_RULES,
   type ReadPolicy,
-} from "../model/protocol/config.ts";
-import { type ControllerConfig, DEFAULT_CONTROLLER } from "../model/protocol/controller.ts";
-import { DEFAULT_LEADERLESS } from "../model/protocol/leaderless.ts";
+} from "../model/protocol/config/config.ts";
+import { type ControllerConfig, DEFAULT_CONTROLLER } from "../model/protocol/controller/controller.ts";
 import {
   CHECKED_GUARANTEES,
   GUARANTEE_DESCRIPTIONS,
   REGIONAL_GUARANTEES,
   type VerdictName,
-} from "../model/protocol/verdict.ts";
+} from "../model/protocol/guarantees/verdict.ts";
+import { DEFAULT_LEADERLESS } from "../model/protocol/leaderless/leaderless.ts";
 
 /** The baseline with every guarantee. If a column lacks a guarantee, that column's own setting is the cause. */
 const STRONGEST_CONFIG: ClusterConfig = {

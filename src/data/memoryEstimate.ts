@@ -1,7 +1,7 @@
 /**
  * Estimates the memory that imported vectors need, so that the app can warn the user first. The constants are measured.
  */
-import type { SearchIndexConfig } from "../model/protocol/config.ts";
+import type { SearchIndexConfig } from "../model/protocol/config/config.ts";
 import type { ImportedDataset } from "../model/protocol/dataset.ts";
 import { formatFileSize } from "./fileSize.ts";
 

@@ -4,9 +4,9 @@
  */
 import type { SerialQueue } from "../base/serialQueue.ts";
 import type { UserCommand } from "../model/protocol/commands.ts";
-import type { SearchIndexConfig } from "../model/protocol/config.ts";
+import type { SearchIndexConfig } from "../model/protocol/config/config.ts";
 import type { IndexBuildProgress } from "../model/protocol/frame.ts";
-import type { IndexProgress } from "../model/protocol/indexReports.ts";
+import type { IndexProgress } from "../model/protocol/search/indexReports.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { RecordedOutcome } from "./sessionTypes.ts";
 

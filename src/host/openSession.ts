@@ -7,9 +7,9 @@ import { type ReplicaId, replicaIds } from "../base/ids.ts";
 import { type Micros, ZERO } from "../base/units.ts";
 import { copyOfTable, type LoadedTable } from "../data/loadedDatasets.ts";
 import { withUserCommand } from "../model/history/script.ts";
-import type { ChronicleSpan } from "../model/protocol/chronicle.ts";
 import type { UserCommand } from "../model/protocol/commands.ts";
 import { isImportedDataset } from "../model/protocol/dataset.ts";
+import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
 import type { Frame } from "../model/protocol/frame.ts";
 import type {
   CommandOutcome,

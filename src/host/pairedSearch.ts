@@ -1,7 +1,7 @@
 /** Traces a search through the indexes of replicas, without affecting the run. */
 import { type ReplicaId, slotOf } from "../base/ids.ts";
-import type { SearchPath } from "../model/protocol/indexReports.ts";
-import { countUnsharedItems, type PairedSearch, type ReplicaPair } from "../model/protocol/searchComparison.ts";
+import type { SearchPath } from "../model/protocol/search/indexReports.ts";
+import { countUnsharedItems, type PairedSearch, type ReplicaPair } from "../model/protocol/search/searchComparison.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
 import { QueryError } from "./queryError.ts";
 import { compareSearch, normaliseQuery } from "./searchComparison.ts";

@@ -1,11 +1,11 @@
 /** The main-thread client of `planService.ts`. Each request gets its own worker until it completes or is aborted. */
 
 import { copyOfTable, type LoadedTable } from "../data/loadedDatasets.ts";
-import type { MeasureExercises } from "../model/protocol/classExercise.ts";
 import { type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
-import type { AbortSignalLike, PlanMany, PlanScenes } from "../model/protocol/lessonScenes.ts";
-import type { JudgePuzzle } from "../model/protocol/puzzle.ts";
-import type { MeasureCapacities } from "../model/protocol/shardingCapacity.ts";
+import type { MeasureExercises } from "../model/protocol/lessons/classExercise.ts";
+import type { AbortSignalLike, PlanMany, PlanScenes } from "../model/protocol/lessons/lessonScenes.ts";
+import type { JudgePuzzle } from "../model/protocol/lessons/puzzle.ts";
+import type { MeasureCapacities } from "../model/protocol/shards/shardingCapacity.ts";
 import type { PlanApi, PlanStart } from "./planService.ts";
 import { NO_TIMEOUT, RpcConnection } from "./rpcConnection.ts";
 import { launchWorker } from "./workerLauncher.ts";

@@ -3,7 +3,7 @@ import type { SerialQueue } from "../base/serialQueue.ts";
 import { everyFewEvents } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
 import type { RunLoadProgress } from "../model/protocol/frame.ts";
-import type { IndexProgress } from "../model/protocol/indexReports.ts";
+import type { IndexProgress } from "../model/protocol/search/indexReports.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { RunNavigator } from "./runNavigator.ts";
 

@@ -4,12 +4,12 @@
  */
 import type { ReplicaId } from "../base/ids.ts";
 import type { AnyReplica, ReplicaStartParams } from "../model/cluster/replicaRuntime.ts";
-import type { ClusterConfig } from "../model/protocol/config.ts";
-import type { IndexProgress, SearchPath } from "../model/protocol/indexReports.ts";
-import type { Disk } from "../model/protocol/log.ts";
-import type { ReplicaWork, WorkOutcome } from "../model/protocol/replicaWork.ts";
-import type { JudgedNeighbour } from "../model/protocol/searchComparison.ts";
-import type { ReplicaStatus } from "../model/protocol/step.ts";
+import type { ClusterConfig } from "../model/protocol/config/config.ts";
+import type { Disk } from "../model/protocol/replication/log.ts";
+import type { ReplicaWork, WorkOutcome } from "../model/protocol/replication/replicaWork.ts";
+import type { ReplicaStatus } from "../model/protocol/replication/step.ts";
+import type { IndexProgress, SearchPath } from "../model/protocol/search/indexReports.ts";
+import type { JudgedNeighbour } from "../model/protocol/search/searchComparison.ts";
 import type { ScoredItem } from "../model/vector/topK.ts";
 import type { IndexBuildRequest, IndexEvaluation, IndexQueries } from "./replicaIndex.ts";
 

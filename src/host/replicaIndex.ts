@@ -1,8 +1,8 @@
 /** Builds and evaluates a replica's search index in the replica's own thread. Nothing here affects the run. */
 import type { AnyReplica } from "../model/cluster/replicaRuntime.ts";
-import type { SearchIndexConfig } from "../model/protocol/config.ts";
-import type { IndexProgress, IndexSize, SearchPath } from "../model/protocol/indexReports.ts";
+import type { SearchIndexConfig } from "../model/protocol/config/config.ts";
 import type { Embedding } from "../model/protocol/item.ts";
+import type { IndexProgress, IndexSize, SearchPath } from "../model/protocol/search/indexReports.ts";
 import {
   advanceIndex,
   measureIndexSize,

@@ -8,10 +8,10 @@ import {
   runtimeFor,
   startReplica,
 } from "../model/cluster/replicaRuntime.ts";
-import type { ClusterConfig } from "../model/protocol/config.ts";
-import type { Disk } from "../model/protocol/log.ts";
-import type { ReplicaWork, WorkOutcome } from "../model/protocol/replicaWork.ts";
-import type { ReplicaStatus } from "../model/protocol/step.ts";
+import type { ClusterConfig } from "../model/protocol/config/config.ts";
+import type { Disk } from "../model/protocol/replication/log.ts";
+import type { ReplicaWork, WorkOutcome } from "../model/protocol/replication/replicaWork.ts";
+import type { ReplicaStatus } from "../model/protocol/replication/step.ts";
 import { searchExactly, searchedStoreOf, searchStore } from "../model/replica/searchIndex.ts";
 import { createEmbedding } from "../model/vector/embedding.ts";
 import type { SearchableItems } from "../model/vector/hnswCache.ts";

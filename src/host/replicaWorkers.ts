@@ -1,7 +1,7 @@
 /** Creates and terminates replica workers on the main thread, and reports their failures. */
 import { transfer } from "comlink";
 import { nameOf, type ReplicaId } from "../base/ids.ts";
-import { type MachineId, machineName } from "../model/protocol/shards.ts";
+import { type MachineId, machineName } from "../model/protocol/shards/shards.ts";
 import type { WorkerPort, WorkerProvider } from "./portHost.ts";
 import { launchWorker, RetryingWorker, type WorkerHandle } from "./workerLauncher.ts";
 

@@ -16,14 +16,14 @@ import { trySearchableMirrorOf } from "../model/observers/replicaMirror.ts";
 import { leadingMember, measureLagAndQueue } from "../model/observers/replicationLag.ts";
 import { displacedByNewerWrites, versionPresenceNow } from "../model/observers/unacknowledgedWrites.ts";
 import { listUnsearchableIds } from "../model/observers/unsearchableItems.ts";
+import { LIMITS } from "../model/protocol/config/limits.ts";
 import { compareVersions, type Item, type Neighbour } from "../model/protocol/item.ts";
-import { LIMITS } from "../model/protocol/limits.ts";
 import type {
   JudgedNeighbour,
   ReplicaAnswer,
   ReplicaLag,
   SearchComparison,
-} from "../model/protocol/searchComparison.ts";
+} from "../model/protocol/search/searchComparison.ts";
 import { createEmbedding } from "../model/vector/embedding.ts";
 import { embedWithModel } from "../model/vector/embeddingModels.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";

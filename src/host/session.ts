@@ -12,10 +12,10 @@ import { freeOtherIndexes } from "../model/cluster/indexBuilding.ts";
 import { capturePosition } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
 import { buildFrame } from "../model/observers/buildFrame.ts";
-import type { ChronicleSpan } from "../model/protocol/chronicle.ts";
 import type { UserCommand } from "../model/protocol/commands.ts";
-import type { ShopEmbedding } from "../model/protocol/config.ts";
+import type { ShopEmbedding } from "../model/protocol/config/config.ts";
 import type { DatasetContent, DatasetName } from "../model/protocol/dataset.ts";
+import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
 import type { Frame } from "../model/protocol/frame.ts";
 import {
   type ClusterSession,

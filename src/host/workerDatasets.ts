@@ -3,7 +3,7 @@ import { present } from "../base/assert.ts";
 import { lazyModule } from "../base/lazyModules.ts";
 import { getLoadedDataset, type LoadedTable, registerLoadedTable, unloadAllBut } from "../data/loadedDatasets.ts";
 import { getSharedProductsDataset } from "../data/products.ts";
-import type { ShopEmbedding, WorkloadConfig } from "../model/protocol/config.ts";
+import type { ShopEmbedding, WorkloadConfig } from "../model/protocol/config/config.ts";
 import { type DatasetContent, type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { PortHost } from "./portHost.ts";
 

@@ -17,7 +17,7 @@ import {
   MAX_LISTED_WRITES,
   type WriteList,
   type WriteListQuestion,
-} from "../model/protocol/writeList.ts";
+} from "../model/protocol/writes/writeList.ts";
 import type { RealClock } from "./realClock.ts";
 import { advanceInSlices } from "./timeSlices.ts";
 

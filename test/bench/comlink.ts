@@ -6,7 +6,7 @@ import { after, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { ChannelProvider } from "../host/channelProvider.ts";
 import { withBrowser } from "./browser.ts";
 import { fiveReplicaConfig, type Throughput, WARM_UP } from "./comlinkWorkload.ts";

@@ -7,7 +7,12 @@ import { createRun } from "../../src/model/history/replay.ts";
 import { combineObservers } from "../../src/model/observers/combineObservers.ts";
 import { MINIMAL_MONITORING } from "../../src/model/observers/monitor.ts";
 import { RecallProbe } from "../../src/model/observers/recallStatistics.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun, type RunConfig } from "../../src/model/protocol/config.ts";
+import {
+  DEFAULT_CLUSTER,
+  DEFAULT_WORKLOAD,
+  defaultRun,
+  type RunConfig,
+} from "../../src/model/protocol/config/config.ts";
 import { type BenchmarkResult, measureRepeatedly } from "./measure.ts";
 
 const RUNS = 5;

@@ -17,7 +17,7 @@ import { parseScenarioText } from "../../src/data/scenarios/scenarioText.ts";
 import { checkHistory } from "../../src/model/checkers/offlineLinearizability.ts";
 import type { HistoryOperation } from "../../src/model/checkers/operationHistory.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { runCommand } from "../support/commandLine.ts";
 import { isLinearizableByBruteForce } from "../support/histories.ts";

@@ -15,7 +15,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../src/data/loadedDatasets.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { ChannelProvider } from "../host/channelProvider.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { type CliResult, commandScript, runCommand } from "../support/commandLine.ts";

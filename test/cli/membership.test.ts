@@ -9,8 +9,8 @@ import { inputsDigest, runToScenario, scenarioToInputs } from "../../src/data/sc
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
 import { ChronicleJob } from "../../src/model/history/chronicleJob.ts";
 import { explain } from "../../src/model/history/explain.ts";
-import type { Reason } from "../../src/model/protocol/chronicle.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import type { Reason } from "../../src/model/protocol/events/chronicle.ts";
 import { caseCount } from "../support/cases.ts";
 import { randomMembershipConfig, runMembershipFuzz } from "../support/membershipFuzzer.ts";
 import { membershipTestConfig, r1, r2, r4 } from "../support/membershipScenarios.ts";

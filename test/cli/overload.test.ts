@@ -11,7 +11,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { runToScenario } from "../../src/data/scenarios/exportScenario.ts";
 import { DiagramRecorder } from "../../src/model/history/diagramRecorder.ts";
 import { Replay } from "../../src/model/history/replay.ts";
-import type { LoadHistory } from "../../src/model/protocol/overload.ts";
+import type { LoadHistory } from "../../src/model/protocol/overload/overload.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { compileInputs, compileRun } from "../support/compileInputs.ts";
 import { randomOverloadScenario } from "../support/outageScenarios.ts";

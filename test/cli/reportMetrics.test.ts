@@ -6,7 +6,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import type { ScenarioRun } from "../../src/data/scenarios/scenario.ts";
 import { RunComparer } from "../../src/model/history/compareRuns.ts";
 import { buildFrame } from "../../src/model/observers/buildFrame.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { caseCount } from "../support/cases.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 

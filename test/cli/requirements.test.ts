@@ -8,7 +8,7 @@ import type { Report } from "../../src/cli/publicTypes.ts";
 import { runSeeds, TerminalProgress } from "../../src/cli/runSeeds.ts";
 import { METRIC_UNITS, reportMetricUnit } from "../../src/data/scenarios/reportMetrics.ts";
 import type { Scenario } from "../../src/data/scenarios/scenario.ts";
-import type { MetricUnit } from "../../src/model/protocol/requirement.ts";
+import type { MetricUnit } from "../../src/model/protocol/guarantees/requirement.ts";
 import { readScenario } from "../support/scenarioText.ts";
 
 const head = { format: "replicascope-scenario", version: 1 };

@@ -10,7 +10,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Observer } from "../../src/model/observers/combineObservers.ts";
 import { quantilesOf } from "../../src/model/observers/quantiles.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
 const file = {

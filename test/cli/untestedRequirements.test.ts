@@ -2,7 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { runSeeds, type SeedResults } from "../../src/cli/runSeeds.ts";
 import { summarizeChecks } from "../../src/cli/summary/checks.ts";
-import { CHECKED_GUARANTEES, REGIONAL_GUARANTEES, type VerdictName } from "../../src/model/protocol/verdict.ts";
+import {
+  CHECKED_GUARANTEES,
+  REGIONAL_GUARANTEES,
+  type VerdictName,
+} from "../../src/model/protocol/guarantees/verdict.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
 function simulate(parts: object): Promise<SeedResults> {

@@ -7,10 +7,10 @@ import { replicaIds } from "../../src/base/ids.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
 import { listSettings } from "../../src/data/databases/equivalentSettings.ts";
 import { type PresetName, presetNamed } from "../../src/data/databases/presets.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER } from "../../src/model/protocol/config.ts";
-import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
-import { replicasToAcknowledge } from "../../src/model/protocol/effectiveConfig.ts";
-import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER } from "../../src/model/protocol/config/config.ts";
+import { replicasToAcknowledge } from "../../src/model/protocol/config/effectiveConfig.ts";
+import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
+import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { compileRun } from "../support/compileInputs.ts";
 
 const clusters: fc.Arbitrary<ClusterConfig> = fc.integer({ min: 1, max: 9 }).chain((replicaCount) =>

@@ -1,8 +1,8 @@
 // The most important cells of the guarantee tables are correct.
 import { describe, expect, it } from "vitest";
 import { buildGuaranteeTables } from "../../src/data/guaranteeTables.ts";
-import { DEFAULT_RULES } from "../../src/model/protocol/config.ts";
-import { CHECKED_GUARANTEES } from "../../src/model/protocol/verdict.ts";
+import { DEFAULT_RULES } from "../../src/model/protocol/config/config.ts";
+import { CHECKED_GUARANTEES } from "../../src/model/protocol/guarantees/verdict.ts";
 
 const tables = buildGuaranteeTables();
 

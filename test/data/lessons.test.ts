@@ -16,7 +16,7 @@ import {
 } from "../../src/data/scenarios/lessonAnswers.ts";
 import { compileButtonActions } from "../../src/data/scenarios/lessonButtons.ts";
 import { checkScenario, compileScenario, type Scenario } from "../../src/data/scenarios/scenario.ts";
-import type { Guess, SceneQuestion } from "../../src/model/protocol/lessonScenes.ts";
+import type { Guess, SceneQuestion } from "../../src/model/protocol/lessons/lessonScenes.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 
 /** Throws if the lesson's file is invalid. */

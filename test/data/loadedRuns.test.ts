@@ -23,7 +23,7 @@ import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../src/model/cluster/validateCommand.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { caseCount } from "../support/cases.ts";
 import { readVectorTable, sampleJsonLines, sampleNumpyFile } from "../support/sampleVectorFiles.ts";

@@ -6,7 +6,7 @@ import { embedProduct, embedQuery } from "../../src/data/embedQuery.ts";
 import questions from "../../src/data/wordVectors/questions.json" with { type: "json" };
 import shop from "../../src/data/wordVectors/shop.json" with { type: "json" };
 import { loadWordTable } from "../../src/data/wordVectors/wordTable.ts";
-import type { ShopEmbedding } from "../../src/model/protocol/config.ts";
+import type { ShopEmbedding } from "../../src/model/protocol/config/config.ts";
 import { createEmbedding } from "../../src/model/vector/embedding.ts";
 import { precomputeVectors } from "../generate/wordVectors/precomputedVectors.ts";
 import { isLongSuite } from "../support/cases.ts";

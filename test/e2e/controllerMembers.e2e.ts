@@ -1,7 +1,7 @@
 // A controller whose members share the data machines, on the stage and in the shard grid.
 import type { Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { compileWithController } from "../support/controllerScenarios.ts";
 import { chooseReplicaAction, createPausedLink, dismiss, headline, replica, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";

@@ -3,7 +3,7 @@
 
 import type { Locator, Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { isShardView } from "../../src/view/store/shardSelection.ts";
 import { isPageView, VIEW_NAMES, VIEWS, type ViewName } from "../../src/view/store/views.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";

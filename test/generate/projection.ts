@@ -3,7 +3,7 @@ import { createHash, feedFloat, hashText } from "../../src/base/hash.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import type { StoredProjection } from "../../src/data/projection/productPositions.ts";
 import { measureNeighbourPreservation, NARROW_SPACING, projectTo2d } from "../../src/data/projection/umap.ts";
-import type { ShopEmbedding } from "../../src/model/protocol/config.ts";
+import type { ShopEmbedding } from "../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 
 /** Number of seeds that are tried. The map that keeps most neighbours together is used. */

@@ -7,7 +7,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
-import type { ClusterEvent } from "../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
 const LIMIT = 100_000;

@@ -11,7 +11,7 @@ import { HostedSession } from "../../src/host/session.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { Frame, IndexBuildProgress } from "../../src/model/protocol/frame.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";

@@ -4,7 +4,7 @@ import { clientId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { MAX_RECORDED_OPERATIONS } from "../../src/model/protocol/itemHistory.ts";
+import { MAX_RECORDED_OPERATIONS } from "../../src/model/protocol/guarantees/itemHistory.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 

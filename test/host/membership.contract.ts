@@ -5,8 +5,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { after, micros, seconds, ZERO } from "../../src/base/units.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
-import { INITIAL_HOLDINGS_CURSOR } from "../../src/model/protocol/replicaContents.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { INITIAL_HOLDINGS_CURSOR } from "../../src/model/protocol/replication/replicaContents.ts";
 import { randomMembershipConfig, runMembershipFuzz } from "../support/membershipFuzzer.ts";
 import { computeReferenceHashes } from "./referenceRuns.ts";
 import { expectReplayable, type SessionFixture, type SessionFixtureOptions } from "./session.contract.ts";

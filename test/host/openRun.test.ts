@@ -9,7 +9,7 @@ import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { caseCount } from "../support/cases.ts";
 import { InlineHost } from "../support/inlineHost.ts";

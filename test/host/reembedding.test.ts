@@ -5,7 +5,7 @@ import { seconds } from "../../src/base/units.ts";
 import { datasetByName, datasetForWorkload } from "../../src/data/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { defaultRun, MODEL_VERSION, type ShopEmbedding } from "../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION, type ShopEmbedding } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 import { ChannelProvider } from "./channelProvider.ts";

@@ -5,9 +5,9 @@ import { type Micros, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { InlineRun, type Stepping } from "../../src/model/cluster/inlineRun.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config.ts";
-import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
-import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { defaultRun, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
+import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { withMonitor } from "../support/withMonitor.ts";
 

@@ -10,7 +10,7 @@ import type { ControllableSession } from "../../src/host/sessionTypes.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import type { Frame, ReplicaFrame } from "../../src/model/protocol/frame.ts";
-import { INITIAL_HOLDINGS_CURSOR, REPLICA_ITEM_STATES } from "../../src/model/protocol/replicaContents.ts";
+import { INITIAL_HOLDINGS_CURSOR, REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replicaContents.ts";
 import { totalEvents } from "../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { computeReferenceHashes, type HashAt, type ReferenceRun, referenceRuns } from "./referenceRuns.ts";

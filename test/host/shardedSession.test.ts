@@ -7,7 +7,7 @@ import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { ShardHostFactory } from "../../src/host/shardHosts.ts";
 import { replay } from "../../src/model/history/replay.ts";
-import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { describeTimelineMark } from "../../src/view/narration/shardedEventText.ts";
 import { aggregateShards } from "../../src/view/store/shardTotals.ts";

@@ -4,7 +4,7 @@ import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
 import { isMissedByIndex } from "../../src/view/store/searchTable.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 

@@ -5,7 +5,7 @@ import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { buildSearchTable, isAnswerWrong, summarizeSearchFaults } from "../../src/view/store/searchTable.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 

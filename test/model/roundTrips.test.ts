@@ -8,10 +8,10 @@ import {
   defaultRun,
   type LinkOverride,
   type RunConfig,
-} from "../../src/model/protocol/config.ts";
-import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
-import { regionRoundTrips, replicationDelays, roundTrip } from "../../src/model/protocol/roundTrips.ts";
-import { suggestTimings, timingWarnings } from "../../src/model/protocol/timeouts.ts";
+} from "../../src/model/protocol/config/config.ts";
+import { suggestTimings, timingWarnings } from "../../src/model/protocol/config/timeouts.ts";
+import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
+import { regionRoundTrips, replicationDelays, roundTrip } from "../../src/model/protocol/network/roundTrips.ts";
 import { survivesRegionOutage } from "../../src/view/ui/shell/regions/regionTradeOffs.ts";
 
 const usual = defaultRun(1);

@@ -19,7 +19,7 @@ import { scenarioDataFile } from "../../src/data/scenarios/requiredDataFile.ts";
 import { parseScenarioText } from "../../src/data/scenarios/scenarioText.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
 import { replay } from "../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../src/model/protocol/session.ts";
 import { RunStorage } from "../../src/view/storage/runStorage.ts";
 import { compileTestScenario } from "../cli/scenarioHelpers.ts";

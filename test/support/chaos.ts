@@ -15,7 +15,7 @@ import {
 } from "../../src/base/rng.ts";
 import { after, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK, type LinkQuality, type ReplicationMode } from "../../src/model/protocol/config.ts";
+import { DEFAULT_NETWORK, type LinkQuality, type ReplicationMode } from "../../src/model/protocol/config/config.ts";
 
 export interface ChaosOptions {
   readonly replicaCount: number;

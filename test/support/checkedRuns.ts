@@ -11,7 +11,7 @@ import {
   type Rules,
   type RunConfig,
   type WorkloadConfig,
-} from "../../src/model/protocol/config.ts";
+} from "../../src/model/protocol/config/config.ts";
 import { HistoryCheckedRun } from "./historyCheckedRun.ts";
 
 export interface ScheduledTestCommand {

@@ -16,14 +16,14 @@ import {
 } from "../../src/model/cluster/membership.ts";
 import { causallyFollows } from "../../src/model/leaderless/conflictResolution.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import { type ClusterConfig, kindOfCluster } from "../../src/model/protocol/config.ts";
-import { leaderlessConfigOf, replicasToAcknowledge } from "../../src/model/protocol/effectiveConfig.ts";
-import type { ClusterEvent } from "../../src/model/protocol/events.ts";
+import { type ClusterConfig, kindOfCluster } from "../../src/model/protocol/config/config.ts";
+import { leaderlessConfigOf, replicasToAcknowledge } from "../../src/model/protocol/config/effectiveConfig.ts";
+import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
-import { meanLatency } from "../../src/model/protocol/latency.ts";
-import type { StoredVersion } from "../../src/model/protocol/leaderless.ts";
-import type { Entry } from "../../src/model/protocol/log.ts";
-import { voterSetsOf } from "../../src/model/protocol/membership.ts";
+import type { StoredVersion } from "../../src/model/protocol/leaderless/leaderless.ts";
+import { voterSetsOf } from "../../src/model/protocol/membership/membership.ts";
+import { meanLatency } from "../../src/model/protocol/network/latency.ts";
+import type { Entry } from "../../src/model/protocol/replication/log.ts";
 import { lastLogTerm, termAt } from "../../src/model/replica/log.ts";
 
 const NUMBERS = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];

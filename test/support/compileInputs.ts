@@ -1,6 +1,6 @@
 // Turns the options of a scenario file into the inputs of a run.
 import { checkScenario, compileScenario, type ScenarioRun } from "../../src/data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 
 /** Throws the validation message if the scenario is invalid. */

@@ -14,7 +14,7 @@ import {
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
   type RunConfig,
-} from "../../src/model/protocol/config.ts";
+} from "../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import { chaosCommands } from "./chaos.ts";
 import { tinyDataset } from "./tinyDataset.ts";

@@ -5,7 +5,7 @@ import { nextBelow, type RngState } from "../../src/base/rng.ts";
 import { millis } from "../../src/base/units.ts";
 import { currentHomeReplica } from "../../src/model/cluster/membership.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { leaderlessConfigOf } from "../../src/model/protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import { describeDuration } from "../../src/view/store/format.ts";
 import {
   type ClusterOracle,

@@ -5,7 +5,7 @@ import { nextBelow, rngStream, Stream } from "../../src/base/rng.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
-import type { ConflictRule } from "../../src/model/protocol/leaderless.ts";
+import type { ConflictRule } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "./leaderlessRuns.ts";
 
 export const NO_RATES = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };

@@ -2,9 +2,9 @@
 import type { ClientId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import type { ClusterEvent } from "../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import { compareVersions } from "../../src/model/protocol/item.ts";
-import { REQUEST_KINDS, type RequestKind } from "../../src/model/protocol/requests.ts";
+import { REQUEST_KINDS, type RequestKind } from "../../src/model/protocol/requests/requests.ts";
 import { type ClusterOracle, parseReplicaIds } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";
 

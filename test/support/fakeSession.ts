@@ -3,15 +3,15 @@
  * clock, it also advances virtual time and loops the frame's messages.
  */
 import { type Micros, micros, ZERO } from "../../src/base/units.ts";
-import type { Chronicle, Explanation, WhyQuestion } from "../../src/model/protocol/chronicle.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
-import type { ConflictQuestion, Conflicts } from "../../src/model/protocol/conflict.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import type { Chronicle, Explanation, WhyQuestion } from "../../src/model/protocol/events/chronicle.ts";
 import type { Frame, MessageFrame } from "../../src/model/protocol/frame.ts";
-import type { IndexReport, SearchPath } from "../../src/model/protocol/indexReports.ts";
 import type { Item } from "../../src/model/protocol/item.ts";
-import type { Holdings, HoldingsCursor, ShardedItems } from "../../src/model/protocol/replicaContents.ts";
-import type { SearchComparison } from "../../src/model/protocol/searchComparison.ts";
+import type { ConflictQuestion, Conflicts } from "../../src/model/protocol/leaderless/conflict.ts";
+import type { Holdings, HoldingsCursor, ShardedItems } from "../../src/model/protocol/replication/replicaContents.ts";
+import type { IndexReport, SearchPath } from "../../src/model/protocol/search/indexReports.ts";
+import type { SearchComparison } from "../../src/model/protocol/search/searchComparison.ts";
 import type {
   ClusterSession,
   CommandOutcome,

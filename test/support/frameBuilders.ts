@@ -13,7 +13,12 @@ import {
   term,
 } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, NEVER, seconds, ZERO } from "../../src/base/units.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD, type RunConfig } from "../../src/model/protocol/config.ts";
+import {
+  DEFAULT_CLUSTER,
+  DEFAULT_NETWORK,
+  DEFAULT_WORKLOAD,
+  type RunConfig,
+} from "../../src/model/protocol/config/config.ts";
 import type {
   ClientFrame,
   Counters,
@@ -25,8 +30,8 @@ import type {
   OperationFrame,
   ReplicaFrame,
 } from "../../src/model/protocol/frame.ts";
-import type { RequestStatus, RequestsFrame } from "../../src/model/protocol/requests.ts";
-import { type FollowerStatus, HEALTHY, type ReplicaStatus } from "../../src/model/protocol/step.ts";
+import { type FollowerStatus, HEALTHY, type ReplicaStatus } from "../../src/model/protocol/replication/step.ts";
+import type { RequestStatus, RequestsFrame } from "../../src/model/protocol/requests/requests.ts";
 
 /** The number of log entries shown for each replica. */
 export const STRIP_LENGTH = 10;

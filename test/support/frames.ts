@@ -5,7 +5,7 @@
 import { type Address, type ClientId, logIndex, type ReplicaId, replicaIds, term } from "../../src/base/ids.ts";
 import { type Micros, micros, millis } from "../../src/base/units.ts";
 import type { Frame, MessageFrame } from "../../src/model/protocol/frame.ts";
-import type { MessageShape } from "../../src/model/protocol/messages.ts";
+import type { MessageShape } from "../../src/model/protocol/network/messages.ts";
 import {
   aClient,
   aConfig,

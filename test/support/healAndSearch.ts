@@ -2,10 +2,10 @@
 import type { ClientId } from "../../src/base/ids.ts";
 import { after, seconds } from "../../src/base/units.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
-import type { ClusterConfig } from "../../src/model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../src/model/protocol/effectiveConfig.ts";
+import type { ClusterConfig } from "../../src/model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import type { Embedding, Neighbour } from "../../src/model/protocol/item.ts";
-import type { ConflictRule } from "../../src/model/protocol/leaderless.ts";
+import type { ConflictRule } from "../../src/model/protocol/leaderless/leaderless.ts";
 
 function settingsWith({ cluster }: { readonly cluster: ClusterConfig }, conflictRule: ConflictRule) {
   return { ...leaderlessConfigOf(cluster), conflictRule };

@@ -4,10 +4,10 @@ import { nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import type { ReplicaHost, ReplicaQueries } from "../../src/host/replicaHost.ts";
 import { ReplicaRunner } from "../../src/host/replicaRunner.ts";
 import type { AnyReplica, ReplicaStartParams } from "../../src/model/cluster/replicaRuntime.ts";
-import type { ClusterConfig } from "../../src/model/protocol/config.ts";
-import type { Disk } from "../../src/model/protocol/log.ts";
-import type { ReplicaWork, WorkOutcome } from "../../src/model/protocol/replicaWork.ts";
-import type { ReplicaStatus } from "../../src/model/protocol/step.ts";
+import type { ClusterConfig } from "../../src/model/protocol/config/config.ts";
+import type { Disk } from "../../src/model/protocol/replication/log.ts";
+import type { ReplicaWork, WorkOutcome } from "../../src/model/protocol/replication/replicaWork.ts";
+import type { ReplicaStatus } from "../../src/model/protocol/replication/step.ts";
 
 // The methods are async so that an exception of a replica arrives as a rejection, as it does from a worker.
 export class InlineHost implements ReplicaHost {

@@ -1,6 +1,6 @@
 /** Pairs each narration sentence for a leaderless cluster with a check that it is true. */
 
-import { leaderlessConfigOf } from "../../src/model/protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../../src/model/protocol/item.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseReplicaIds } from "./clusterOracle.ts";
 import { COMMON_CLAIMS, matchesReportedFaults, slowClaims } from "./leaderBasedClaims.ts";

@@ -16,9 +16,9 @@ import { validateCommand } from "../../src/model/cluster/validateCommand.ts";
 import { convergenceBound } from "../../src/model/observers/leaderlessVerdicts.ts";
 import { attachMonitor } from "../../src/model/observers/monitor.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import type { ClusterConfig, LinkQuality, Region, RunConfig } from "../../src/model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../src/model/protocol/effectiveConfig.ts";
-import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless.ts";
+import type { ClusterConfig, LinkQuality, Region, RunConfig } from "../../src/model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
+import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { pick } from "./chaos.ts";
 import {
   CHECKERS_WITHOUT_VIEW,

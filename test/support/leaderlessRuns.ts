@@ -7,9 +7,9 @@ import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { convergenceBound } from "../../src/model/observers/leaderlessVerdicts.ts";
 import { attachMonitor, type MonitorOptions, type RunMonitor } from "../../src/model/observers/monitor.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { type ClusterConfig, defaultRun, type RunConfig } from "../../src/model/protocol/config.ts";
-import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless.ts";
-import type { VerdictName } from "../../src/model/protocol/verdict.ts";
+import { type ClusterConfig, defaultRun, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import type { VerdictName } from "../../src/model/protocol/guarantees/verdict.ts";
+import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
 
 const { items, ...colours } = datasetByName("colours");
 /** Only twelve items, so that operations often race on the same one. */

@@ -1,7 +1,12 @@
 /** Pairs each narration sentence about membership changes with a check that it is true. */
 import { majorityOf, type ReplicaId } from "../../src/base/ids.ts";
 import { committedMembers, membershipOf } from "../../src/model/cluster/membership.ts";
-import { initialMembers, isMajorityOf, type Members, voterSetsOf } from "../../src/model/protocol/membership.ts";
+import {
+  initialMembers,
+  isMajorityOf,
+  type Members,
+  voterSetsOf,
+} from "../../src/model/protocol/membership/membership.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
 import { matchesNumberWord, type NarrationClaim } from "./narrationChecker.ts";
 

@@ -7,9 +7,9 @@ import type { ClusterState } from "../../src/model/cluster/state.ts";
 import { validateCommand } from "../../src/model/cluster/validateCommand.ts";
 import { liveLeader } from "../../src/model/cluster/world.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK, type RunConfig } from "../../src/model/protocol/config.ts";
+import { DEFAULT_NETWORK, type RunConfig } from "../../src/model/protocol/config/config.ts";
 import { compareVersions } from "../../src/model/protocol/item.ts";
-import { allMembersOf, isMajorityOf, voterSetsOf } from "../../src/model/protocol/membership.ts";
+import { allMembersOf, isMajorityOf, voterSetsOf } from "../../src/model/protocol/membership/membership.ts";
 import { pick } from "./chaos.ts";
 import { MembershipRun, membershipTestConfig } from "./membershipScenarios.ts";
 

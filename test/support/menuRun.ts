@@ -6,17 +6,17 @@ import { millis, seconds, ZERO } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { Problem } from "../../src/model/cluster/valueChecks.ts";
-import { hasLeader } from "../../src/model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
+import { hasLeader } from "../../src/model/protocol/config/clusterTraits.ts";
 import {
   type ClusterConfig,
   defaultRun,
   type RunConfig,
   type WorkloadConfig,
-} from "../../src/model/protocol/config.ts";
+} from "../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { CommandOutcome } from "../../src/model/protocol/session.ts";
-import type { ShardsConfig } from "../../src/model/protocol/shards.ts";
+import type { ShardsConfig } from "../../src/model/protocol/shards/shards.ts";
 import type { AppServices } from "../../src/view/controllers/services.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";

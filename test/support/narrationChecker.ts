@@ -17,9 +17,9 @@ import {
   DEFAULT_WORKLOAD,
   type LinkQuality,
   type RunConfig,
-} from "../../src/model/protocol/config.ts";
+} from "../../src/model/protocol/config/config.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
-import { partsOfRequest } from "../../src/model/protocol/log.ts";
+import { partsOfRequest } from "../../src/model/protocol/replication/log.ts";
 import { type Story, type StoryButton, selectStory } from "../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
 import { createViewStore, type ViewState } from "../../src/view/store/viewStore.ts";

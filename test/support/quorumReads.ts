@@ -6,7 +6,7 @@ import { nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import type { Micros } from "../../src/base/units.ts";
 import type { CheckedVerdict, Violation } from "../../src/model/checkers/checker.ts";
 import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
-import type { RequestId } from "../../src/model/protocol/log.ts";
+import type { RequestId } from "../../src/model/protocol/replication/log.ts";
 
 export class QuorumReads {
   readonly name: CheckedVerdict = "QuorumReads";

@@ -14,9 +14,9 @@ import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
 import { DURATION_PATTERN } from "../../src/data/scenarios/duration.ts";
 import { withOption } from "../../src/data/scenarios/optionPaths.ts";
 import { buildJsonSchema } from "../../src/data/scenarios/schema.ts";
-import { hasLeader } from "../../src/model/protocol/clusterTraits.ts";
-import { memberCount } from "../../src/model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../src/model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../src/model/protocol/config/clusterTraits.ts";
+import { memberCount } from "../../src/model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 
 interface Schema {
   readonly type?: string;

@@ -2,7 +2,7 @@
 
 import type { Timeline } from "../../src/model/history/checkpointTimeline.ts";
 import { ChronicleJob, type WrittenChronicle } from "../../src/model/history/chronicleJob.ts";
-import type { ChronicleSpan } from "../../src/model/protocol/chronicle.ts";
+import type { ChronicleSpan } from "../../src/model/protocol/events/chronicle.ts";
 
 export function recordChronicle(timeline: Timeline, span: ChronicleSpan): WrittenChronicle {
   const recording = new ChronicleJob(timeline, span);

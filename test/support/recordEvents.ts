@@ -1,6 +1,6 @@
 /** Records a run's events without attaching any checkers. */
 import type { InlineRun } from "../../src/model/cluster/inlineRun.ts";
-import type { ClusterEvent } from "../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 
 /** Returns an array that grows as the run continues. */
 export function recordClusterEvents({ state }: InlineRun): readonly ClusterEvent[] {

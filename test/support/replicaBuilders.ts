@@ -3,12 +3,17 @@ import { present } from "../../src/base/assert.ts";
 import { type Address, logIndex, type ReplicaId, replicaId, term } from "../../src/base/ids.ts";
 import { rngStream, Stream } from "../../src/base/rng.ts";
 import { type Micros, ZERO } from "../../src/base/units.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER, DEFAULT_RULES, type Rules } from "../../src/model/protocol/config.ts";
-import type { ReplicaEvent } from "../../src/model/protocol/events.ts";
+import {
+  type ClusterConfig,
+  DEFAULT_CLUSTER,
+  DEFAULT_RULES,
+  type Rules,
+} from "../../src/model/protocol/config/config.ts";
+import type { ReplicaEvent } from "../../src/model/protocol/events/events.ts";
 import type { Item, Operation } from "../../src/model/protocol/item.ts";
-import type { Disk, DiskChange, Entry, Snapshot } from "../../src/model/protocol/log.ts";
-import type { AppendEntries, AppendReply, ClientAnswer, Message } from "../../src/model/protocol/messages.ts";
-import type { Effect, ReplicaInput, TimerKind } from "../../src/model/protocol/step.ts";
+import type { AppendEntries, AppendReply, ClientAnswer, Message } from "../../src/model/protocol/network/messages.ts";
+import type { Disk, DiskChange, Entry, Snapshot } from "../../src/model/protocol/replication/log.ts";
+import type { Effect, ReplicaInput, TimerKind } from "../../src/model/protocol/replication/step.ts";
 import { applyEntry } from "../../src/model/replica/itemStore.ts";
 import { createReplica, type ReplicaState } from "../../src/model/replica/state.ts";
 import { step } from "../../src/model/replica/step.ts";

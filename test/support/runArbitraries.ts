@@ -6,11 +6,16 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { embedProduct, embedQuery } from "../../src/data/embedQuery.ts";
 import { isMessageKind, MESSAGE_KINDS, READ_POLICIES, RULE_NAMES } from "../../src/data/scenarios/modelNames.ts";
 import type { Command, RandomFault, SelectorCommand, WriteDraft } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_RULES, type LinkQuality, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config.ts";
-import type { UntargetedCommand } from "../../src/model/protocol/faultTable.ts";
-import type { LatencyModel } from "../../src/model/protocol/latency.ts";
+import {
+  DEFAULT_RULES,
+  type LinkQuality,
+  MODEL_VERSION,
+  type RunConfig,
+} from "../../src/model/protocol/config/config.ts";
+import { isSetting, partsOf } from "../../src/model/protocol/config/settingParts.ts";
+import type { UntargetedCommand } from "../../src/model/protocol/faults/faultTable.ts";
+import type { LatencyModel } from "../../src/model/protocol/network/latency.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
-import { isSetting, partsOf } from "../../src/model/protocol/settingParts.ts";
 
 const REPLICAS = 5;
 const CLIENTS = 3;

@@ -12,11 +12,11 @@ import {
   defaultRun,
   type RunConfig,
   type WorkloadConfig,
-} from "../../src/model/protocol/config.ts";
-import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
+} from "../../src/model/protocol/config/config.ts";
+import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
-import { DEFAULT_SHARDS, type ShardsConfig } from "../../src/model/protocol/shards.ts";
+import { DEFAULT_SHARDS, type ShardsConfig } from "../../src/model/protocol/shards/shards.ts";
 import { explainUnsupportedWithShards } from "../../src/model/shards/commandTranslation.ts";
 import type { ShardedConfig } from "../../src/model/shards/lazyFactory.ts";
 import { buildShardedFrame } from "../../src/model/shards/shardedFrame.ts";

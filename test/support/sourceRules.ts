@@ -199,7 +199,7 @@ const MAJORITY_ARITHMETIC = /\bmajorityOf\b|\/ 2\) \+ 1\b|\* 2 > (?:voters|repli
 
 /** Reports code that works out a majority itself. */
 export function quorumArithmeticViolations(file: string, text: string): Violation[] {
-  const rule = "the quorum rules have one home: ask model/protocol/quorumRules.ts";
+  const rule = "the quorum rules have one home: ask model/protocol/replication/quorumRules.ts";
   return text
     .split("\n")
     .flatMap((code, index) =>
@@ -215,7 +215,7 @@ const KIND_COMPARISON = new RegExp(
 
 /** Reports comparisons with the name of a kind or protocol, which would still compile after another one is added. */
 export function kindComparisonViolations(file: string, text: string): Violation[] {
-  const rule = "ask for what you need: model/protocol/clusterTraits.ts or features.ts";
+  const rule = "ask for what you need: model/protocol/config/clusterTraits.ts or features.ts";
   return [...text.matchAll(KIND_COMPARISON)].map(({ 0: name, index }) =>
     violation(file, { name, line: text.slice(0, index).split("\n").length }, rule),
   );

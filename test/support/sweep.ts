@@ -14,7 +14,7 @@ import {
   type Rules,
   type RunConfig,
   type WorkloadConfig,
-} from "../../src/model/protocol/config.ts";
+} from "../../src/model/protocol/config/config.ts";
 import { lastLogIndex, logEnd } from "../../src/model/replica/log.ts";
 import { chaosCommands } from "./chaos.ts";
 import { replicasWithLog } from "./raftReplicas.ts";

@@ -17,10 +17,10 @@ import {
   type Rules,
   type RunConfig,
   type WorkloadConfig,
-} from "../../src/model/protocol/config.ts";
-import type { ClientEvent, ReplicaEvent } from "../../src/model/protocol/events.ts";
-import type { LatencyModel } from "../../src/model/protocol/latency.ts";
-import type { Receipt } from "../../src/model/protocol/receipt.ts";
+} from "../../src/model/protocol/config/config.ts";
+import type { ClientEvent, ReplicaEvent } from "../../src/model/protocol/events/events.ts";
+import type { LatencyModel } from "../../src/model/protocol/network/latency.ts";
+import type { Receipt } from "../../src/model/protocol/requests/receipt.ts";
 import type { ReplicaState } from "../../src/model/replica/state.ts";
 import { replicasWithLog, requireRaftReplica } from "./raftReplicas.ts";
 import { countTimedOutWrites } from "./requestCounts.ts";

@@ -13,7 +13,7 @@ import { createPausedRunContent } from "../../src/data/link/runContent.ts";
 import { roundTripsExactly } from "../../src/data/link/runDocument.ts";
 import { RunComparer } from "../../src/model/history/compareRuns.ts";
 import { inEveryMode } from "../../src/model/protocol/comparison.ts";
-import { REPLICA_ITEM_STATES } from "../../src/model/protocol/replicaContents.ts";
+import { REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replicaContents.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { handlePhoneRequest } from "../../src/phone/run/workerProtocol.ts";
 import { buildLifelineIntervals } from "../../src/view/layout/spacetime.ts";

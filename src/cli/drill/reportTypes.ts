@@ -1,7 +1,7 @@
 /** The public result of a drill, as `drill --json` prints it and the library returns it. */
 import type { FailureId } from "../../data/drill/failures.ts";
 import type { AnswerFlaws, MemberSpan, SearchCauses } from "../../data/drill/searches/searchTypes.ts";
-import type { PhaseKind } from "../../model/protocol/causes.ts";
+import type { PhaseKind } from "../../model/protocol/requests/causes.ts";
 import type { Scenario } from "../scenarioFile.ts";
 
 export type DrillFailureId = FailureId;

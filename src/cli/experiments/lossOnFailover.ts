@@ -16,7 +16,7 @@ import {
   DEFAULT_WORKLOAD,
   type ReplicationMode,
   type RunConfig,
-} from "../../model/protocol/config.ts";
+} from "../../model/protocol/config/config.ts";
 import { parseIntegerFlag } from "../flags.ts";
 import { createClientLinks } from "./clientLinks.ts";
 import { collectMetric, type Experiment, maxOrZero, meanOrZero, type Trial } from "./experiment.ts";

@@ -7,7 +7,7 @@ import { Heap } from "../../base/heap.ts";
 import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
 import { later, type Micros, micros, millis, toMillis, ZERO } from "../../base/units.ts";
 import { drawLatency } from "../../model/network/latency.ts";
-import type { LatencyModel } from "../../model/protocol/latency.ts";
+import type { LatencyModel } from "../../model/protocol/network/latency.ts";
 import { parseChoiceFlag } from "../flags.ts";
 import { collectMetric, type Experiment, meanOrZero, type Trial } from "./experiment.ts";
 

@@ -13,7 +13,7 @@ import {
   type LinkQuality,
   type ReplicationMode,
   type RunConfig,
-} from "../../model/protocol/config.ts";
+} from "../../model/protocol/config/config.ts";
 import { collectMetric, type Experiment, meanOrZero, type Trial } from "./experiment.ts";
 
 type Distance = "near" | "far";

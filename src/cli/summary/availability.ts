@@ -1,7 +1,7 @@
 /** The rows of a summary about availability: what clients experienced, and when a write quorum was missing. */
 import { formatCount } from "../../base/formatText.ts";
 import type { Report } from "../../model/protocol/report.ts";
-import { countUnsuccessful, REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
+import { countUnsuccessful, REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests/requests.ts";
 import { countOfNoun, formatQuantity, listAtMost, listWithNoun } from "./quantities.ts";
 
 const { s: seconds, share } = formatQuantity;

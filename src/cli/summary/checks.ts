@@ -1,8 +1,8 @@
 /** The part of a summary that says which guarantees held and which requirements were met, in one run or several. */
 import { groupBy } from "../../base/groupBy.ts";
 import type { Scenario } from "../../data/scenarios/scenario.ts";
+import type { Requirement } from "../../model/protocol/guarantees/requirement.ts";
 import type { Report, VerdictReport } from "../../model/protocol/report.ts";
-import type { Requirement } from "../../model/protocol/requirement.ts";
 import { mergeUntested } from "../../model/report/untestedProperties.ts";
 import { describeLimits, describeUnmetRequirement, explainMissingViolation } from "../evaluateReport.ts";
 import type { LabelledText } from "../textLayout.ts";

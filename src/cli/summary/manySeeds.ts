@@ -1,9 +1,9 @@
 /** The part of a summary that shows how the measurements vary over several seeds. */
 
 import { toSeconds } from "../../base/units.ts";
-import { GOODPUT_WINDOW } from "../../model/protocol/overload.ts";
+import { GOODPUT_WINDOW } from "../../model/protocol/overload/overload.ts";
 import type { Report } from "../../model/protocol/report.ts";
-import { countUnsuccessful, REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
+import { countUnsuccessful, REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests/requests.ts";
 import { type LabelledText, layOutTable } from "../textLayout.ts";
 import { REQUEST_TERMS } from "./availability.ts";
 import { countOfNoun, formatQuantity, listWithNoun } from "./quantities.ts";

@@ -3,8 +3,8 @@
 import { formatList } from "../../base/formatText.ts";
 import type { ActionFile } from "../../data/scenarios/actionSchema.ts";
 import { parseDuration } from "../../data/scenarios/duration.ts";
-import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import type { FoundScenario } from "../findScenario.ts";
 import { abbreviateText } from "../histories/abbreviate.ts";
 import type { LabelledText } from "../textLayout.ts";

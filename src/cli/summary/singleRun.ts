@@ -2,9 +2,9 @@
 
 import { capitalize, formatCount, formatList } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
-import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { GOODPUT_WINDOW } from "../../model/protocol/overload.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { GOODPUT_WINDOW } from "../../model/protocol/overload/overload.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { type LabelledText, layOutTable } from "../textLayout.ts";
 import { describeAvailability, describeWriteQuorum } from "./availability.ts";

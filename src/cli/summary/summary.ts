@@ -1,7 +1,7 @@
 /** The one-screen summary that `sim` prints in a terminal. Every measurement in it comes from the JSON report. */
 import { present } from "../../base/assert.ts";
 import { formatList } from "../../base/formatText.ts";
-import { countUnsuccessful, REQUEST_KINDS } from "../../model/protocol/requests.ts";
+import { countUnsuccessful, REQUEST_KINDS } from "../../model/protocol/requests/requests.ts";
 import type { FoundScenario } from "../findScenario.ts";
 import type { SeedResults } from "../runSeeds.ts";
 import { type LabelledText, layOutLabelled, wrapAtSpaces } from "../textLayout.ts";

@@ -7,7 +7,7 @@
  * only types from this file, which keeps the schemas out of its bundle.
  */
 import * as z from "zod/mini";
-import { EXERCISE_MEASURES } from "../../model/protocol/classExercise.ts";
+import { EXERCISE_MEASURES } from "../../model/protocol/lessons/classExercise.ts";
 import { MAX_EXERCISE_ACTIONS, MAX_EXERCISE_LINK_LENGTH, MAX_FOLLOWED_LINK_LENGTH, MAX_PHONES } from "./limits.ts";
 import { PHONE_SEARCHES } from "./phoneSearches.ts";
 

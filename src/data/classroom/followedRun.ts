@@ -4,9 +4,9 @@
  */
 
 import { ZERO } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { findFeatureGap } from "../../model/protocol/config/features.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
-import { findFeatureGap } from "../../model/protocol/features.ts";
 import type { RunInputs, RunProgress } from "../../model/protocol/session.ts";
 import { linkFragment } from "../link/link.ts";
 import { createPausedRunContent } from "../link/runContent.ts";

@@ -1,7 +1,7 @@
 /** Assigns each student's phone to a client in the lecturer's run, and turns its purchases into writes. */
 import { type ClientId, clientId } from "../../base/ids.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig, WorkloadConfig } from "../../model/protocol/config.ts";
+import type { RunConfig, WorkloadConfig } from "../../model/protocol/config/config.ts";
 import { datasetForWorkload } from "../dataset.ts";
 
 export const PHONE_SEARCH_RESULT_COUNT = 5;

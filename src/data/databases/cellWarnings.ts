@@ -1,7 +1,7 @@
 /** Where a real database does worse than the simulation. The drill shows each warning in the cells that it concerns. */
 import { formatList } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
-import type { PhaseKind } from "../../model/protocol/causes.ts";
+import type { PhaseKind } from "../../model/protocol/requests/causes.ts";
 import type { FailureId } from "../drill/failures.ts";
 import type { MappedConfig, SettingValues } from "./settings/settingTable.ts";
 

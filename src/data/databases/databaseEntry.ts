@@ -1,12 +1,12 @@
 /** The format of an entry that describes a real database. An entry states only what its sources confirm. */
 
 import type { Micros } from "../../base/units.ts";
-import type { ClusterConfig, ReadPolicy, Rules } from "../../model/protocol/config.ts";
-import type { ControllerConfig } from "../../model/protocol/controller.ts";
-import type { LeaderlessConfig } from "../../model/protocol/leaderless.ts";
-import type { MetadataConfig } from "../../model/protocol/metadata.ts";
-import type { ClientLoadOptions } from "../../model/protocol/overload.ts";
-import type { Routing } from "../../model/protocol/shards.ts";
+import type { ClusterConfig, ReadPolicy, Rules } from "../../model/protocol/config/config.ts";
+import type { ControllerConfig } from "../../model/protocol/controller/controller.ts";
+import type { LeaderlessConfig } from "../../model/protocol/leaderless/leaderless.ts";
+import type { MetadataConfig } from "../../model/protocol/leaderless/metadata.ts";
+import type { ClientLoadOptions } from "../../model/protocol/overload/overload.ts";
+import type { Routing } from "../../model/protocol/shards/shards.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import type { SettingTable, SettingValues } from "./settings/settingTable.ts";
 

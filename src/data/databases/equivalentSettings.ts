@@ -1,12 +1,12 @@
 /** Translates a simulated cluster's settings into the equivalent settings of real databases. */
-import { electsLeader, hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
+import { electsLeader, hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
 import {
   effectiveReadPolicy,
   replicasToAcknowledge,
   usesRegionalQuorums,
-} from "../../model/protocol/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
+} from "../../model/protocol/config/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
 import type { Database, SettingTemplate, TemplatesByQuorum } from "./databaseEntry.ts";
 import {
   explainRefusal,

@@ -1,5 +1,5 @@
 import { seconds } from "../../base/units.ts";
-import { minimumInSync } from "../../model/protocol/effectiveConfig.ts";
+import { minimumInSync } from "../../model/protocol/config/effectiveConfig.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { CHECKED_BEFOREHAND, OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";

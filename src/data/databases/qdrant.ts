@@ -1,5 +1,5 @@
 import { millis } from "../../base/units.ts";
-import { mayDropAllFollowers } from "../../model/protocol/quorumRules.ts";
+import { mayDropAllFollowers } from "../../model/protocol/replication/quorumRules.ts";
 import { FAILURE_IDS } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";

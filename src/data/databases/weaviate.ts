@@ -1,5 +1,5 @@
 import { seconds } from "../../base/units.ts";
-import { memberCount } from "../../model/protocol/config.ts";
+import { memberCount } from "../../model/protocol/config/config.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import {
   COUNTS_ALL_REGIONS,

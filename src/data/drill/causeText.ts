@@ -3,9 +3,9 @@
 import { capitalize, formatCount, formatList, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import { between, toSeconds } from "../../base/units.ts";
-import type { LossGroup, OutagePhase, PhaseKind } from "../../model/protocol/causes.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { mayDropAllFollowers } from "../../model/protocol/quorumRules.ts";
+import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import { mayDropAllFollowers } from "../../model/protocol/replication/quorumRules.ts";
+import type { LossGroup, OutagePhase, PhaseKind } from "../../model/protocol/requests/causes.ts";
 import type { Preset } from "../databases/presets.ts";
 import { listRows, type OptionPath } from "../databases/settings/settingTable.ts";
 import { type CauseContext, explainUnsafeWrites, LOSS_WORDING, PHASE_WORDING, type Reason } from "./causeWording.ts";

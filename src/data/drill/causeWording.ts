@@ -1,12 +1,12 @@
 /** For each kind of phase and of loss: its words, and the options that govern it. */
 import { plural } from "../../base/formatText.ts";
 import { type Micros, toSeconds, ZERO } from "../../base/units.ts";
-import type { LossKind, PhaseKind } from "../../model/protocol/causes.ts";
-import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
-import { leaderTimeoutOf } from "../../model/protocol/controllerMembers.ts";
-import { replicasToAcknowledge, waitsForW } from "../../model/protocol/effectiveConfig.ts";
-import { countGuaranteedCopies, mayDegrade, mayDropFollowers } from "../../model/protocol/quorumRules.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
+import { replicasToAcknowledge, waitsForW } from "../../model/protocol/config/effectiveConfig.ts";
+import { leaderTimeoutOf } from "../../model/protocol/controller/controllerMembers.ts";
+import { countGuaranteedCopies, mayDegrade, mayDropFollowers } from "../../model/protocol/replication/quorumRules.ts";
+import type { LossKind, PhaseKind } from "../../model/protocol/requests/causes.ts";
 import type { OptionPath } from "../databases/settings/settingTable.ts";
 import type { Failure } from "./failureTable.ts";
 

@@ -2,8 +2,8 @@
 
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { machineName } from "../../model/protocol/shards.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { machineName } from "../../model/protocol/shards/shards.ts";
 import { buildRunConfig } from "../scenarios/buildConfig.ts";
 import { serializeDuration } from "../scenarios/duration.ts";
 import { checkScenario, type ScenarioResult } from "../scenarios/scenario.ts";

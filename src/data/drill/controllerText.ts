@@ -2,15 +2,15 @@
 
 import { capitalize, formatList, plural } from "../../base/formatText.ts";
 import { isReplica } from "../../base/ids.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import type { ControllerMember } from "../../model/protocol/controller.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { metadataOf } from "../../model/protocol/config/effectiveConfig.ts";
+import type { ControllerMember } from "../../model/protocol/controller/controller.ts";
 import {
   listControllerMembers,
   listPlaces,
   listSinglePointsOfFailure,
-} from "../../model/protocol/controllerMembers.ts";
-import { metadataOf } from "../../model/protocol/effectiveConfig.ts";
-import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
+} from "../../model/protocol/controller/controllerMembers.ts";
+import { countVotesToElect } from "../../model/protocol/replication/quorumRules.ts";
 import type { Preset } from "../databases/presets.ts";
 import { nameMember } from "./clusterSetup.ts";
 

@@ -1,7 +1,7 @@
 /** If a data machine leads the controller or the metadata, a fault is tried on that machine and on another. */
 import { present } from "../../base/assert.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { listControllerMembers, listMemberMachines } from "../../model/protocol/controllerMembers.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { listControllerMembers, listMemberMachines } from "../../model/protocol/controller/controllerMembers.ts";
 import { withOption } from "../scenarios/optionPaths.ts";
 import { configOfSetup, nameMember } from "./clusterSetup.ts";
 import type { ClusterSetup, FailureTask } from "./drillTypes.ts";

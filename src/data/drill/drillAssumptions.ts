@@ -2,9 +2,9 @@
 
 import { plural } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { metadataOf, restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { metadataOf, restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { type Preset, presetLabel } from "../databases/presets.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { describeControllerPlacement } from "./controllerText.ts";

@@ -1,6 +1,6 @@
 /** Encodes a drill's clusters in a URL fragment. It holds no results: whoever opens the link computes them again. */
 import * as z from "zod/mini";
-import { MODEL_VERSION } from "../../model/protocol/config.ts";
+import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import { packFragment, unpackFragment } from "../link/fragment.ts";
 import { eraOfModel } from "../scenarios/legacyDefaults.ts";
 import { checkScenario, type ScenarioResult } from "../scenarios/scenario.ts";

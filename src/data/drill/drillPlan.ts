@@ -1,8 +1,8 @@
 /** Decides what the drill runs: the workload, the length of the faults and the failures that apply to each cluster. */
 
 import { later, ZERO } from "../../base/units.ts";
-import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { selectWarnings } from "../databases/cellWarnings.ts";
 import { listMismatches } from "../databases/equivalentSettings.ts";
 import type { Preset } from "../databases/presets.ts";

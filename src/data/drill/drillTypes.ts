@@ -1,7 +1,7 @@
 /** The inputs and results of the failover drill. All of them are plain data, so they can cross threads and processes. */
 
 import type { Micros } from "../../base/units.ts";
-import type { LossGroup, PhaseKind } from "../../model/protocol/causes.ts";
+import type { LossGroup, PhaseKind } from "../../model/protocol/requests/causes.ts";
 import type { Outage } from "../../model/report/causeMeter.ts";
 import type { InitialItems } from "../../model/report/initialItemMeter.ts";
 import type { CellWarning } from "../databases/cellWarnings.ts";

@@ -8,8 +8,8 @@ import {
   type Region,
   type RunConfig,
   type WorkloadConfig,
-} from "../../model/protocol/config.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
+} from "../../model/protocol/config/config.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
 import { workloadRates } from "../scenarios/defaults.ts";
 import type { WorkloadFile } from "../scenarios/schema.ts";
 import { zonesAsRegions } from "../scenarios/shardsSchema.ts";

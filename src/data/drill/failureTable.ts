@@ -1,6 +1,6 @@
 /** Everything that the drill knows about each standard failure. Every field is required, so none has a silent default. */
-import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { listFollowerAbsences } from "./drillTiming.ts";
 import type { FailureTask, FaultTimes } from "./drillTypes.ts";
 import {

@@ -6,10 +6,10 @@ import { after, later, type Micros, toSeconds, ZERO } from "../../base/units.ts"
 import { isStuckWithoutLeader } from "../../model/cluster/quorumHealth.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { groupConfigOf } from "../../model/protocol/controllerMembers.ts";
-import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
+import { groupConfigOf } from "../../model/protocol/controller/controllerMembers.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { measureCauses } from "../../model/report/causeMeter.ts";
 import { type ClientReport, measureClients, readRequests } from "../../model/report/clientMeter.ts";

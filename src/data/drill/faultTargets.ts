@@ -5,12 +5,12 @@ import { clientIds, homeReplicaOf, nameOf, replicaIds, slotOf } from "../../base
 import { committedMembers } from "../../model/cluster/membership.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
-import { listMemberMachines } from "../../model/protocol/controllerMembers.ts";
-import { firstAssignmentOf, usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
-import { computePlacement, machinesOfShard } from "../../model/protocol/placement.ts";
-import { machineName } from "../../model/protocol/shards.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { memberCount, type RunConfig } from "../../model/protocol/config/config.ts";
+import { firstAssignmentOf, usesRegionalQuorums } from "../../model/protocol/config/effectiveConfig.ts";
+import { listMemberMachines } from "../../model/protocol/controller/controllerMembers.ts";
+import { computePlacement, machinesOfShard } from "../../model/protocol/shards/placement.ts";
+import { machineName } from "../../model/protocol/shards/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
 import { nameMember } from "./clusterSetup.ts";

@@ -2,7 +2,7 @@
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import { listClientsWithOutage, listWriteStalls, type RequestsSoFar } from "../../model/observers/writeStalls.ts";
 import type { ClientFigures } from "../../model/protocol/report.ts";
-import { countUnsuccessful } from "../../model/protocol/requests.ts";
+import { countUnsuccessful } from "../../model/protocol/requests/requests.ts";
 import type { ClientReport } from "../../model/report/clientMeter.ts";
 import type { FailureTrial, TrialFigures } from "./drillTypes.ts";
 

@@ -1,10 +1,10 @@
 /** A cell's notes on the times that the drill chose, wherever the cell's figures may depend on them. */
 import { after, NEVER, toSeconds, ZERO } from "../../base/units.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { electionTimeOf } from "../../model/protocol/controllerMembers.ts";
-import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
-import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
+import { electionTimeOf } from "../../model/protocol/controller/controllerMembers.ts";
+import { countRequiredReplicas } from "../../model/protocol/replication/quorumRules.ts";
 import { formatRange } from "./cellResult.ts";
 import { chooseAbsenceWithinLag, chooseBothDownTime, chooseQuickRestartTime } from "./drillTiming.ts";
 import type { CellResult } from "./drillTypes.ts";

@@ -1,7 +1,7 @@
 /** The moves of the search for a lost write: which steps can follow a sequence of faults. */
-import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
 import type { LossStep, MemberRole } from "./drillTypes.ts";
 
 interface OpenFaults {

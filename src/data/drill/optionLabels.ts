@@ -1,5 +1,5 @@
 /** The words for a cluster's options, which the form and the heads of the drill's columns share. */
-import type { ReadPolicy } from "../../model/protocol/config.ts";
+import type { ReadPolicy } from "../../model/protocol/config/config.ts";
 
 /** By the option's name without its sections. */
 export const OPTION_LABELS = {

@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { deepEqual } from "../../base/equality.ts";
 import { formatCount, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { formatRange } from "./cellResult.ts";
 import { checkSetup } from "./clusterSetup.ts";
 import { formatOutage } from "./drillText.ts";

@@ -8,7 +8,7 @@ import type { Run } from "../../model/cluster/run.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING } from "../../model/observers/monitor.ts";
 import { listWriteStalls } from "../../model/observers/writeStalls.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { readRequests } from "../../model/report/clientMeter.ts";
 import { runInBatches } from "../../model/shards/batchedRun.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";

@@ -1,15 +1,15 @@
 /** Says where a cluster's clients send their searches, and what they do if no answer comes. */
 import { plural } from "../../base/formatText.ts";
 import { toMillis, toSeconds } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import {
   anyMayAnswer,
   effectiveReadPolicy,
   onlyLeaderAnswers,
   waitsForR,
-} from "../../model/protocol/effectiveConfig.ts";
-import type { LoadBalancing } from "../../model/protocol/overload.ts";
-import type { Routing } from "../../model/protocol/shards.ts";
+} from "../../model/protocol/config/effectiveConfig.ts";
+import type { LoadBalancing } from "../../model/protocol/overload/overload.ts";
+import type { Routing } from "../../model/protocol/shards/shards.ts";
 import { SEARCH_TARGETS } from "./optionLabels.ts";
 
 const ROUTES: Readonly<Record<LoadBalancing | Routing, string>> = {

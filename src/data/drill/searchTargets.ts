@@ -1,6 +1,6 @@
 /** Decides where an application can send its searches, for the form and the suggestions alike. */
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { ReadPolicy, RunConfig } from "../../model/protocol/config.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { ReadPolicy, RunConfig } from "../../model/protocol/config/config.ts";
 import type { Preset } from "../databases/presets.ts";
 import { listMappedOptions } from "../databases/settings/settingTable.ts";
 

@@ -3,8 +3,8 @@
 import { present } from "../../base/assert.ts";
 import { capitalize, formatList } from "../../base/formatText.ts";
 import { after, between, earlier, type Micros, millis, toSeconds, ZERO } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { measureClients } from "../../model/report/clientMeter.ts";
 import { measureInitialItems } from "../../model/report/initialItemMeter.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";

@@ -1,5 +1,5 @@
 /** Finds how a drill's cluster differs from its preset and from the other clusters, in the database's own terms. */
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { type Preset, selectVariant } from "../databases/presets.ts";
 import {
   describesExactly,

@@ -1,8 +1,8 @@
 /** Names and describes the clusters of a drill. */
 
 import { capitalize, plural } from "../../base/formatText.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import { waitsForW } from "../../model/protocol/effectiveConfig.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { waitsForW } from "../../model/protocol/config/effectiveConfig.ts";
 import { listSettings } from "../databases/equivalentSettings.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
 import { listZoneNames } from "./faultTargets.ts";

@@ -4,7 +4,7 @@ import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
 import { after, later, type Micros, micros, millis, toSeconds, ZERO } from "../../base/units.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
 import { addObserver } from "../../model/observers/combineObservers.ts";
-import { electionTimeoutOf } from "../../model/protocol/effectiveConfig.ts";
+import { electionTimeoutOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { serializeDuration } from "../scenarios/duration.ts";
 import { withOption } from "../scenarios/optionPaths.ts";

@@ -1,5 +1,5 @@
 /** Matches a column's warnings about real servers with its results. */
-import type { PhaseKind } from "../../model/protocol/causes.ts";
+import type { PhaseKind } from "../../model/protocol/requests/causes.ts";
 import type { CellWarning } from "../databases/cellWarnings.ts";
 import type { DrillColumn, FailureTrial } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";

@@ -2,10 +2,10 @@
 
 import type { Micros } from "../../base/units.ts";
 import type { RequiredDataset } from "../../model/protocol/dataset.ts";
-import type { Guess } from "../../model/protocol/lessonScenes.ts";
-import type { ModeSwitch } from "../../model/protocol/modeCounts.ts";
-import type { Puzzle } from "../../model/protocol/puzzle.ts";
+import type { Guess } from "../../model/protocol/lessons/lessonScenes.ts";
+import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { RunInputs, RunMoment } from "../../model/protocol/session.ts";
+import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
 import type { LessonDefinition } from "../scenarios/lessonFile.ts";
 import type { SavedSelection } from "./savedSelection.ts";
 

@@ -2,8 +2,8 @@
 
 import * as z from "zod/mini";
 import { micros } from "../../base/units.ts";
-import { MODEL_VERSION } from "../../model/protocol/config.ts";
-import type { Puzzle } from "../../model/protocol/puzzle.ts";
+import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
+import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../model/protocol/session.ts";
 import { CHOICE_ORDER, upgradeGuesses } from "../lessons/choiceOrder.ts";
 import { actionCodec } from "../scenarios/actionSchema.ts";

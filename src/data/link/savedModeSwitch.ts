@@ -1,7 +1,7 @@
 /** The results from before a switch to or from leaderless mode, as a link or an autosave holds them. */
 import * as z from "zod/mini";
 import { micros } from "../../base/units.ts";
-import type { ModeSwitch } from "../../model/protocol/modeCounts.ts";
+import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
 import { flag, integerWithin, oneOf, strictRecord } from "../scenarios/validators.ts";
 
 const MODES = ["asynchronous", "quorum", "synchronous", "leaderless"] as const;

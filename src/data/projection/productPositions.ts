@@ -1,5 +1,5 @@
 /** The positions of products on the embedding map, precomputed by `test/generate/writeProjection.ts`. */
-import type { ShopEmbedding } from "../../model/protocol/config.ts";
+import type { ShopEmbedding } from "../../model/protocol/config/config.ts";
 import kept from "./shopPlaces.json" with { type: "json" };
 
 interface ProductPositions {

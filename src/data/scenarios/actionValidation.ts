@@ -1,8 +1,8 @@
 /** Checks that an action's timing is complete, and that its targets exist. */
 
-import { findFault, type ReplicaCommand } from "../../model/protocol/faultTable.ts";
-import { partsOf } from "../../model/protocol/settingParts.ts";
-import { shardName, shardNamed } from "../../model/protocol/shards.ts";
+import { partsOf } from "../../model/protocol/config/settingParts.ts";
+import { findFault, type ReplicaCommand } from "../../model/protocol/faults/faultTable.ts";
+import { shardName, shardNamed } from "../../model/protocol/shards/shards.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
 import { setMembersProblem } from "./addedReplicas.ts";
 import { ALIASES, isRandomFaults } from "./aliases.ts";

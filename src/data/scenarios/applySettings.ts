@@ -1,6 +1,6 @@
 /** Applies assignments such as `cluster.writeQuorum=2` or `ttl=20` to a scenario, for `--set` and for the drill's suggestions. */
 import { replicaIds } from "../../base/ids.ts";
-import { DEFAULT_SHARDS, machineName, spreadOverZones } from "../../model/protocol/shards.ts";
+import { DEFAULT_SHARDS, machineName, spreadOverZones } from "../../model/protocol/shards/shards.ts";
 import { otherSpellingAt } from "./aliases.ts";
 import { expandSettings } from "./databaseSettings.ts";
 import { readOption } from "./optionPaths.ts";

@@ -1,7 +1,7 @@
 /** Builds a cluster's configuration from a scenario whose preset and settings are already expanded. */
 import { ZERO } from "../../base/units.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
-import { defaultVisitTime } from "../../model/protocol/searchTime.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER } from "../../model/protocol/config/config.ts";
+import { defaultVisitTime } from "../../model/protocol/search/searchTime.ts";
 import { clusterCodec } from "./clusterSchema.ts";
 import { defaultQuorum } from "./defaults.ts";
 import type { ScenarioFile } from "./schema.ts";

@@ -12,8 +12,8 @@ import {
   type NetworkConfig,
   type RunConfig,
   type WorkloadConfig,
-} from "../../model/protocol/config.ts";
-import type { LatencyModel } from "../../model/protocol/latency.ts";
+} from "../../model/protocol/config/config.ts";
+import type { LatencyModel } from "../../model/protocol/network/latency.ts";
 import { buildCluster } from "./buildCluster.ts";
 import { expandSettings } from "./databaseSettings.ts";
 import { clientCountOf, workloadRates } from "./defaults.ts";

@@ -2,9 +2,9 @@
 
 import * as z from "zod/mini";
 import { ZERO } from "../../base/units.ts";
-import { DEFAULT_CLUSTER, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../model/protocol/config.ts";
-import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
+import { DEFAULT_CLUSTER, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../model/protocol/config/config.ts";
+import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
 import { leaderless, membershipShape, searchIndex } from "./clusterOptions.ts";
 import { listCodec, mapCodec, objectCodec, omitDefaults, renamedField } from "./codecs.ts";
 import { controller } from "./controllerOptions.ts";

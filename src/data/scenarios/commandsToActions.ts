@@ -1,9 +1,9 @@
 /** Converts a run's commands to scenario actions. The exact inverse of `actionsToCommands.ts`. */
 import { nameOf } from "../../base/ids.ts";
 import type { Command, RandomFaultPlan, SkippedScriptStep, TimedCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { partsOfRequest } from "../../model/protocol/log.ts";
-import { partsOf } from "../../model/protocol/settingParts.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { partsOf } from "../../model/protocol/config/settingParts.ts";
+import { partsOfRequest } from "../../model/protocol/replication/log.ts";
 import { type ActionFile, actionTimingCodec, actionCodec as form } from "./actionSchema.ts";
 import { encodeIndexOptions } from "./clusterOptions.ts";
 import { toMachineName, toOptionName } from "./modelNames.ts";

@@ -1,9 +1,17 @@
 /** The options in `cluster.controller`. `controllerValidation.ts` checks that they fit each other and the cluster. */
 import * as z from "zod/mini";
 import { MAX_LISTED_MEMBERS, MAX_REPLICAS, nameOf } from "../../base/ids.ts";
-import { type ControllerConfig, DEFAULT_CONTROLLER, type MemberSite } from "../../model/protocol/controller.ts";
-import { allowsUncleanElection, minFollowersOf, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
+import {
+  allowsUncleanElection,
+  minFollowersOf,
+  replicasToAcknowledge,
+} from "../../model/protocol/config/effectiveConfig.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
+import {
+  type ControllerConfig,
+  DEFAULT_CONTROLLER,
+  type MemberSite,
+} from "../../model/protocol/controller/controller.ts";
 import { defineCodec, mapCodec, objectCodec } from "./codecs.ts";
 import { parseReplicaName } from "./modelNames.ts";
 import { collectNeutralOptions, durationOption, type OptionsFor, option, type Precondition } from "./optionFields.ts";

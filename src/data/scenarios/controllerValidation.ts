@@ -1,7 +1,7 @@
 /** Checks that the options in `cluster.controller` fit each other and the cluster. */
 import { controllerMemberId, MAX_LISTED_MEMBERS, nameOf } from "../../base/ids.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import { DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import { DEFAULT_CLUSTER } from "../../model/protocol/config/config.ts";
 import { controller as controllerCodec, MACHINE_NAME } from "./controllerOptions.ts";
 import { replicaCountOf } from "./defaults.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";

@@ -1,8 +1,8 @@
 /** Warnings about a controller that does not behave as the scenario's author probably expects. */
 
 import { CONTROLLER, isReplica } from "../../base/ids.ts";
-import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
-import { listControllerMembers } from "../../model/protocol/controllerMembers.ts";
+import { memberCount, type RunConfig } from "../../model/protocol/config/config.ts";
+import { listControllerMembers } from "../../model/protocol/controller/controllerMembers.ts";
 import type { ActionFile } from "./actionSchema.ts";
 import { highestReplica } from "./addedReplicas.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";

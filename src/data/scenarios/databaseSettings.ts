@@ -3,7 +3,7 @@
 import { present } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { formatList } from "../../base/formatText.ts";
-import { DEFAULT_SHARDS } from "../../model/protocol/shards.ts";
+import { DEFAULT_SHARDS } from "../../model/protocol/shards/shards.ts";
 import type { Preset } from "../databases/presets.ts";
 import {
   findFixed,

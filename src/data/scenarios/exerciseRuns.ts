@@ -2,8 +2,8 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { after, later, type Micros, micros, millis, toSeconds } from "../../base/units.ts";
-import type { ExerciseSampling } from "../../model/protocol/classExercise.ts";
-import type { Scene, SceneExercise } from "../../model/protocol/lessonScenes.ts";
+import type { ExerciseSampling } from "../../model/protocol/lessons/classExercise.ts";
+import type { Scene, SceneExercise } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ExercisePress } from "../classroom/classMessages.ts";
 import { EXERCISE_STEPS_PER_SECOND } from "../classroom/limits.ts";

@@ -12,8 +12,8 @@ import {
   type NetworkConfig,
   type RunConfig,
   type WorkloadConfig,
-} from "../../model/protocol/config.ts";
-import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
+} from "../../model/protocol/config/config.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { clusterCodec as clusterForm } from "./clusterSchema.ts";
 import { omitDefaults } from "./codecs.ts";

@@ -1,6 +1,6 @@
 /** Lets the user test a wrong guess, by replaying the lesson's run with a change at the time of the question. */
 import { after, later, type Micros, micros, toSeconds } from "../../base/units.ts";
-import type { GuessTrial, Scene } from "../../model/protocol/lessonScenes.ts";
+import type { GuessTrial, Scene } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { withButtonPressed } from "./lessonButtons.ts";
 

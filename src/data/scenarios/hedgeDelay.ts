@@ -1,10 +1,10 @@
 /** Computes the default delay before a client hedges a read to another replica. */
 import { isClient, replicaIds } from "../../base/ids.ts";
 import { later, type Micros, micros, millis, ZERO } from "../../base/units.ts";
-import type { ClusterConfig, LinkOverride, MessageClass, NetworkConfig } from "../../model/protocol/config.ts";
-import { p99Latency } from "../../model/protocol/latency.ts";
-import { searchTime } from "../../model/protocol/searchTime.ts";
-import type { ShardsConfig } from "../../model/protocol/shards.ts";
+import type { ClusterConfig, LinkOverride, MessageClass, NetworkConfig } from "../../model/protocol/config/config.ts";
+import { p99Latency } from "../../model/protocol/network/latency.ts";
+import { searchTime } from "../../model/protocol/search/searchTime.ts";
+import type { ShardsConfig } from "../../model/protocol/shards/shards.ts";
 
 export interface HedgeDelayInputs {
   readonly cluster: ClusterConfig;

@@ -3,7 +3,7 @@
 import { replicaId } from "../../base/ids.ts";
 import { explainUnsupportedCommand } from "../../model/cluster/unsupportedCommands.ts";
 import type { Command } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { validateVector } from "../../model/vector/embedding.ts";
 import { datasetByName, datasetForWorkload } from "../dataset.ts";
 import type { ActionFile } from "./actionSchema.ts";

@@ -10,7 +10,7 @@ import type {
   SceneAnswer,
   SceneQuestion,
   SentenceCondition,
-} from "../../model/protocol/lessonScenes.ts";
+} from "../../model/protocol/lessons/lessonScenes.ts";
 
 export function isInRange(value: number, { low, high }: NumberRange): boolean {
   return value >= low && value <= high;

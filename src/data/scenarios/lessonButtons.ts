@@ -2,8 +2,8 @@
 import { type Micros, ZERO } from "../../base/units.ts";
 import { configAfterCommand } from "../../model/cluster/configAfterCommand.ts";
 import type { TimedCommand, UserCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import type { FileActions } from "../../model/protocol/lessonScenes.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import type { FileActions } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { parseActions } from "./actionSchema.ts";
 import { actionsToCommands, type CommandsResult } from "./actionsToCommands.ts";

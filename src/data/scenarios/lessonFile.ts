@@ -1,6 +1,6 @@
 /** Converts between a lesson and its scenario file. */
 import { between, type Micros, seconds, ZERO } from "../../base/units.ts";
-import type { LessonMetadata, Scene } from "../../model/protocol/lessonScenes.ts";
+import type { LessonMetadata, Scene } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { scenarioEndTime } from "./defaults.ts";
 import { serializeDuration } from "./duration.ts";

@@ -1,7 +1,7 @@
 /** Cross-validates a lesson's scenes: for example, that replicas exist and that placeholders are defined. */
 
 import { seconds } from "../../base/units.ts";
-import { SHARDED_MEASURES } from "../../model/protocol/lessonScenes.ts";
+import { SHARDED_MEASURES } from "../../model/protocol/lessons/lessonScenes.ts";
 import { MAX_EXERCISE_ACTIONS, MAX_EXERCISE_SECONDS } from "../classroom/limits.ts";
 import type { ActionFile } from "./actionSchema.ts";
 import { parseDuration } from "./duration.ts";

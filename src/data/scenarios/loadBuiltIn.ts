@@ -1,5 +1,5 @@
 /** Compiles built-in scenarios into run inputs. */
-import { MODEL_VERSION } from "../../model/protocol/config.ts";
+import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { builtInNames, builtInScenario } from "./builtInScenarios.ts";
 import { checkScenario, compileScenario, type Scenario, type ScenarioResult } from "./scenario.ts";

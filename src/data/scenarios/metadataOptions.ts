@@ -1,5 +1,5 @@
-import { LIMITS } from "../../model/protocol/limits.ts";
-import { DEFAULT_METADATA, type MetadataConfig } from "../../model/protocol/metadata.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
+import { DEFAULT_METADATA, type MetadataConfig } from "../../model/protocol/leaderless/metadata.ts";
 import { mapCodec, objectCodec } from "./codecs.ts";
 import { machine } from "./controllerOptions.ts";
 import { collectNeutralOptions, durationOption, type OptionsFor, option } from "./optionFields.ts";

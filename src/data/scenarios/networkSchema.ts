@@ -1,9 +1,9 @@
 /** The schema of a scenario's `network` section: latency distributions, links and regions. */
 import * as z from "zod/mini";
 import { micros } from "../../base/units.ts";
-import type { LinkQuality } from "../../model/protocol/config.ts";
-import type { LatencyModel } from "../../model/protocol/latency.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
+import type { LinkQuality } from "../../model/protocol/config/config.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
+import type { LatencyModel } from "../../model/protocol/network/latency.ts";
 import { type Decoded, defineCodec, listCodec, mapCodec, objectCodec, optionalField, withChecks } from "./codecs.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { flag, nonEmptyString, numberWithin, orMissing, share, strictRecord } from "./validators.ts";

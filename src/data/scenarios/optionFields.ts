@@ -1,7 +1,7 @@
 /** Declares a scenario option once: its codec, range, default or neutral value, and row in the reference. */
 import type { Micros } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import type { Limit } from "../../model/protocol/limits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import type { Limit } from "../../model/protocol/config/limits.ts";
 import { type Codec, type CodecShape, type Decoded, type Encoded, optionalField, type Part } from "./codecs.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { findFirstProblem, type JsonPath, problemAt, type ScenarioProblem, valueAt } from "./scenarioProblem.ts";

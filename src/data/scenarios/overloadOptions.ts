@@ -1,12 +1,12 @@
 /** The scenario options for retries, load balancing and queues, and the checks that they suit the cluster. */
 
-import { LIMITS } from "../../model/protocol/limits.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
 import {
   findOverloadOption,
   LOAD_BALANCING_POLICIES,
   type OverloadSections,
   QUEUE_ORDERS,
-} from "../../model/protocol/overload.ts";
+} from "../../model/protocol/overload/overload.ts";
 import { durationOption, option } from "./optionFields.ts";
 import type { ScenarioProblem } from "./scenarioProblem.ts";
 import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";

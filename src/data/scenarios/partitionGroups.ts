@@ -1,8 +1,8 @@
 /** Resolves the names in the groups of a `partition` action. */
 
 import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { listControllerMembers } from "../../model/protocol/controllerMembers.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { listControllerMembers } from "../../model/protocol/controller/controllerMembers.ts";
 import type { FileActionOf } from "./actionSchema.ts";
 import { parseMemberName } from "./modelNames.ts";
 import { zonesAsRegions } from "./shardsSchema.ts";

@@ -2,8 +2,8 @@
 
 import { CONTROLLER, replicaIds } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
-import { electsLeader, hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
+import { electsLeader, hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
 import {
   allowsUncleanElection,
   effectiveReadPolicy,
@@ -11,10 +11,10 @@ import {
   leaderlessConfigOf,
   replicasToAcknowledge,
   waitsForR,
-} from "../../model/protocol/effectiveConfig.ts";
-import { supports } from "../../model/protocol/features.ts";
-import { withoutOverloadOptions } from "../../model/protocol/overload.ts";
-import { DEFAULT_SHARDS, type ShardsConfig, spreadOverZones } from "../../model/protocol/shards.ts";
+} from "../../model/protocol/config/effectiveConfig.ts";
+import { supports } from "../../model/protocol/config/features.ts";
+import { withoutOverloadOptions } from "../../model/protocol/overload/overload.ts";
+import { DEFAULT_SHARDS, type ShardsConfig, spreadOverZones } from "../../model/protocol/shards/shards.ts";
 import { PRESETS, type Preset, selectVariant } from "../databases/presets.ts";
 import { listMappedOptions, readSettings } from "../databases/settings/settingTable.ts";
 import { buildRunConfig } from "./buildConfig.ts";

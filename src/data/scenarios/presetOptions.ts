@@ -3,7 +3,7 @@
  * replace the preset, and so that warnings name only the author's own options.
  */
 
-import { protocolOf } from "../../model/protocol/clusterTraits.ts";
+import { protocolOf } from "../../model/protocol/config/clusterTraits.ts";
 import { type Preset, presetNamed } from "../databases/presets.ts";
 import { workloadRates } from "./defaults.ts";
 import { parseDuration } from "./duration.ts";

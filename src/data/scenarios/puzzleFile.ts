@@ -5,9 +5,9 @@
 import * as z from "zod/mini";
 import type { Micros } from "../../base/units.ts";
 import { withAdjustedScript } from "../../model/history/script.ts";
-import type { Puzzle, PuzzleRules } from "../../model/protocol/puzzle.ts";
-import type { PuzzleMove } from "../../model/protocol/puzzleMoves.ts";
-import { subjectOf } from "../../model/protocol/requirement.ts";
+import { subjectOf } from "../../model/protocol/guarantees/requirement.ts";
+import type { Puzzle, PuzzleRules } from "../../model/protocol/lessons/puzzle.ts";
+import type { PuzzleMove } from "../../model/protocol/lessons/puzzleMoves.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { suggestWord } from "./didYouMean.ts";
 import type { TopologySize } from "./reportMetrics.ts";

@@ -9,7 +9,7 @@ import {
   replicaIds,
 } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { type ClusterKind, kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import { type ClusterKind, kindOfCluster, type RunConfig } from "../../model/protocol/config/config.ts";
 import type {
   AnswerKind,
   Choice,
@@ -19,7 +19,7 @@ import type {
   SceneAnswer,
   SceneQuestion,
   SceneTime,
-} from "../../model/protocol/lessonScenes.ts";
+} from "../../model/protocol/lessons/lessonScenes.ts";
 import { isInRange } from "./lessonAnswers.ts";
 
 /** A question that is offered to the author of a lesson. */

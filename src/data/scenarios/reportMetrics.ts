@@ -1,7 +1,7 @@
 /** The report metrics on which a scenario can set limits, with their units. */
-import type { MetricUnit } from "../../model/protocol/requirement.ts";
-import { shardName, shardNamed } from "../../model/protocol/shards.ts";
-import { VERDICT_NAMES } from "../../model/protocol/verdict.ts";
+import type { MetricUnit } from "../../model/protocol/guarantees/requirement.ts";
+import { VERDICT_NAMES } from "../../model/protocol/guarantees/verdict.ts";
+import { shardName, shardNamed } from "../../model/protocol/shards/shards.ts";
 import { nearestWord } from "./didYouMean.ts";
 
 interface Units {

@@ -2,7 +2,7 @@
 import { deepEqual } from "../../base/equality.ts";
 import { clientId } from "../../base/ids.ts";
 import { type Command, type SelectorCommand, searchTextField, type WriteDraft } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import {
   type DatasetItem,
   type DatasetName,

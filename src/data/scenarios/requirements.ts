@@ -4,8 +4,8 @@
 
 import * as z from "zod/mini";
 import { toMillis, toSeconds } from "../../base/units.ts";
-import type { MetricUnit, Requirement } from "../../model/protocol/requirement.ts";
-import { VERDICT_NAMES } from "../../model/protocol/verdict.ts";
+import type { MetricUnit, Requirement } from "../../model/protocol/guarantees/requirement.ts";
+import { VERDICT_NAMES } from "../../model/protocol/guarantees/verdict.ts";
 import { spellingIn } from "./aliases.ts";
 import { aliasedField, objectCodec } from "./codecs.ts";
 import { nearestWord } from "./didYouMean.ts";

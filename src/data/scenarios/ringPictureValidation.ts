@@ -1,5 +1,5 @@
 /** Checks that a scene shows the hash ring only if the ring explains the cluster's placement and can be read. */
-import { MAX_LABELLED_RING_POINTS, MAX_RING_SHARDS } from "../../model/protocol/ringLimits.ts";
+import { MAX_LABELLED_RING_POINTS, MAX_RING_SHARDS } from "../../model/protocol/shards/ringLimits.ts";
 import { spellingIn } from "./aliases.ts";
 import { type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import { buildShardsConfig, type ShardsFile } from "./shardsSchema.ts";

@@ -1,8 +1,8 @@
 /** Checks that a lesson's cluster supports the picture, the measures and the exercise of a scene. */
 
-import { FEATURE_OF_DIAGRAM, isDiagramName } from "../../model/protocol/diagrams.ts";
-import type { Feature } from "../../model/protocol/featureTable.ts";
-import { LOG_MEASURES } from "../../model/protocol/lessonScenes.ts";
+import type { Feature } from "../../model/protocol/config/featureTable.ts";
+import { FEATURE_OF_DIAGRAM, isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
+import { LOG_MEASURES } from "../../model/protocol/lessons/lessonScenes.ts";
 import { findFirstProblem, type JsonPath, type ScenarioProblem } from "./scenarioProblem.ts";
 import type { MeasureFile, SceneFile } from "./sceneSchema.ts";
 import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";

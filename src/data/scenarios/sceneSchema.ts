@@ -1,8 +1,8 @@
 /** The schema of a lesson: its scenes, questions, explanations, what-if values and class exercises. */
 
 import * as z from "zod/mini";
-import { EXERCISE_MEASURES } from "../../model/protocol/classExercise.ts";
-import { DIAGRAM_NAMES } from "../../model/protocol/diagrams.ts";
+import { EXERCISE_MEASURES } from "../../model/protocol/lessons/classExercise.ts";
+import { DIAGRAM_NAMES } from "../../model/protocol/lessons/diagrams.ts";
 import {
   AWAITABLE_EVENTS,
   type FileActions,
@@ -11,7 +11,7 @@ import {
   type SceneQuestion,
   type SceneTime,
   type SentenceCondition,
-} from "../../model/protocol/lessonScenes.ts";
+} from "../../model/protocol/lessons/lessonScenes.ts";
 import { PHONE_SEARCHES, phoneSearchFor } from "../classroom/phoneSearches.ts";
 import { actionCodec, parseActions } from "./actionSchema.ts";
 import {

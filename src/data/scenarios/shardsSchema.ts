@@ -2,7 +2,7 @@
 
 import * as z from "zod/mini";
 import { replicaIds } from "../../base/ids.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
 import {
   DEFAULT_SHARDS,
   MAX_SHARDS,
@@ -12,7 +12,7 @@ import {
   type Routing,
   type ShardsConfig,
   spreadOverZones,
-} from "../../model/protocol/shards.ts";
+} from "../../model/protocol/shards/shards.ts";
 import { spellingIn } from "./aliases.ts";
 import { aliasedField, defineCodec, objectCodec } from "./codecs.ts";
 import { serializeDuration } from "./duration.ts";

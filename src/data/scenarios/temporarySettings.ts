@@ -3,7 +3,7 @@
  * action without `for` replaces all earlier ones.
  */
 import type { Setting } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import type { ActionFile } from "./actionSchema.ts";
 import type { ScenarioStep } from "./requestActions.ts";
 

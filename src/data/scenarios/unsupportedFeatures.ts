@@ -1,11 +1,11 @@
 /** Reports that a scenario uses a feature which its cluster lacks, and suggests what to write instead. */
 
-import { featureOfCommand, featureOfKind } from "../../model/protocol/commandFeatures.ts";
 import type { Command, SelectorCommand } from "../../model/protocol/commands.ts";
-import { DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
-import type { FeatureGap } from "../../model/protocol/features.ts";
-import { type ClusterShape, findFeatureGap, findShardingGap } from "../../model/protocol/features.ts";
-import type { Feature } from "../../model/protocol/featureTable.ts";
+import { featureOfCommand, featureOfKind } from "../../model/protocol/config/commandFeatures.ts";
+import { DEFAULT_CLUSTER } from "../../model/protocol/config/config.ts";
+import type { FeatureGap } from "../../model/protocol/config/features.ts";
+import { type ClusterShape, findFeatureGap, findShardingGap } from "../../model/protocol/config/features.ts";
+import type { Feature } from "../../model/protocol/config/featureTable.ts";
 import { type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import { mode } from "./valueCodecs.ts";
 

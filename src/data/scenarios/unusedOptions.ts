@@ -2,19 +2,19 @@
 
 import { type Micros, NEVER, ZERO } from "../../base/units.ts";
 import { configAfterCommand } from "../../model/cluster/configAfterCommand.ts";
-import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import { featureOfRule } from "../../model/protocol/commandFeatures.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import { featureOfRule } from "../../model/protocol/config/commandFeatures.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import {
   anyMayAnswer,
   effectiveReadPolicy,
   onlyLeaderAnswers,
   waitsForR,
   waitsForW,
-} from "../../model/protocol/effectiveConfig.ts";
-import { supports } from "../../model/protocol/features.ts";
-import { isSetting } from "../../model/protocol/settingParts.ts";
+} from "../../model/protocol/config/effectiveConfig.ts";
+import { supports } from "../../model/protocol/config/features.ts";
+import { isSetting } from "../../model/protocol/config/settingParts.ts";
 import { currentSpelling, isRandomFaults } from "./aliases.ts";
 import { parseDuration } from "./duration.ts";
 import { isLegacyValue } from "./legacyDefaults.ts";

@@ -1,6 +1,6 @@
 /** Zod validators for scenario values, with error messages written for the file's author. */
 import * as z from "zod/mini";
-import type { Limit } from "../../model/protocol/limits.ts";
+import type { Limit } from "../../model/protocol/config/limits.ts";
 import { currentSpelling } from "./aliases.ts";
 import { formatSuggestion, suggestWord } from "./didYouMean.ts";
 import { explainNotSimulated } from "./notSimulated.ts";

@@ -2,8 +2,8 @@
 import * as z from "zod/mini";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { TargetSelector } from "../../model/protocol/commands.ts";
-import type { ReplicationMode } from "../../model/protocol/config.ts";
-import { shardName, shardNamed } from "../../model/protocol/shards.ts";
+import type { ReplicationMode } from "../../model/protocol/config/config.ts";
+import { shardName, shardNamed } from "../../model/protocol/shards/shards.ts";
 import { MAX_DIMENSION } from "../readers/vectorTable.ts";
 import { defineCodec } from "./codecs.ts";
 import { suggestMemberName } from "./didYouMean.ts";

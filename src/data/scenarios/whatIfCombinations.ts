@@ -1,5 +1,5 @@
 /** Enumerates the combinations of a lesson's what-if values, and substitutes them into actions. */
-import type { FileActions, WhatIfParameter } from "../../model/protocol/lessonScenes.ts";
+import type { FileActions, WhatIfParameter } from "../../model/protocol/lessons/lessonScenes.ts";
 
 /** For each what-if parameter, an index into its values. */
 export type WhatIfCombination = readonly number[];

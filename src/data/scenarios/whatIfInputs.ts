@@ -1,6 +1,6 @@
 /** Builds the run for one combination of what-if values. It needs the scenario compiler, so the page loads it lazily. */
 import type { Micros } from "../../base/units.ts";
-import type { FileActions, SceneWhatIf } from "../../model/protocol/lessonScenes.ts";
+import type { FileActions, SceneWhatIf } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { addScriptedCommands, compileWhatIfActions } from "./lessonButtons.ts";
 import { substituteWhatIfValues, type WhatIfCombination } from "./whatIfCombinations.ts";

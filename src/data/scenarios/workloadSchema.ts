@@ -1,8 +1,8 @@
 /** The schema of a scenario's `workload` section. Fields without `option` are legacy options. */
 
 import * as z from "zod/mini";
-import { DEFAULT_WORKLOAD } from "../../model/protocol/config.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
+import { DEFAULT_WORKLOAD } from "../../model/protocol/config/config.ts";
+import { LIMITS } from "../../model/protocol/config/limits.ts";
 import { MAX_DIMENSION, MAX_ROWS } from "../readers/vectorTable.ts";
 import { aliasedField, objectCodec, withChecks } from "./codecs.ts";
 import { option } from "./optionFields.ts";

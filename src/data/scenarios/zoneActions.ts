@@ -2,8 +2,8 @@
 import { MAX_REPLICAS, replicaId } from "../../base/ids.ts";
 import { earlier, later, type Micros, ZERO } from "../../base/units.ts";
 import type { ZoneCondition } from "../../model/protocol/commands.ts";
-import type { ControllerConfig } from "../../model/protocol/controller.ts";
-import { machineName, type ShardsConfig, zoneOf } from "../../model/protocol/shards.ts";
+import type { ControllerConfig } from "../../model/protocol/controller/controller.ts";
+import { machineName, type ShardsConfig, zoneOf } from "../../model/protocol/shards/shards.ts";
 import { type ActionFile, actionTimingCodec } from "./actionSchema.ts";
 import { parseDuration } from "./duration.ts";
 

@@ -13,7 +13,7 @@
  */
 import { type Micros, micros, NEVER } from "../../base/units.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 
 /** A write and the reads that saw it. */
 export interface Zone {

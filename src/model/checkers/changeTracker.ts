@@ -1,7 +1,7 @@
 /** The changes of one replica since its last observation. Entries are immutable, so they are compared by identity. */
 import { type LogIndex, logIndex } from "../../base/ids.ts";
-import type { Entry } from "../protocol/log.ts";
-import type { CheckedState } from "../protocol/replicaWork.ts";
+import type { Entry } from "../protocol/replication/log.ts";
+import type { CheckedState } from "../protocol/replication/replicaWork.ts";
 import type { LogView, Observation } from "./observation.ts";
 
 export interface ReplicaChange {

@@ -2,7 +2,7 @@
 import type { LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Version } from "../protocol/item.ts";
-import { LOG_CAPACITY } from "../protocol/log.ts";
+import { LOG_CAPACITY } from "../protocol/replication/log.ts";
 import type { ReplicaChange } from "./changeTracker.ts";
 import type { Observation } from "./observation.ts";
 

@@ -1,8 +1,8 @@
 /** The conditions on timing under which a cluster with a controller guarantees liveness, stability and its lease. */
 import { earlier, micros, NEVER, toMillis } from "../../base/units.ts";
-import type { ClusterConfig, NetworkConfig } from "../protocol/config.ts";
-import type { ControllerConfig } from "../protocol/controller.ts";
-import { maxLagToJoin } from "../protocol/effectiveConfig.ts";
+import type { ClusterConfig, NetworkConfig } from "../protocol/config/config.ts";
+import { maxLagToJoin } from "../protocol/config/effectiveConfig.ts";
+import type { ControllerConfig } from "../protocol/controller/controller.ts";
 import { explainUnboundedDelay, worstCaseTimingsOf } from "./worstCaseTimings.ts";
 
 /** The reason why a healthy leader may be declared down or lose its lease; empty if it cannot. */

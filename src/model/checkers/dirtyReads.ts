@@ -2,7 +2,7 @@
 import type { ClientId, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Version } from "../protocol/item.ts";
-import type { Entry } from "../protocol/log.ts";
+import type { Entry } from "../protocol/replication/log.ts";
 
 interface VersionRead {
   readonly client: ClientId;

@@ -5,7 +5,7 @@
 import { deepEqual } from "../../base/equality.ts";
 import { type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
 import { later, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
-import { isMajorityOf, unionOf } from "../protocol/membership.ts";
+import { isMajorityOf, unionOf } from "../protocol/membership/membership.ts";
 
 /**
  * Limits the search for a connected majority; nine replicas need 31 branches. Beyond the limit, no violation is

@@ -2,7 +2,7 @@
  * Chooses the few operations that the history diagram shows. Cutting a history at an arbitrary point could hide a
  * violation or invent one, so the whole history is solved first and the excerpt is derived from the solution.
  */
-import { canTakeEffect, type HistoryExcerpt, type ItemOperation } from "../protocol/itemHistory.ts";
+import { canTakeEffect, type HistoryExcerpt, type ItemOperation } from "../protocol/guarantees/itemHistory.ts";
 import { findLinearization } from "./offlineLinearizability.ts";
 import type { HistoryOperation } from "./operationHistory.ts";
 

@@ -1,8 +1,8 @@
 /** LeaseSafety: a leader has stopped acting by the time at which the controller replaces it automatically. */
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { between, later, type Micros, toMillis } from "../../base/units.ts";
-import type { ControllerEvent } from "../protocol/controller.ts";
-import type { Effect } from "../protocol/step.ts";
+import type { ControllerEvent } from "../protocol/controller/controller.ts";
+import type { Effect } from "../protocol/replication/step.ts";
 
 interface Failover {
   readonly at: Micros;

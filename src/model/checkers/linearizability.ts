@@ -12,8 +12,8 @@
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
-import { quoteIfAmbiguous } from "../protocol/shards.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards/shards.ts";
 import { AtomicRegisterChecker, type Conflict, type Zone } from "./atomicRegister.ts";
 import { describeVersion } from "./describeVersion.ts";
 

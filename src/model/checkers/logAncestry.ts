@@ -4,7 +4,7 @@
  */
 import type { Term } from "../../base/ids.ts";
 import type { Version } from "../protocol/item.ts";
-import type { Entry, Snapshot } from "../protocol/log.ts";
+import type { Entry, Snapshot } from "../protocol/replication/log.ts";
 
 /** Number of elections that are remembered. Entries of older terms are assumed to be in every log. */
 const MAX_ELECTIONS = 2_000;

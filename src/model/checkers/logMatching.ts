@@ -7,7 +7,7 @@ import { deepEqual } from "../../base/equality.ts";
 import { logIndex, nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
 import type { WriteOperation } from "../protocol/item.ts";
 import { isWrite } from "../protocol/item.ts";
-import type { Entry } from "../protocol/log.ts";
+import type { Entry } from "../protocol/replication/log.ts";
 import type { ReplicaChange } from "./changeTracker.ts";
 import { type Checker, REMEMBERED_INDEXES, type Violation } from "./checker.ts";
 import { lastIndexOf, type Observation, observedEntryAt, observedTermAt } from "./observation.ts";

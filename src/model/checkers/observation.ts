@@ -2,8 +2,8 @@
 import type { LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Item } from "../protocol/item.ts";
-import type { Entry, Snapshot } from "../protocol/log.ts";
-import type { Role } from "../protocol/step.ts";
+import type { Entry, Snapshot } from "../protocol/replication/log.ts";
+import type { Role } from "../protocol/replication/step.ts";
 
 /** A log for reading only. A replica's log and a disk both have this form. `entries[0]` follows the snapshot. */
 export interface LogView {

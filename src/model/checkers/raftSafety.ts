@@ -1,6 +1,6 @@
 /** Checks the five safety properties of Raft (figure 3) during a run. */
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
-import type { CheckedState } from "../protocol/replicaWork.ts";
+import type { CheckedState } from "../protocol/replication/replicaWork.ts";
 import { ChangeTracker } from "./changeTracker.ts";
 import type { CheckedVerdict, Checker, Violation } from "./checker.ts";
 import { ElectionSafety } from "./electionSafety.ts";

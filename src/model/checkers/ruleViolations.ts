@@ -2,8 +2,8 @@
  * Lists the guarantees that each safety rule protects. The guarantee logic, the docs and the tests share this table.
  * Tests search seeds for the first listed violation with the rule off, and find none with the rule on.
  */
-import type { Rules } from "../protocol/config.ts";
-import type { VerdictName } from "../protocol/verdict.ts";
+import type { Rules } from "../protocol/config/config.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 
 /** The rules that a guarantee depends on. The other two rules only protect availability during membership changes. */
 export type GuardingRule = Exclude<keyof Rules, "learnersFirst" | "strictReconfigCheck">;

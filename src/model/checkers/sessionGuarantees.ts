@@ -6,10 +6,10 @@
 
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
-import { quoteIfAmbiguous } from "../protocol/shards.ts";
-import type { VerdictName } from "../protocol/verdict.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards/shards.ts";
 
 /** A read that broke one of these guarantees. */
 export interface SessionViolation {

@@ -5,7 +5,7 @@
 import { type ReplicaId, slotOf, type Term } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
 import type { Version } from "../protocol/item.ts";
-import type { ObservedState } from "../protocol/replicaWork.ts";
+import type { ObservedState } from "../protocol/replication/replicaWork.ts";
 import { type LogView, observedTermAt } from "./observation.ts";
 
 /** Consecutive entries of one term, and why their durability was not guaranteed. */

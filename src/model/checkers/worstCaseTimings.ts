@@ -1,8 +1,8 @@
 /** Upper bounds on message delays, on which the guarantees about progress depend. */
 import { isClient } from "../../base/ids.ts";
 import { after, later, type Micros, ZERO } from "../../base/units.ts";
-import type { ClusterConfig, LinkQuality, MessageClass, NetworkConfig } from "../protocol/config.ts";
-import { longestLatency } from "../protocol/latency.ts";
+import type { ClusterConfig, LinkQuality, MessageClass, NetworkConfig } from "../protocol/config/config.ts";
+import { longestLatency } from "../protocol/network/latency.ts";
 
 /** The longest times that replicas need to exchange messages. */
 interface WorstCaseTimings {

@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, between, type Micros, NEVER, ZERO } from "../../base/units.ts";
-import { anyMayAnswer } from "../protocol/effectiveConfig.ts";
+import { anyMayAnswer } from "../protocol/config/effectiveConfig.ts";
 import {
   isAvoided,
   isDeclaredDown,

@@ -1,7 +1,7 @@
 /** Decides which replies show that a replica is responsive, so that a client stops avoiding it. */
 import type { Micros } from "../../base/units.ts";
-import type { WorkloadConfig } from "../protocol/config.ts";
-import type { RequestId } from "../protocol/log.ts";
+import type { WorkloadConfig } from "../protocol/config/config.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 import type { ClientOperation, ClientState } from "./state.ts";
 
 /** A further reply to an older operation counts as late. */

@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
 import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
-import type { WorkloadConfig } from "../protocol/config.ts";
+import type { WorkloadConfig } from "../protocol/config/config.ts";
 
 /** A client's backoff state for one replica. */
 export interface ReplicaBackoff {

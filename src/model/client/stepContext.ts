@@ -2,10 +2,10 @@
 
 import type { ReplicaId } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
-import { type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/config.ts";
-import type { ClientEvent } from "../protocol/events.ts";
+import { type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/config/config.ts";
+import type { ClientEvent } from "../protocol/events/events.ts";
 import type { OperationFrame } from "../protocol/frame.ts";
-import type { Message } from "../protocol/messages.ts";
+import type { Message } from "../protocol/network/messages.ts";
 import { rememberDeadline } from "./lateReplies.ts";
 import { ensureKnownReplica } from "./replicaBackoff.ts";
 import { type ClientOperation, type ClientState, operationFrame } from "./state.ts";

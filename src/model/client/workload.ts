@@ -7,7 +7,7 @@ import { ln } from "../../base/deterministicMath.ts";
 import { type ClientId, clientId } from "../../base/ids.ts";
 import { nextBelow, nextFraction, type RngState, rngStream, Stream } from "../../base/rng.ts";
 import { type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
-import type { WorkloadConfig } from "../protocol/config.ts";
+import type { WorkloadConfig } from "../protocol/config/config.ts";
 import type { Embedding, ItemPayload } from "../protocol/item.ts";
 import { type EmbeddingModel, embedWithModel } from "../vector/embeddingModels.ts";
 import type { ClientRequest } from "./state.ts";

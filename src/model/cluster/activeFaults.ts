@@ -6,7 +6,7 @@
 import { type Address, CONTROLLER, controllerMemberId } from "../../base/ids.ts";
 import { hasDisconnection, type Network } from "../network/network.ts";
 import type { Command, ReplicaSelectorCommand, SelectorCommand } from "../protocol/commands.ts";
-import { FAULTS, hasEffect, isControllerCommand, type ReplicaCommand } from "../protocol/faultTable.ts";
+import { FAULTS, hasEffect, isControllerCommand, type ReplicaCommand } from "../protocol/faults/faultTable.ts";
 import { problem, type ResolvedCommand } from "./valueChecks.ts";
 import type { ActiveFault } from "./world.ts";
 

@@ -1,5 +1,5 @@
 /** Periodic backups. The next backup waits among the run's scheduled commands, so the schedule has no end. */
-import type { TakeBackupCommand } from "../protocol/backups.ts";
+import type { TakeBackupCommand } from "../protocol/backups/backups.ts";
 import { scheduleCommand } from "./faultExpiry.ts";
 import { explainUnsupportedCommand } from "./unsupportedCommands.ts";
 import type { World } from "./world.ts";

@@ -1,9 +1,9 @@
 /** Takes backups of a cluster with a leader, and works out which data a restore would bring back. */
 import { present } from "../../base/assert.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
-import type { RestoreCommand } from "../protocol/backups.ts";
+import type { RestoreCommand } from "../protocol/backups/backups.ts";
 import { compareVersions } from "../protocol/item.ts";
-import { type Entry, REMEMBERED_REQUESTS, type Snapshot } from "../protocol/log.ts";
+import { type Entry, REMEMBERED_REQUESTS, type Snapshot } from "../protocol/replication/log.ts";
 import { applyEntry, createItemStore, itemsBefore } from "../replica/itemStore.ts";
 import { type Log, logEnd, termAt, versionOf } from "../replica/log.ts";
 import { checkAddress, type Problem, problem } from "./valueChecks.ts";

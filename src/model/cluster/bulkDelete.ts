@@ -1,7 +1,7 @@
 /** Deletes every product of a category, as a faulty import job would. */
-import type { BackupCommand } from "../protocol/backups.ts";
+import type { BackupCommand } from "../protocol/backups/backups.ts";
 import type { ItemPayload } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 import { hasItem } from "./acknowledgedItems.ts";
 import { enqueueClientInput } from "./applyEffects.ts";
 import type { ClusterState } from "./state.ts";

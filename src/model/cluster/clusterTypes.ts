@@ -3,9 +3,9 @@
  * replicas' side.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
-import type { Disk, Snapshot } from "../protocol/log.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config/config.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import type { Disk, Snapshot } from "../protocol/replication/log.ts";
 import { createDisk } from "../replica/state.ts";
 import { createLeaderlessDisk } from "./leaderlessDisk.ts";
 import { liveLeader, type World } from "./world.ts";

@@ -16,7 +16,7 @@ import {
   type TimedCommand,
   type UserCommand,
 } from "../protocol/commands.ts";
-import type { UntargetedCommand } from "../protocol/faultTable.ts";
+import type { UntargetedCommand } from "../protocol/faults/faultTable.ts";
 import { getClusterTypeHooks } from "./clusterTypes.ts";
 import { comesBefore } from "./state.ts";
 import { validateCommand } from "./validateCommand.ts";

@@ -1,8 +1,14 @@
 /** Applies a command that changes settings to a run's configuration. */
 import type { Address } from "../../base/ids.ts";
 import type { Command, SelectorCommand, Setting } from "../protocol/commands.ts";
-import type { ClusterConfig, LinkQuality, NetworkConfig, RunConfig, SearchIndexConfig } from "../protocol/config.ts";
-import { isSetting, withoutUserSetParts } from "../protocol/settingParts.ts";
+import type {
+  ClusterConfig,
+  LinkQuality,
+  NetworkConfig,
+  RunConfig,
+  SearchIndexConfig,
+} from "../protocol/config/config.ts";
+import { isSetting, withoutUserSetParts } from "../protocol/config/settingParts.ts";
 
 function applyClusterSetting(
   cluster: ClusterConfig,

@@ -1,8 +1,8 @@
 /** What is true of the controller's situation, as opposed to what the controller believes. */
 import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
 import { isDisconnected } from "../network/network.ts";
-import type { ControllerFacts } from "../protocol/controller.ts";
-import { BLANK_SNAPSHOT_INDEX } from "../protocol/log.ts";
+import type { ControllerFacts } from "../protocol/controller/controller.ts";
+import { BLANK_SNAPSHOT_INDEX } from "../protocol/replication/log.ts";
 import { lastLogIndex } from "../replica/log.ts";
 import { type ControllerState, holdsLease, mayAppointUncleanly } from "./controller.ts";
 import { remainingReplicas } from "./membership.ts";

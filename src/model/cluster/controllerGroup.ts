@@ -8,18 +8,23 @@ import { type Address, CONTROLLER, controllerMemberId, isReplica, type ReplicaId
 import { after, earlier, later, type Micros, NEVER } from "../../base/units.ts";
 import { type Disconnections, groupOf, linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
-import { memberCount, type RunConfig } from "../protocol/config.ts";
+import { memberCount, type RunConfig } from "../protocol/config/config.ts";
 import type {
   ControllerEvent,
   ControllerGroupView,
   ControllerMember,
   ControllerStatus,
   MemberView,
-} from "../protocol/controller.ts";
-import { type GroupConfig, groupConfigOf, listControllerMembers, listPlaces } from "../protocol/controllerMembers.ts";
-import type { CommandSource } from "../protocol/events.ts";
-import { FAULTS, isControllerCommand } from "../protocol/faultTable.ts";
-import { countVotesToElect, type Threshold } from "../protocol/quorumRules.ts";
+} from "../protocol/controller/controller.ts";
+import {
+  type GroupConfig,
+  groupConfigOf,
+  listControllerMembers,
+  listPlaces,
+} from "../protocol/controller/controllerMembers.ts";
+import type { CommandSource } from "../protocol/events/events.ts";
+import { FAULTS, isControllerCommand } from "../protocol/faults/faultTable.ts";
+import { countVotesToElect, type Threshold } from "../protocol/replication/quorumRules.ts";
 
 interface Vacancy {
   readonly since: Micros;

@@ -2,8 +2,8 @@
 import { present } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { CONTROLLER, isReplica, nameOf } from "../../base/ids.ts";
-import type { ControllerStatus } from "../protocol/controller.ts";
-import { type ControllerCommand, FAULTS } from "../protocol/faultTable.ts";
+import type { ControllerStatus } from "../protocol/controller/controller.ts";
+import { type ControllerCommand, FAULTS } from "../protocol/faults/faultTable.ts";
 import { dropOnArrival, HashTag, recordTraceLine, sendMessage } from "./applyEffects.ts";
 import { stepController } from "./controller.ts";
 import { feedEffect } from "./hashInput.ts";

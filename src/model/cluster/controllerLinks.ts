@@ -11,8 +11,8 @@ import {
   qualityOf,
   replaceDisconnections,
 } from "../network/network.ts";
-import { linkQualityOverride } from "../protocol/config.ts";
-import type { ControllerStatus } from "../protocol/controller.ts";
+import { linkQualityOverride } from "../protocol/config/config.ts";
+import type { ControllerStatus } from "../protocol/controller/controller.ts";
 import { dropPartitionedMessages, sendMessage } from "./applyEffects.ts";
 import {
   findLocalMajority,

@@ -2,10 +2,16 @@
 import { assertNever, present } from "../../base/assert.ts";
 import { type LogIndex, logIndex, term } from "../../base/ids.ts";
 import { after, type Micros } from "../../base/units.ts";
-import type { Rules } from "../protocol/config.ts";
+import type { Rules } from "../protocol/config/config.ts";
 import type { Embedding } from "../protocol/item.ts";
-import { BLANK_SNAPSHOT_INDEX, type Disk, type DiskChange, type Entry, type Snapshot } from "../protocol/log.ts";
-import type { FaultConditions } from "../protocol/step.ts";
+import {
+  BLANK_SNAPSHOT_INDEX,
+  type Disk,
+  type DiskChange,
+  type Entry,
+  type Snapshot,
+} from "../protocol/replication/log.ts";
+import type { FaultConditions } from "../protocol/replication/step.ts";
 import { lastLogIndex, termAt } from "../replica/log.ts";
 import { createEmbedding, unitVector } from "../vector/embedding.ts";
 import {

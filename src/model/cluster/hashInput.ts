@@ -4,9 +4,9 @@
  */
 import { createHash, feedFloat, feedHash, feedInteger, feedText, feedUint32, type HashState } from "../../base/hash.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
-import type { DiskChange, Entry } from "../protocol/log.ts";
-import type { AppendReply, Message } from "../protocol/messages.ts";
-import type { Effect } from "../protocol/step.ts";
+import type { AppendReply, Message } from "../protocol/network/messages.ts";
+import type { DiskChange, Entry } from "../protocol/replication/log.ts";
+import type { Effect } from "../protocol/replication/step.ts";
 
 const Tag = {
   undefined: 1,

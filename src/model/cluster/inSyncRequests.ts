@@ -1,7 +1,7 @@
 /** Reads a leader's open request to the controller from its state, for chronicles. */
 import type { Micros } from "../../base/units.ts";
-import type { AssignmentRequest } from "../protocol/controller.ts";
-import type { InSyncRequest } from "../protocol/controllerChronicle.ts";
+import type { AssignmentRequest } from "../protocol/controller/controller.ts";
+import type { InSyncRequest } from "../protocol/controller/controllerChronicle.ts";
 import { findRemovalReason } from "../replica/inSyncSet.ts";
 import { type AnyReplica, hasLog } from "./replicaRuntime.ts";
 

@@ -3,7 +3,7 @@
  * built by the first search that needs them. The history is the same either way.
  */
 import type { Micros } from "../../base/units.ts";
-import type { IndexProgress } from "../protocol/indexReports.ts";
+import type { IndexProgress } from "../protocol/search/indexReports.ts";
 import { advanceIndex, indexProgress, searchedStoreOf } from "../replica/searchIndex.ts";
 import { dropOtherGraphs } from "../vector/hnswCache.ts";
 import type { AnyReplica } from "./replicaRuntime.ts";

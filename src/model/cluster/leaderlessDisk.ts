@@ -2,8 +2,14 @@
 import { present } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import { compareVersions, type Embedding } from "../protocol/item.ts";
-import type { ConflictRule, StoredVersion } from "../protocol/leaderless.ts";
-import type { Disk, DiskChange, LeaderlessDisk, LeaderlessDiskChange, LeaderlessDiskPart } from "../protocol/log.ts";
+import type { ConflictRule, StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type {
+  Disk,
+  DiskChange,
+  LeaderlessDisk,
+  LeaderlessDiskChange,
+  LeaderlessDiskPart,
+} from "../protocol/replication/log.ts";
 
 /** An empty disk for a leaderless cluster. The initial dataset is stored separately. */
 export function createLeaderlessDisk(rule: ConflictRule): LeaderlessDisk {

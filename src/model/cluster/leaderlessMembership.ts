@@ -3,8 +3,14 @@
  * between steps until the data has been streamed.
  */
 import { logIndex, type ReplicaId, slotOf, term } from "../../base/ids.ts";
-import { scaleQuorum } from "../protocol/effectiveConfig.ts";
-import { allMembersOf, type Members, type MembershipRequest, mayHideWrite, unionOf } from "../protocol/membership.ts";
+import { scaleQuorum } from "../protocol/config/effectiveConfig.ts";
+import {
+  allMembersOf,
+  type Members,
+  type MembershipRequest,
+  mayHideWrite,
+  unionOf,
+} from "../protocol/membership/membership.ts";
 import { configureReplicas } from "./faults.ts";
 import { committedMembers, recordCommittedMembers, removeRequests } from "./membership.ts";
 import { reportWorldEvent } from "./reportEvents.ts";

@@ -1,8 +1,8 @@
 /** Tells the replicas of a leaderless cluster or shard whether they reach the metadata's leader, and whom to leave out. */
 import { deepEqual } from "../../base/equality.ts";
 import { type Address, type ReplicaId, replicaId } from "../../base/ids.ts";
-import type { ControllerGroupView } from "../protocol/controller.ts";
-import type { MetadataEvent, MetadataFacts } from "../protocol/metadata.ts";
+import type { ControllerGroupView } from "../protocol/controller/controller.ts";
+import type { MetadataEvent, MetadataFacts } from "../protocol/leaderless/metadata.ts";
 import { areConnected, findLocalMajority, type GroupReview, type MachineOf, type Machines } from "./controllerGroup.ts";
 import { setConditions } from "./faults.ts";
 import { reportWorldEvent } from "./reportEvents.ts";

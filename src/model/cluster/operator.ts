@@ -5,15 +5,15 @@
 
 import { type LogIndex, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, between, later, type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
-import { electsLeader, hasController, hasLeader } from "../protocol/clusterTraits.ts";
 import { type Command, createKillCommand } from "../protocol/commands.ts";
+import { electsLeader, hasController, hasLeader } from "../protocol/config/clusterTraits.ts";
 import {
   allMembersOf,
   type MembershipRequest,
   type OperatorRequest,
   type RollingRestartRequest,
-} from "../protocol/membership.ts";
-import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
+} from "../protocol/membership/membership.ts";
+import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards/shards.ts";
 import { flushDisk } from "./disk.ts";
 import { scheduleCommand } from "./faultExpiry.ts";
 import { enqueueReplicaInput, stopProcess } from "./faults.ts";

@@ -2,10 +2,10 @@
 
 import { MAX_REPLICAS, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, micros, ZERO } from "../../base/units.ts";
-import { electsLeader, hasController } from "../protocol/clusterTraits.ts";
 import type { Command } from "../protocol/commands.ts";
-import { usesRegionalQuorums } from "../protocol/effectiveConfig.ts";
-import { type MembershipRequest, type OperatorRequest, unionOf } from "../protocol/membership.ts";
+import { electsLeader, hasController } from "../protocol/config/clusterTraits.ts";
+import { usesRegionalQuorums } from "../protocol/config/effectiveConfig.ts";
+import { type MembershipRequest, type OperatorRequest, unionOf } from "../protocol/membership/membership.ts";
 import { addEmptyReplica } from "./addReplica.ts";
 import { committedMembers, joiningReplicas, leavingReplicas, removeRequests } from "./membership.ts";
 import { reportWorldEvent } from "./reportEvents.ts";

@@ -2,7 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import { endDisconnection, heal, isolate, type Network, partition, setLinkDisconnected } from "../network/network.ts";
 import type { Command, FaultIds } from "../protocol/commands.ts";
-import type { RunConfig } from "../protocol/config.ts";
+import type { RunConfig } from "../protocol/config/config.ts";
 
 interface PartitionContext {
   readonly network: Network;

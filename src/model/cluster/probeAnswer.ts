@@ -5,7 +5,7 @@ import { countedAmong, hasReadQuorum, readReplicas } from "../leaderless/quorums
 import { mergeVersionsByItem } from "../leaderless/searches.ts";
 import type { LeaderlessState } from "../leaderless/state.ts";
 import { getVersions, visibleItems } from "../leaderless/versionStore.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Version } from "../protocol/item.ts";
 import type { ItemStore } from "../replica/itemStore.ts";
 import { findAnsweringReplica } from "../replica/reads.ts";

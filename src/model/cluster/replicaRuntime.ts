@@ -12,10 +12,10 @@ import {
   nextLeaderlessTimerAt,
   startLeaderlessReplica,
 } from "../leaderless/step.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config.ts";
-import type { Disk } from "../protocol/log.ts";
-import type { ObservedState, ReplicaWork, StepRecord, WorkOutcome } from "../protocol/replicaWork.ts";
-import type { Effect, FaultConditions, ReplicaInput, ReplicaStatus } from "../protocol/step.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config/config.ts";
+import type { Disk } from "../protocol/replication/log.ts";
+import type { ObservedState, ReplicaWork, StepRecord, WorkOutcome } from "../protocol/replication/replicaWork.ts";
+import type { Effect, FaultConditions, ReplicaInput, ReplicaStatus } from "../protocol/replication/step.ts";
 import { startIndexRebuild } from "../replica/indexRebuild.ts";
 import { processInput } from "../replica/simulatedMachine.ts";
 import { createReplica, type ReplicaState } from "../replica/state.ts";

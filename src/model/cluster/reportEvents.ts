@@ -12,7 +12,7 @@ import {
   type ObserverEvent,
   type ReplicaEvent,
   type WorldEvent,
-} from "../protocol/events.ts";
+} from "../protocol/events/events.ts";
 import { recordAcknowledged } from "./acknowledgedItems.ts";
 import { trackMembershipEvent } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";

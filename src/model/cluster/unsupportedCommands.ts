@@ -4,16 +4,16 @@
  */
 
 import { micros, seconds, ZERO } from "../../base/units.ts";
-import { hasLeader } from "../protocol/clusterTraits.ts";
-import { featureOfCommand } from "../protocol/commandFeatures.ts";
 import type { Command } from "../protocol/commands.ts";
-import { type ClusterConfig, INDEX_LIMITS, type ReplicationMode, type RunConfig } from "../protocol/config.ts";
-import { changesClusterType } from "../protocol/convertClusterType.ts";
-import { tooSmallRegion } from "../protocol/effectiveConfig.ts";
-import type { FaultCommand } from "../protocol/faultTable.ts";
-import { findFeatureGap, findProtocolGap } from "../protocol/features.ts";
-import { LIMITS, MAX_DURATION } from "../protocol/limits.ts";
-import { quoteIfAmbiguous } from "../protocol/shards.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import { featureOfCommand } from "../protocol/config/commandFeatures.ts";
+import { type ClusterConfig, INDEX_LIMITS, type ReplicationMode, type RunConfig } from "../protocol/config/config.ts";
+import { changesClusterType } from "../protocol/config/convertClusterType.ts";
+import { tooSmallRegion } from "../protocol/config/effectiveConfig.ts";
+import { findFeatureGap, findProtocolGap } from "../protocol/config/features.ts";
+import { LIMITS, MAX_DURATION } from "../protocol/config/limits.ts";
+import type { FaultCommand } from "../protocol/faults/faultTable.ts";
+import { quoteIfAmbiguous } from "../protocol/shards/shards.ts";
 import { validateLinkQuality } from "./validateLinkQuality.ts";
 import { checkDurationRange, checkIntegerRange, checkNumberRange, type Problem, problem } from "./valueChecks.ts";
 

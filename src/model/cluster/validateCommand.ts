@@ -6,8 +6,8 @@ import { type Address, isClient, isControllerMember, nameOf } from "../../base/i
 import { validateUserVector } from "../client/userVectors.ts";
 import { linkKey } from "../network/network.ts";
 import type { Command, WriteDraft } from "../protocol/commands.ts";
-import { isControllerCommand } from "../protocol/faultTable.ts";
-import type { RequestId } from "../protocol/log.ts";
+import { isControllerCommand } from "../protocol/faults/faultTable.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 import { hasItem } from "./acknowledgedItems.ts";
 import { validateBackup, validateRestore } from "./backups.ts";
 import { validateBulkDelete } from "./bulkDelete.ts";

@@ -1,7 +1,7 @@
 /** Checks the quality that a command sets for a link: latency, loss, bandwidth. */
-import type { LinkQuality } from "../protocol/config.ts";
-import { type LatencyModel, longestLatency, shortestLatency } from "../protocol/latency.ts";
-import { LIMITS } from "../protocol/limits.ts";
+import type { LinkQuality } from "../protocol/config/config.ts";
+import { LIMITS } from "../protocol/config/limits.ts";
+import { type LatencyModel, longestLatency, shortestLatency } from "../protocol/network/latency.ts";
 import { checkDurationRange, checkNumberRange, type Problem, problem } from "./valueChecks.ts";
 
 function validateDistribution(model: LatencyModel): Problem {

@@ -4,17 +4,17 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { configAfterCommand } from "../cluster/configAfterCommand.ts";
-import { hasController, protocolOf } from "../protocol/clusterTraits.ts";
 import type { Command, TimedCommand } from "../protocol/commands.ts";
 import { type ComparedSettings, type ComparisonRequest, changesComparedSetting } from "../protocol/comparison.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/config.ts";
+import { hasController, protocolOf } from "../protocol/config/clusterTraits.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/config/config.ts";
 import {
   convertCommand,
   convertConfig,
   removeController,
   removeControllerFromCommands,
-} from "../protocol/convertClusterType.ts";
-import { clusterOfSize, leaderlessConfigOf, tooSmallRegion } from "../protocol/effectiveConfig.ts";
+} from "../protocol/config/convertClusterType.ts";
+import { clusterOfSize, leaderlessConfigOf, tooSmallRegion } from "../protocol/config/effectiveConfig.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import type { RewrittenCommand } from "./retargetCommands.ts";
 

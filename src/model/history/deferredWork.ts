@@ -1,6 +1,6 @@
 /** Finds the events in which a busy, paused or slow replica finishes earlier work, by the length of its queues. */
-import type { EventId } from "../protocol/chronicle.ts";
-import type { TimerKind } from "../protocol/step.ts";
+import type { EventId } from "../protocol/events/chronicle.ts";
+import type { TimerKind } from "../protocol/replication/step.ts";
 
 interface Queues {
   readonly inbox: readonly unknown[];

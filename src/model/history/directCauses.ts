@@ -1,12 +1,12 @@
 /** Finds the direct causes of a chronicle's events. `explain.ts` follows the relevant causes recursively. */
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { restoresReplica } from "../protocol/backups.ts";
-import type { ChronicleEvent, ChronicleMessage, EventId } from "../protocol/chronicle.ts";
+import { restoresReplica } from "../protocol/backups/backups.ts";
 import type { Command } from "../protocol/commands.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
-import type { UntargetedCommand } from "../protocol/faultTable.ts";
-import type { MessageSummary } from "../protocol/messageSummary.ts";
+import type { ChronicleEvent, ChronicleMessage, EventId } from "../protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
+import type { UntargetedCommand } from "../protocol/faults/faultTable.ts";
+import type { MessageSummary } from "../protocol/network/messageSummary.ts";
 import type { WrittenChronicle } from "./chronicleJob.ts";
 
 export type FactOf<Kind extends ClusterEvent["fact"]["kind"]> = Extract<ClusterEvent["fact"], { readonly kind: Kind }>;

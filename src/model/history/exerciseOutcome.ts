@@ -7,8 +7,8 @@ import type { ClusterState } from "../cluster/state.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
 import { createExerciseGauge } from "../observers/lessonGauges.ts";
 import { MINIMAL_MONITORING } from "../observers/monitor.ts";
-import type { ExerciseOutcome, ExerciseSampling } from "../protocol/classExercise.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
+import type { ExerciseOutcome, ExerciseSampling } from "../protocol/lessons/classExercise.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { createRun, replay } from "./replay.ts";
 

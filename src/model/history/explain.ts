@@ -2,8 +2,14 @@
  * Explains why an event happened, as a tree of claims. `explainEvent.ts` finds the direct reasons; this module follows
  * them to a limited depth, visiting each event once.
  */
-import type { ChronicleEvent, ChronicleMessage, Explanation, Reason, WhyQuestion } from "../protocol/chronicle.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
+import type {
+  ChronicleEvent,
+  ChronicleMessage,
+  Explanation,
+  Reason,
+  WhyQuestion,
+} from "../protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
 import type { WrittenChronicle } from "./chronicleJob.ts";
 import { ChronicleIndex } from "./directCauses.ts";
 import { findDirectReasons } from "./explainEvent.ts";

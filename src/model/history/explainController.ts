@@ -3,10 +3,10 @@ import { present } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
 import { between } from "../../base/units.ts";
-import type { ChronicleEvent } from "../protocol/chronicle.ts";
-import type { ControllerConfig } from "../protocol/controller.ts";
-import type { ControllerStatement, InSyncRequest } from "../protocol/controllerChronicle.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
+import type { ControllerConfig } from "../protocol/controller/controller.ts";
+import type { ControllerStatement, InSyncRequest } from "../protocol/controller/controllerChronicle.ts";
+import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
 import {
   commandSteps,

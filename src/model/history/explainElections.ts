@@ -1,7 +1,7 @@
 /** Steps that explain elections: who began an election, who voted, why others failed, and why a leader stepped down. */
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
 import { between } from "../../base/units.ts";
-import type { ChronicleEvent } from "../protocol/chronicle.ts";
+import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf, findTimerOrigin, isRestore } from "./directCauses.ts";
 import {
   CAUSE_BEFORE_CHRONICLE,

@@ -1,7 +1,7 @@
 /** Finds the reasons for each kind of event. Each rule looks only for the direct reasons, in the chronicle. */
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
-import type { ChronicleEvent, Claim } from "../protocol/chronicle.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
+import type { ChronicleEvent, Claim } from "../protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
 import { controllerReasons } from "./explainController.ts";
 import {

@@ -1,7 +1,7 @@
 /** Steps that explain whom a write waited for in a cluster with a controller, and which appointment lost it. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { between } from "../../base/units.ts";
-import type { ChronicleEvent } from "../protocol/chronicle.ts";
+import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
 import { type ChronicleIndex, contentOf, factOf } from "./directCauses.ts";
 import {

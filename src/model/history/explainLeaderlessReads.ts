@@ -1,10 +1,10 @@
 /** Steps that explain an answer to a client in a leaderless cluster. */
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
-import type { ChronicleEvent, ChronicleMessage } from "../protocol/chronicle.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import type { ChronicleEvent, ChronicleMessage } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
-import type { LeaderlessMessage } from "../protocol/leaderless.ts";
+import type { LeaderlessMessage } from "../protocol/leaderless/leaderless.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
 import { explainMissingVersion } from "./explainLeaderlessWrites.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep } from "./explainSilence.ts";

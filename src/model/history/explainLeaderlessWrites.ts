@@ -4,11 +4,11 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, type Micros, micros, millis } from "../../base/units.ts";
-import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/chronicle.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
-import { COORDINATION_TIMEOUT, HINT_AFTER } from "../protocol/leaderless.ts";
-import type { VersionChange } from "../protocol/leaderlessChronicle.ts";
+import { COORDINATION_TIMEOUT, HINT_AFTER } from "../protocol/leaderless/leaderless.ts";
+import type { VersionChange } from "../protocol/leaderless/leaderlessChronicle.ts";
 import { type ChronicleIndex, type FactOf, factOf } from "./directCauses.ts";
 import {
   CAUSE_BEFORE_CHRONICLE,

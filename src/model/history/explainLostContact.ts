@@ -2,9 +2,9 @@
 
 import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { type Micros, micros } from "../../base/units.ts";
-import type { ChronicleEvent } from "../protocol/chronicle.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
-import type { ControllerCommand } from "../protocol/faultTable.ts";
+import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
+import type { ControllerCommand } from "../protocol/faults/faultTable.ts";
 import { type ChronicleIndex, factOf } from "./directCauses.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep, factStep, lostStep } from "./explainSilence.ts";
 

@@ -1,8 +1,8 @@
 /** Steps that explain why one replica did not hear another: lost messages, and faults of the silent replica. */
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ChronicleEvent, ChronicleMessage, Claim } from "../protocol/chronicle.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
+import type { ChronicleEvent, ChronicleMessage, Claim } from "../protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
 import { type ChronicleIndex, factOf } from "./directCauses.ts";
 
 /** A step of an explanation: a statement whose reasons are still to be found. */

@@ -1,9 +1,9 @@
 /** Steps that explain the outcomes of writes and reads, mostly in a leader-based cluster. */
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { type Micros, millis } from "../../base/units.ts";
-import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/chronicle.ts";
+import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
 import { explainPendingWrite, findLosingAppointment } from "./explainInSyncWrites.ts";
 import { firstFound } from "./explainLostContact.ts";

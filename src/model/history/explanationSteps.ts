@@ -1,7 +1,7 @@
 /** Turns events of a chronicle into steps of an explanation. */
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
-import type { ChronicleEvent, Claim } from "../protocol/chronicle.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
+import type { ChronicleEvent, Claim } from "../protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
 import { type ChronicleIndex, causesOf, contentOf } from "./directCauses.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep } from "./explainSilence.ts";
 

@@ -1,9 +1,9 @@
 /** An item's history in a leaderless cluster: which replicas held each version, and which writes replaced others. */
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ChronicleEvent } from "../protocol/chronicle.ts";
+import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { StampedWrite, VersionChange } from "../protocol/leaderlessChronicle.ts";
+import type { StampedWrite, VersionChange } from "../protocol/leaderless/leaderlessChronicle.ts";
 import { type ChronicleIndex, factOf } from "./directCauses.ts";
 
 /** A write, and the event in which its coordinator accepted it. */

@@ -5,10 +5,10 @@
  */
 
 import { type ReplicaId, replicaIds } from "../../base/ids.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
-import type { Remedy } from "../protocol/leaderlessChronicle.ts";
-import { findQuorumRegion, findSmallestQuorum } from "../protocol/quorumRules.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import type { Remedy } from "../protocol/leaderless/leaderlessChronicle.ts";
+import { findQuorumRegion, findSmallestQuorum } from "../protocol/replication/quorumRules.ts";
 import type { ExplanationStep } from "./explainSilence.ts";
 
 /** The replicas that count towards the quorums of the coordinator `by`. */

@@ -10,7 +10,7 @@ import type { Gauge, GaugeSpan } from "../observers/gauge.ts";
 import { startGauges } from "../observers/lessonGauges.ts";
 import { MINIMAL_MONITORING } from "../observers/monitor.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
 import {
   AWAITABLE_EVENTS,
   type Measure,
@@ -18,7 +18,7 @@ import {
   type Scene,
   type SceneAnswer,
   type SceneTime,
-} from "../protocol/lessonScenes.ts";
+} from "../protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { getShardedFactory, hasShards } from "../shards/lazyFactory.ts";
 import { createRun, Replay } from "./replay.ts";

@@ -5,9 +5,9 @@
 import { deepEqual } from "../../base/equality.ts";
 import { configAfterCommand } from "../cluster/configAfterCommand.ts";
 import type { Command, SelectorCommand, TimedCommand } from "../protocol/commands.ts";
-import type { RunConfig } from "../protocol/config.ts";
+import type { RunConfig } from "../protocol/config/config.ts";
+import { isSetting, partsChanged, partsOf, settingNames } from "../protocol/config/settingParts.ts";
 import type { RunInputs } from "../protocol/session.ts";
-import { isSetting, partsChanged, partsOf, settingNames } from "../protocol/settingParts.ts";
 
 /** Names of the settings that a command changes. A form sends all its fields, but only the changed fields count. */
 function changedSettings(command: Command | SelectorCommand, config: RunConfig): readonly string[] {

@@ -2,9 +2,15 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBelow } from "../../base/rng.ts";
 import { after } from "../../base/units.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../protocol/item.ts";
-import type { CompareTrees, HeldVersion, SendVersions, StoredVersion, TreesDiffer } from "../protocol/leaderless.ts";
+import type {
+  CompareTrees,
+  HeldVersion,
+  SendVersions,
+  StoredVersion,
+  TreesDiffer,
+} from "../protocol/leaderless/leaderless.ts";
 import { localClock, ownDuration } from "../replica/state.ts";
 import { dropOldHints } from "./hintedHandoff.ts";
 import { differingLeaves, leafOf } from "./merkleTree.ts";

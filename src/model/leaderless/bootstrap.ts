@@ -1,8 +1,8 @@
 /** With `bootstrap`, a replica that has lost its disk streams the data back before it serves anybody. */
 import type { Address } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
-import type { Message } from "../protocol/messages.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import type { Message } from "../protocol/network/messages.ts";
 import { readReplicas } from "./quorums.ts";
 import { fetchFromOthers } from "./rangeStreaming.ts";
 import type { LeaderlessState } from "./state.ts";

@@ -3,7 +3,7 @@
  * order of arrival, so that replicas with the same versions show the same items.
  */
 import { compareVersions, type Stamp, type Version } from "../protocol/item.ts";
-import type { ConflictRule, SeenWrites, StoredVersion } from "../protocol/leaderless.ts";
+import type { ConflictRule, SeenWrites, StoredVersion } from "../protocol/leaderless/leaderless.ts";
 
 /** Maximum number of versions of one item on a replica; the oldest are dropped first. */
 export const MAX_VERSIONS = 16;

@@ -4,14 +4,14 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, earlier, micros } from "../../base/units.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import {
   COORDINATION_TIMEOUT,
   DEFAULT_HINT_WINDOW,
   DEFAULT_MAX_HINTS,
   type Hint,
   type StoredVersion,
-} from "../protocol/leaderless.ts";
+} from "../protocol/leaderless/leaderless.ts";
 import { writeReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import { changeHints, report, type StepContext, send } from "./stepContext.ts";

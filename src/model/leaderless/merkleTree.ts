@@ -1,7 +1,7 @@
 /** A hash tree by which two replicas find their differences. A leaf is the sum of the hashes of its items' versions. */
 import { createHash, feedText, feedUint32, type HashState } from "../../base/hash.ts";
 import type { Version } from "../protocol/item.ts";
-import type { Snapshot } from "../protocol/log.ts";
+import type { Snapshot } from "../protocol/replication/log.ts";
 import { feedStamp } from "../replica/itemStore.ts";
 
 const LEAVES = 256;

@@ -1,10 +1,10 @@
 /** Read and write quorums of a leaderless cluster, based on the membership that the operator has announced. */
 
 import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { allMembersOf, initialMembers, type Members } from "../protocol/membership.ts";
-import { leaderlessThreshold, leaderlessWriteQuorum, meetsQuorum } from "../protocol/quorumRules.ts";
-import type { FaultConditions } from "../protocol/step.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { allMembersOf, initialMembers, type Members } from "../protocol/membership/membership.ts";
+import { leaderlessThreshold, leaderlessWriteQuorum, meetsQuorum } from "../protocol/replication/quorumRules.ts";
+import type { FaultConditions } from "../protocol/replication/step.ts";
 
 /** A replica as the coordinator of an operation. */
 interface Coordinator {

@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, earlier, type Micros, micros, NEVER } from "../../base/units.ts";
-import { type AskVersions, COORDINATION_TIMEOUT, type HeldVersions } from "../protocol/leaderless.ts";
+import { type AskVersions, COORDINATION_TIMEOUT, type HeldVersions } from "../protocol/leaderless/leaderless.ts";
 import { hasSlowSync } from "../replica/machineState.ts";
 import { itemIdsInLeaves } from "./antiEntropy.ts";
 import { nextOperationNumber } from "./hintedHandoff.ts";

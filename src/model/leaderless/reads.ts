@@ -4,11 +4,11 @@
  */
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { after } from "../../base/units.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import { COORDINATION_TIMEOUT, type StoredVersion } from "../protocol/leaderless.ts";
-import type { RequestId } from "../protocol/log.ts";
-import type { StoreAnswer } from "../protocol/messages.ts";
+import { COORDINATION_TIMEOUT, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { StoreAnswer } from "../protocol/network/messages.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 import { mergeVersion } from "./conflictResolution.ts";
 import { nextOperationNumber } from "./hintedHandoff.ts";
 import { countedAmong, hasReadQuorum, hasWriteQuorum, otherReplicas, readReplicas } from "./quorums.ts";

@@ -1,7 +1,13 @@
 /** How a leaderless replica handles a coordinator's requests. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { compareVersions, type Embedding, type Neighbour } from "../protocol/item.ts";
-import type { AskNearest, AskVersions, HeldVersion, StoredVersion, StoreVersions } from "../protocol/leaderless.ts";
+import type {
+  AskNearest,
+  AskVersions,
+  HeldVersion,
+  StoredVersion,
+  StoreVersions,
+} from "../protocol/leaderless/leaderless.ts";
 import { searchStore } from "../replica/searchIndex.ts";
 import { isExpiredTombstone, type StepContext, send, storeVersions } from "./stepContext.ts";
 import { getVersions, itemIdOf } from "./versionStore.ts";

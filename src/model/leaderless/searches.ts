@@ -6,11 +6,11 @@
  */
 import { type Address, logIndex, type ReplicaId, term } from "../../base/ids.ts";
 import { after } from "../../base/units.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions, type Neighbour } from "../protocol/item.ts";
-import { COORDINATION_TIMEOUT, type ConflictRule, type StoredVersion } from "../protocol/leaderless.ts";
-import type { RequestId, Snapshot } from "../protocol/log.ts";
-import type { ReadQuery } from "../protocol/messages.ts";
+import { COORDINATION_TIMEOUT, type ConflictRule, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { ReadQuery } from "../protocol/network/messages.ts";
+import type { RequestId, Snapshot } from "../protocol/replication/log.ts";
 import { createItemStore } from "../replica/itemStore.ts";
 import { findNearest } from "../vector/exactSearch.ts";
 import { mergeVersion } from "./conflictResolution.ts";

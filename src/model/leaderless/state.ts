@@ -2,12 +2,12 @@
 import { type Address, type LogIndex, logIndex, type ReplicaId, type Term, term } from "../../base/ids.ts";
 import { nextBetween, type RngState } from "../../base/rng.ts";
 import { after, type Micros, micros, ZERO } from "../../base/units.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Embedding, Neighbour, WriteOperation } from "../protocol/item.ts";
-import type { Hint, StoredVersion } from "../protocol/leaderless.ts";
-import { BLANK_SNAPSHOT_INDEX, type Disk, type RequestId } from "../protocol/log.ts";
-import type { FaultConditions } from "../protocol/step.ts";
+import type { Hint, StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import { BLANK_SNAPSHOT_INDEX, type Disk, type RequestId } from "../protocol/replication/log.ts";
+import type { FaultConditions } from "../protocol/replication/step.ts";
 import { createItemStore } from "../replica/itemStore.ts";
 import type { MachineState } from "../replica/machineState.ts";
 import { applyIndexSetting } from "../replica/searchIndex.ts";

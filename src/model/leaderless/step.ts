@@ -5,11 +5,11 @@
 
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { earlier, type Micros, NEVER, ZERO } from "../../base/units.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
-import { type HeldVersions, LEADERLESS_KINDS, type LeaderlessMessage } from "../protocol/leaderless.ts";
-import type { Message } from "../protocol/messages.ts";
-import type { Effect, ReplicaInput, ReplicaStatus } from "../protocol/step.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import { type HeldVersions, LEADERLESS_KINDS, type LeaderlessMessage } from "../protocol/leaderless/leaderless.ts";
+import type { Message } from "../protocol/network/messages.ts";
+import type { Effect, ReplicaInput, ReplicaStatus } from "../protocol/replication/step.ts";
 import { EffectBuffer } from "../replica/effectBuffer.ts";
 import { cancelUnneededRebuild } from "../replica/indexRebuild.ts";
 import { lastSyncEnd, nextSyncEnd, type ReplicaProgram, type SyncEffects } from "../replica/machineState.ts";

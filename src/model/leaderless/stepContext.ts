@@ -2,11 +2,11 @@
 
 import type { Address } from "../../base/ids.ts";
 import { earlier, type Micros, NEVER } from "../../base/units.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
-import type { ReplicaEvent } from "../protocol/events.ts";
-import type { Hint, StoredVersion } from "../protocol/leaderless.ts";
-import type { ClientAnswer, Message } from "../protocol/messages.ts";
-import type { Effect } from "../protocol/step.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import type { ReplicaEvent } from "../protocol/events/events.ts";
+import type { Hint, StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { ClientAnswer, Message } from "../protocol/network/messages.ts";
+import type { Effect } from "../protocol/replication/step.ts";
 import { extendIndexRebuild } from "../replica/indexRebuild.ts";
 import { localClock } from "../replica/state.ts";
 import { MAX_VERSIONS, mergeVersion } from "./conflictResolution.ts";

@@ -1,8 +1,8 @@
 /** The versions that a replica has of each item, and the store from which it answers and searches. */
-import type { ClusterConfig } from "../protocol/config.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Item, Version } from "../protocol/item.ts";
-import type { ConflictRule, StoredVersion } from "../protocol/leaderless.ts";
+import type { ConflictRule, StoredVersion } from "../protocol/leaderless/leaderless.ts";
 import { type ItemStore, replaceItem } from "../replica/itemStore.ts";
 import { createEmbedding, unitVector } from "../vector/embedding.ts";
 import { modelOf } from "../vector/embeddingModels.ts";

@@ -4,10 +4,10 @@
  */
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
-import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Item, Version, WriteOperation } from "../protocol/item.ts";
-import { COORDINATION_TIMEOUT, HINT_AFTER, type StoredVersion } from "../protocol/leaderless.ts";
-import type { WriteRequest } from "../protocol/messages.ts";
+import { COORDINATION_TIMEOUT, HINT_AFTER, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { WriteRequest } from "../protocol/network/messages.ts";
 import { hasSlowSync } from "../replica/machineState.ts";
 import { localClock } from "../replica/state.ts";
 import { causalContextOf, mergeVersion } from "./conflictResolution.ts";

@@ -3,7 +3,7 @@ import { assertNever, present } from "../../base/assert.ts";
 import { cos, ln, pow } from "../../base/deterministicMath.ts";
 import { nextBelow, nextBetween, nextFraction, type RngState } from "../../base/rng.ts";
 import { later, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
-import type { LatencyModel } from "../protocol/latency.ts";
+import type { LatencyModel } from "../protocol/network/latency.ts";
 
 const TWO_PI = 6.283185307179586;
 

@@ -6,8 +6,8 @@
 import type { Address } from "../../base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../base/rng.ts";
 import { after, earlier, later, type Micros, micros, ZERO } from "../../base/units.ts";
-import type { LinkQuality, MessageClass } from "../protocol/config.ts";
-import { longestLatency, shortestLatency } from "../protocol/latency.ts";
+import type { LinkQuality, MessageClass } from "../protocol/config/config.ts";
+import { longestLatency, shortestLatency } from "../protocol/network/latency.ts";
 import { drawLatency } from "./latency.ts";
 
 export interface Link {

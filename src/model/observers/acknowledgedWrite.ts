@@ -1,9 +1,9 @@
 /** A write whose client has heard that it is acknowledged. */
 
 import type { Micros } from "../../base/units.ts";
-import type { ReplicationMode } from "../protocol/config.ts";
+import type { ReplicationMode } from "../protocol/config/config.ts";
 import type { Version, WriteOperation } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 
 export interface AcknowledgedWrite {
   readonly requestId: RequestId;

@@ -5,11 +5,11 @@
 import type { ClientId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClientRecord } from "../cluster/world.ts";
-import type { ClusterConfig, RunConfig } from "../protocol/config.ts";
+import type { ClusterConfig, RunConfig } from "../protocol/config/config.ts";
 import type { SearchQualityCounts } from "../protocol/frame.ts";
 import type { Neighbour, WriteOperation } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
-import type { ClientReply, ReadQuery } from "../protocol/messages.ts";
+import type { ClientReply, ReadQuery } from "../protocol/network/messages.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 import { bestOfTruth, type GroundTruth } from "./groundTruth.ts";
 import {
   type OwnReadsState,

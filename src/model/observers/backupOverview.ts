@@ -13,9 +13,9 @@ import {
   type ClusterRestore,
   MAX_REPLAY_POINTS,
   type RestoreCommand,
-} from "../protocol/backups.ts";
+} from "../protocol/backups/backups.ts";
 import { isWrite } from "../protocol/item.ts";
-import type { Entry, Snapshot } from "../protocol/log.ts";
+import type { Entry, Snapshot } from "../protocol/replication/log.ts";
 import type { Log } from "../replica/log.ts";
 import { countCategoryAt, isCounted } from "./categoryCounts.ts";
 import type { Observer } from "./combineObservers.ts";

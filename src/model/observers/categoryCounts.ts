@@ -1,7 +1,7 @@
 /** Counts the products of a category that a replica holds. */
 import { isInCategory } from "../cluster/bulkDelete.ts";
 import type { Member } from "../cluster/world.ts";
-import { ALL_ITEMS } from "../protocol/backups.ts";
+import { ALL_ITEMS } from "../protocol/backups/backups.ts";
 import type { ItemPayload } from "../protocol/item.ts";
 import { tryMirrorOf } from "./replicaMirror.ts";
 

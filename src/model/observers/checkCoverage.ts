@@ -1,6 +1,6 @@
 /** Records what the checkers had to judge, so that a property without violations is not mistaken for one that held. */
 import type { SessionViolation } from "../checkers/sessionGuarantees.ts";
-import type { VerdictName } from "../protocol/verdict.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 
 export interface CheckCoverage {
   /** The properties of which at least one case has occurred, such as an acknowledged delete. */

@@ -3,9 +3,9 @@ import type { ClientId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { ClientRecord } from "../cluster/world.ts";
-import type { ClientEvent } from "../protocol/events.ts";
+import type { ClientEvent } from "../protocol/events/events.ts";
 import type { Version } from "../protocol/item.ts";
-import type { ClientReply, Message } from "../protocol/messages.ts";
+import type { ClientReply, Message } from "../protocol/network/messages.ts";
 import { recordAnsweredRead } from "./checkCoverage.ts";
 import { whyNotDurable } from "./guaranteeStatus.ts";
 import {

@@ -1,6 +1,6 @@
 /** The parts of a run's monitor that only one cluster type needs: with a leader, or without. */
-import type { ClusterConfig, ClusterKind } from "../protocol/config.ts";
-import type { Snapshot } from "../protocol/log.ts";
+import type { ClusterConfig, ClusterKind } from "../protocol/config/config.ts";
+import type { Snapshot } from "../protocol/replication/log.ts";
 import { createDivergenceState, type DivergenceState } from "./leaderlessDivergence.ts";
 import { createLeaderlessTruth, type LeaderlessTruth } from "./leaderlessTruth.ts";
 import { createLeaderlessChecks, type LeaderlessChecks } from "./leaderlessVerdicts.ts";

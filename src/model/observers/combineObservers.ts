@@ -1,7 +1,7 @@
 /** Joins several observers of one run, each interested in some of its events, into one. */
 import type { RunObserver } from "../cluster/observer.ts";
-import type { RebuildEvent } from "../protocol/healing.ts";
-import type { MergedAnswer, MoveEvent } from "../protocol/shards.ts";
+import type { RebuildEvent } from "../protocol/shards/healing.ts";
+import type { MergedAnswer, MoveEvent } from "../protocol/shards/shards.ts";
 
 export interface Observer extends Partial<RunObserver> {
   /** The observer of one shard of a sharded cluster; absent if shards are not observed. */

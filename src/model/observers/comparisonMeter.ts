@@ -3,10 +3,10 @@
 import { after, between, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import type { WorldCounters } from "../cluster/world.ts";
-import { hasLeader } from "../protocol/clusterTraits.ts";
 import type { ComparedSpan, RunMeasures, SeriesPoint } from "../protocol/comparison.ts";
-import type { RequestId } from "../protocol/log.ts";
-import { countStalledRequests } from "../protocol/stalledRequests.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { countStalledRequests } from "../protocol/requests/stalledRequests.ts";
 import { AvailabilityMeter } from "./availability.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
 import { countRecoveredWrites } from "./discardedWrites.ts";

@@ -8,11 +8,11 @@ import type { ClusterView } from "../cluster/observer.ts";
 import { mergeVersion } from "../leaderless/conflictResolution.ts";
 import { linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
-import type { ConflictText, PartitionConflict } from "../protocol/conflict.ts";
-import { hasEffect } from "../protocol/faultTable.ts";
+import { hasEffect } from "../protocol/faults/faultTable.ts";
 import { compareVersions, type Item } from "../protocol/item.ts";
-import type { StoredVersion } from "../protocol/leaderless.ts";
-import { partsOfRequest } from "../protocol/log.ts";
+import type { ConflictText, PartitionConflict } from "../protocol/leaderless/conflict.ts";
+import type { StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import { partsOfRequest } from "../protocol/replication/log.ts";
 import { modelOf } from "../vector/embeddingModels.ts";
 
 /** A version of an item, and the replicas whose disks hold it. */

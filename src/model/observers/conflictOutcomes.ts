@@ -5,9 +5,9 @@
 import { present } from "../../base/assert.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { itemIdOf, updateVisibleItems, visibleItems } from "../leaderless/versionStore.ts";
-import type { Conflicts, FoundItem, ItemConflict, RuleOutcome } from "../protocol/conflict.ts";
 import type { Embedding, Item } from "../protocol/item.ts";
-import type { ConflictRule, StoredVersion } from "../protocol/leaderless.ts";
+import type { Conflicts, FoundItem, ItemConflict, RuleOutcome } from "../protocol/leaderless/conflict.ts";
+import type { ConflictRule, StoredVersion } from "../protocol/leaderless/leaderless.ts";
 import { createItemStore, type ItemStore, replaceItem } from "../replica/itemStore.ts";
 import { modelOf } from "../vector/embeddingModels.ts";
 import { findNearest } from "../vector/exactSearch.ts";

@@ -15,12 +15,12 @@ import type { ClusterView } from "../cluster/observer.ts";
 import { listRunningReplicas } from "../cluster/quorumHealth.ts";
 import type { Member } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
-import type { ControllerConfig } from "../protocol/controller.ts";
-import { minimumInSync, silenceLimitOf } from "../protocol/effectiveConfig.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
-import type { ObservedState } from "../protocol/replicaWork.ts";
-import type { Effect } from "../protocol/step.ts";
-import type { VerdictName } from "../protocol/verdict.ts";
+import { minimumInSync, silenceLimitOf } from "../protocol/config/effectiveConfig.ts";
+import type { ControllerConfig } from "../protocol/controller/controller.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
+import type { ObservedState } from "../protocol/replication/replicaWork.ts";
+import type { Effect } from "../protocol/replication/step.ts";
 import { lastLogIndex } from "../replica/log.ts";
 
 export interface ControllerViolation {

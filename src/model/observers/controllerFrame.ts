@@ -14,8 +14,8 @@ import type {
   ControllerFrame,
   Countdown,
   HeldClient,
-} from "../protocol/controller.ts";
-import { allMembersOf } from "../protocol/membership.ts";
+} from "../protocol/controller/controller.ts";
+import { allMembersOf } from "../protocol/membership/membership.ts";
 
 function isDisconnectInFlight({ queue }: ClusterView, id: ReplicaId): boolean {
   return queue

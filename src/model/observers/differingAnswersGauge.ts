@@ -1,7 +1,7 @@
 /** The gauge that compares the search results of two clients, for the questions of lessons. */
 import type { ClientId } from "../../base/ids.ts";
-import type { RequestId } from "../protocol/log.ts";
-import type { Message } from "../protocol/messages.ts";
+import type { Message } from "../protocol/network/messages.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
 import type { Observer } from "./combineObservers.ts";
 import type { GaugeSpan, ObservingGauge } from "./gauge.ts";
 

@@ -15,7 +15,7 @@ import {
 import { micros } from "../../base/units.ts";
 import { isBulkDelete } from "../cluster/bulkDelete.ts";
 import type { ClusterView } from "../cluster/observer.ts";
-import type { ClientEvent } from "../protocol/events.ts";
+import type { ClientEvent } from "../protocol/events/events.ts";
 import { entryAt, logEnd, versionOf } from "../replica/log.ts";
 import { beginRestoredEpoch, type EntryIds, findEntryId, listForgottenIds, listIdsInLog } from "./entryIds.ts";
 import type { GroundTruth } from "./groundTruth.ts";

@@ -7,7 +7,7 @@ import { type RangeSet, subtractRanges, uniteRanges } from "../../base/rangeSet.
 import type { Micros } from "../../base/units.ts";
 import type { Backup } from "../cluster/world.ts";
 import type { Version } from "../protocol/item.ts";
-import type { Entry } from "../protocol/log.ts";
+import type { Entry } from "../protocol/replication/log.ts";
 import { type Log, logEnd, versionOf } from "../replica/log.ts";
 
 /** An entry's id is the number of its epoch times this constant, plus its log index. */

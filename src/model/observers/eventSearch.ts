@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import type { RunObserver } from "../cluster/observer.ts";
 import { getShard, type Run } from "../cluster/run.ts";
-import { type ClusterEvent, isKeyEvent } from "../protocol/events.ts";
+import { type ClusterEvent, isKeyEvent } from "../protocol/events/events.ts";
 import type { NextEventRequest, SeekableEvent } from "../protocol/session.ts";
 import { combineObservers } from "./combineObservers.ts";
 

@@ -4,7 +4,7 @@ import type { LogIndex } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { LogAncestry } from "../checkers/logAncestry.ts";
 import { compareVersions, type Embedding, type Item, type Neighbour, type Version } from "../protocol/item.ts";
-import type { Members } from "../protocol/membership.ts";
+import type { Members } from "../protocol/membership/membership.ts";
 import { type EmbeddingModel, embedWithModel, modelOf } from "../vector/embeddingModels.ts";
 import { findNearest, updateMatrix } from "../vector/exactSearch.ts";
 import type { ScoredItem } from "../vector/topK.ts";

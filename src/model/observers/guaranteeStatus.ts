@@ -1,6 +1,6 @@
 /** The status of one guarantee: when it has applied, and its first violation. */
 import type { Micros } from "../../base/units.ts";
-import type { VerdictName } from "../protocol/verdict.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 
 /** Why a guarantee did not apply from `at` onwards; empty if it did. */
 interface WithdrawalChange {

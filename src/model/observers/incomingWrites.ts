@@ -3,7 +3,7 @@ import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import { linkKey } from "../network/network.ts";
 import type { Item } from "../protocol/item.ts";
-import type { Entry } from "../protocol/log.ts";
+import type { Entry } from "../protocol/replication/log.ts";
 import { itemOf } from "../replica/itemStore.ts";
 import { mirrorOf } from "./replicaMirror.ts";
 

@@ -1,5 +1,5 @@
 import type { ClusterState } from "../cluster/state.ts";
-import type { ItemCopy } from "../protocol/itemHistory.ts";
+import type { ItemCopy } from "../protocol/guarantees/itemHistory.ts";
 import { tryMirrorOf, trySearchableMirrorOf } from "./replicaMirror.ts";
 
 /** What each running replica holds of an item. */

@@ -8,7 +8,7 @@ import { remainingReplicas } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import type { Item, Version } from "../protocol/item.ts";
-import type { Snapshot } from "../protocol/log.ts";
+import type { Snapshot } from "../protocol/replication/log.ts";
 import {
   ACKNOWLEDGED_ITEM_STATES,
   type Holdings,
@@ -19,7 +19,7 @@ import {
   type ReplicaHoldings,
   type ReplicaItemState,
   type ShardedItems,
-} from "../protocol/replicaContents.ts";
+} from "../protocol/replication/replicaContents.ts";
 import { compareToCurrentTruth, type GroundTruth, type ItemTruth } from "./groundTruth.ts";
 import { listIncomingItems } from "./incomingWrites.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";

@@ -4,7 +4,7 @@
  */
 import { isClient, type ReplicaId } from "../../base/ids.ts";
 import { between, type Micros, toMillis } from "../../base/units.ts";
-import type { ClientAnswer, ReadQuery } from "../protocol/messages.ts";
+import type { ClientAnswer, ReadQuery } from "../protocol/network/messages.ts";
 import type { Latency } from "../protocol/report.ts";
 import type { Observer } from "./combineObservers.ts";
 import { quantilesOf } from "./quantiles.ts";

@@ -9,8 +9,8 @@ import type { Member } from "../cluster/world.ts";
 import { leafOf, RANGES } from "../leaderless/merkleTree.ts";
 import type { ItemStatus, LeaderlessFrame, WrittenItem } from "../protocol/frame.ts";
 import { compareVersions, type Item, isInitialVersion, type Version } from "../protocol/item.ts";
-import type { StoredVersion } from "../protocol/leaderless.ts";
-import type { Snapshot } from "../protocol/log.ts";
+import type { StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { Snapshot } from "../protocol/replication/log.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { isInitialItem } from "./leaderlessTruth.ts";
 

@@ -2,8 +2,8 @@
 import type { Member } from "../cluster/world.ts";
 import { updateVisibleItems } from "../leaderless/versionStore.ts";
 import type { Item, Version } from "../protocol/item.ts";
-import type { StoredVersion } from "../protocol/leaderless.ts";
-import type { LeaderlessDisk } from "../protocol/log.ts";
+import type { StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { LeaderlessDisk } from "../protocol/replication/log.ts";
 import { createItemStore, type ItemStore } from "../replica/itemStore.ts";
 import { ChangeLog } from "./itemChangeLog.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";

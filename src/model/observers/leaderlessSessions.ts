@@ -7,10 +7,10 @@ import { type ClientId, nameOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { describeVersion } from "../checkers/describeVersion.ts";
 import { type SessionViolation, sessionKey } from "../checkers/sessionGuarantees.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
-import { quoteIfAmbiguous } from "../protocol/shards.ts";
-import type { VerdictName } from "../protocol/verdict.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards/shards.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "./groundTruth.ts";
 import { explainsAbsence, followsEndOf, newestOpenDelete, openDeleteSince } from "./leaderlessTruth.ts";
 

@@ -7,10 +7,10 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { later, type Micros, micros, NEVER } from "../../base/units.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import { visibleItems } from "../leaderless/versionStore.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions, type Item, type Version, type WriteOperation } from "../protocol/item.ts";
-import type { StoredVersion } from "../protocol/leaderless.ts";
-import type { LeaderlessDiskChange, RequestId, Snapshot } from "../protocol/log.ts";
+import type { StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { LeaderlessDiskChange, RequestId, Snapshot } from "../protocol/replication/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { type GroupedWrite, tallyWrites, type WriteTally } from "./writeTally.ts";
 

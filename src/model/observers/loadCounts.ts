@@ -1,8 +1,8 @@
 /** Counts requests, attempts and timely answers, for the report and for the questions of lessons. */
 import { earlier, type Micros, toSeconds } from "../../base/units.ts";
-import { GOODPUT_WINDOW, type LoadCounts } from "../protocol/overload.ts";
+import { GOODPUT_WINDOW, type LoadCounts } from "../protocol/overload/overload.ts";
 import type { Report } from "../protocol/report.ts";
-import type { RequestStep } from "../protocol/requests.ts";
+import type { RequestStep } from "../protocol/requests/requests.ts";
 import type { Observer } from "./combineObservers.ts";
 import type { GaugeSpan, ObservingGauge } from "./gauge.ts";
 

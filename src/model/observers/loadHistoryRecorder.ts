@@ -4,7 +4,7 @@ import { committedMembers } from "../cluster/membership.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader, type Member } from "../cluster/world.ts";
-import { onlyLeaderAnswers, scaleQuorum } from "../protocol/effectiveConfig.ts";
+import { onlyLeaderAnswers, scaleQuorum } from "../protocol/config/effectiveConfig.ts";
 import {
   type LoadCounts,
   type LoadHistory,
@@ -12,8 +12,8 @@ import {
   listRemedies,
   MAX_LOAD_SAMPLES,
   type ReadQueue,
-} from "../protocol/overload.ts";
-import { searchTime } from "../protocol/searchTime.ts";
+} from "../protocol/overload/overload.ts";
+import { searchTime } from "../protocol/search/searchTime.ts";
 import type { Observer } from "./combineObservers.ts";
 import { createLoadCounts, observeLoad } from "./loadCounts.ts";
 

@@ -2,7 +2,7 @@
 import { type LogIndex, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
-import type { LogMeasureName } from "../protocol/lessonScenes.ts";
+import type { LogMeasureName } from "../protocol/lessons/lessonScenes.ts";
 import { lastLogIndex } from "../replica/log.ts";
 import type { Observer } from "./combineObservers.ts";
 import type { GaugeSpan, ObservingGauge } from "./gauge.ts";

@@ -6,7 +6,7 @@
 import { slotOf } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
-import type { UserWriteOutcome } from "../protocol/receipt.ts";
+import type { UserWriteOutcome } from "../protocol/requests/receipt.ts";
 import { versionOf } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { GroundTruth } from "./groundTruth.ts";

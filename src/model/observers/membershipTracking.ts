@@ -5,9 +5,9 @@
 import { slotOf } from "../../base/ids.ts";
 import { committedMembers, currentClusterConfig, remainingReplicas } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
-import type { ClusterEvent } from "../protocol/events.ts";
-import type { DiskChange } from "../protocol/log.ts";
-import { countGuaranteedCopies } from "../protocol/quorumRules.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
+import type { DiskChange } from "../protocol/replication/log.ts";
+import { countGuaranteedCopies } from "../protocol/replication/quorumRules.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { updateGuarantees, type Verdicts, withdrawGuarantees } from "./activeGuarantees.ts";
 import type { GroundTruth } from "./groundTruth.ts";

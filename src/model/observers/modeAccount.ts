@@ -2,10 +2,10 @@
 import { present } from "../../base/assert.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
 import type { ClusterView } from "../cluster/observer.ts";
-import type { ReplicationMode } from "../protocol/config.ts";
-import type { RequestId } from "../protocol/log.ts";
-import type { ModeCounts } from "../protocol/modeCounts.ts";
-import { type FailureStep, NO_FAILURES, type RequestEvent } from "../protocol/requests.ts";
+import type { ReplicationMode } from "../protocol/config/config.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { type FailureStep, NO_FAILURES, type RequestEvent } from "../protocol/requests/requests.ts";
+import type { ModeCounts } from "../protocol/writes/modeCounts.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { type DiscardedWrites, tallyEntries } from "./discardedWrites.ts";
 import type { Losses } from "./lostWrites.ts";

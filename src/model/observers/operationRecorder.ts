@@ -6,7 +6,7 @@
 import type { ClientId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { type Item, isInitialVersion, type Version } from "../protocol/item.ts";
-import { partsOfRequest } from "../protocol/log.ts";
+import { partsOfRequest } from "../protocol/replication/log.ts";
 import type { Observer } from "./combineObservers.ts";
 import {
   type ClientStep,

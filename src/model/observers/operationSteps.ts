@@ -2,10 +2,10 @@
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClientRecord } from "../cluster/world.ts";
-import type { ClientEvent } from "../protocol/events.ts";
+import type { ClientEvent } from "../protocol/events/events.ts";
 import type { Item, ItemPayload, Version } from "../protocol/item.ts";
-import { type DiskChange, type RequestId, requestIdOf } from "../protocol/log.ts";
-import type { Message } from "../protocol/messages.ts";
+import type { Message } from "../protocol/network/messages.ts";
+import { type DiskChange, type RequestId, requestIdOf } from "../protocol/replication/log.ts";
 import type { Observer } from "./combineObservers.ts";
 
 interface RequestStep {

@@ -1,7 +1,7 @@
 /** Joins the waits of single clients into the write outages that the timeline shows. */
 import type { ClientId } from "../../base/ids.ts";
 import { between, earlier, later, type Micros } from "../../base/units.ts";
-import { MAX_WRITE_OUTAGES, type WriteOutage } from "../protocol/requests.ts";
+import { MAX_WRITE_OUTAGES, type WriteOutage } from "../protocol/requests/requests.ts";
 
 export interface OutageSpan {
   readonly from: Micros;

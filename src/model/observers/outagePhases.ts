@@ -1,7 +1,7 @@
 /** Splits a client's wait into phases, from the obstacles that were recorded during the run. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { earlier, later, type Micros, NEVER, ZERO } from "../../base/units.ts";
-import { isLasting, type OutagePhase, type PhaseKind, type TimeSpan } from "../protocol/causes.ts";
+import { isLasting, type OutagePhase, type PhaseKind, type TimeSpan } from "../protocol/requests/causes.ts";
 import type { Obstacle } from "./writeObstacles.ts";
 
 /** A second obstacle is named too if it lasts for this share of the first, as when one repair ends both. */

@@ -2,9 +2,9 @@
 import type { ClientId } from "../../base/ids.ts";
 import { between, type Micros, toSeconds } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import type { ClientEvent } from "../protocol/events.ts";
+import type { ClientEvent } from "../protocol/events/events.ts";
 import { compareVersions, type Neighbour, type Version } from "../protocol/item.ts";
-import type { ClientReply, ReadQuery, StoreAnswer } from "../protocol/messages.ts";
+import type { ClientReply, ReadQuery, StoreAnswer } from "../protocol/network/messages.ts";
 import type { Observer } from "./combineObservers.ts";
 import { bestOfTruth } from "./groundTruth.ts";
 import type { OwnWrite } from "./missedOwnWrites.ts";

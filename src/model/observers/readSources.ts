@@ -8,12 +8,12 @@ import type { Micros } from "../../base/units.ts";
 import { committedMembers } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { InFlightMessage } from "../cluster/world.ts";
-import { hasLeader } from "../protocol/clusterTraits.ts";
-import { asksBeforeWriting } from "../protocol/effectiveConfig.ts";
-import type { RequestId } from "../protocol/log.ts";
-import type { Message } from "../protocol/messages.ts";
-import { quorumRulesOf } from "../protocol/quorumRules.ts";
-import type { StepRecord } from "../protocol/replicaWork.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import { asksBeforeWriting } from "../protocol/config/effectiveConfig.ts";
+import type { Message } from "../protocol/network/messages.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { quorumRulesOf } from "../protocol/replication/quorumRules.ts";
+import type { StepRecord } from "../protocol/replication/replicaWork.ts";
 import type { Observer } from "./combineObservers.ts";
 
 /** Per coordinator. Beyond it the oldest request is forgotten, and its reply names only one replica. */

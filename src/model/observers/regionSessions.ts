@@ -5,10 +5,10 @@
 
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { SessionViolation } from "../checkers/sessionGuarantees.ts";
-import type { ClusterConfig, Region } from "../protocol/config.ts";
-import type { RequestId } from "../protocol/log.ts";
-import { quoteIfAmbiguous } from "../protocol/shards.ts";
-import type { REGIONAL_GUARANTEES } from "../protocol/verdict.ts";
+import type { ClusterConfig, Region } from "../protocol/config/config.ts";
+import type { REGIONAL_GUARANTEES } from "../protocol/guarantees/verdict.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { quoteIfAmbiguous } from "../protocol/shards/shards.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import {
   type AnsweredVersion,

@@ -7,7 +7,7 @@ import type { Member } from "../cluster/world.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { linkKey } from "../network/network.ts";
 import type { LagSample } from "../protocol/frame.ts";
-import { allMembersOf } from "../protocol/membership.ts";
+import { allMembersOf } from "../protocol/membership/membership.ts";
 import { entryAt, type Log, lastLogIndex, termAt } from "../replica/log.ts";
 import { behindBy, type DivergenceState } from "./leaderlessDivergence.ts";
 

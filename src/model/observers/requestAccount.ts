@@ -9,11 +9,11 @@
 import { assertNever, present } from "../../base/assert.ts";
 import { type ClientId, clientIds, clientSlotOf } from "../../base/ids.ts";
 import { after, between, type Micros, micros, millis, ZERO } from "../../base/units.ts";
-import type { TimeSpan } from "../protocol/causes.ts";
-import type { WorkloadConfig } from "../protocol/config.ts";
+import type { WorkloadConfig } from "../protocol/config/config.ts";
 import type { RequestCounts } from "../protocol/report.ts";
-import { REQUEST_KINDS, type RequestEvent, type RequestKind } from "../protocol/requests.ts";
-import { ORDINARY_WAIT_FACTOR } from "../protocol/stalledRequests.ts";
+import type { TimeSpan } from "../protocol/requests/causes.ts";
+import { REQUEST_KINDS, type RequestEvent, type RequestKind } from "../protocol/requests/requests.ts";
+import { ORDINARY_WAIT_FACTOR } from "../protocol/requests/stalledRequests.ts";
 import { addOutageSpan, createOutageSpan, type OutageHistory } from "./outageHistory.ts";
 
 /** Without a failure, the timeline shows a wait only if it is this long, and well above the previous latency. */

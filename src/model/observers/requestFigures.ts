@@ -10,7 +10,7 @@ import {
   type RequestKind,
   type RequestStatus,
   type RequestsFrame,
-} from "../protocol/requests.ts";
+} from "../protocol/requests/requests.ts";
 import {
   addOutageSpan,
   createOutageSpan,

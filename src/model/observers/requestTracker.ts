@@ -6,9 +6,9 @@ import type { ClientRequest } from "../client/state.ts";
 import type { ClientEffect } from "../client/stepContext.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { ClientRecord } from "../cluster/world.ts";
-import type { RequestId } from "../protocol/log.ts";
-import type { ClientReply } from "../protocol/messages.ts";
-import type { RequestEvent, RequestKind, RequestStep } from "../protocol/requests.ts";
+import type { ClientReply } from "../protocol/network/messages.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import type { RequestEvent, RequestKind, RequestStep } from "../protocol/requests/requests.ts";
 
 interface TrackedRequest {
   readonly kind: RequestKind;

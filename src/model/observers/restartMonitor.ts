@@ -1,7 +1,7 @@
 /** Points a run's observers at a cluster that starts from a backup: the restored data is the truth from now on. */
 import type { ClusterView } from "../cluster/observer.ts";
 import type { RestoreSource } from "../cluster/world.ts";
-import type { Snapshot } from "../protocol/log.ts";
+import type { Snapshot } from "../protocol/replication/log.ts";
 import { logEnd } from "../replica/log.ts";
 import { modelOf } from "../vector/embeddingModels.ts";
 import { restartVerdicts, type Verdicts } from "./activeGuarantees.ts";

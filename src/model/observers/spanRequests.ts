@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { clientSlotOf } from "../../base/ids.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import { REQUEST_KINDS, type RequestEvent } from "../protocol/requests.ts";
+import { REQUEST_KINDS, type RequestEvent } from "../protocol/requests/requests.ts";
 import type { Observer } from "./combineObservers.ts";
 import { monitorOf } from "./monitor.ts";
 import { createRequestAccount, type RequestAccount, recordRequestEvent, recordWorkload } from "./requestAccount.ts";

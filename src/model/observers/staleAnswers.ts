@@ -4,10 +4,10 @@
  * displaced.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { indexSettingsOf } from "../protocol/effectiveConfig.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { indexSettingsOf } from "../protocol/config/effectiveConfig.ts";
 import { isInitialVersion, type Neighbour, type Version } from "../protocol/item.ts";
-import type { StoreAnswer } from "../protocol/messages.ts";
+import type { StoreAnswer } from "../protocol/network/messages.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "./groundTruth.ts";
 import { explainsAbsence, hasNewer, type LeaderlessTruth, newestOpenDelete } from "./leaderlessTruth.ts";
 import { displacedByNewerWrites, hasPlaceFor, type VersionPresence } from "./unacknowledgedWrites.ts";

@@ -3,7 +3,7 @@
  * on a replica if a newer write, which is not acknowledged yet, has replaced the item there.
  */
 import { compareVersions, type Item, type Neighbour } from "../protocol/item.ts";
-import type { Disk } from "../protocol/log.ts";
+import type { Disk } from "../protocol/replication/log.ts";
 import { compareToCurrentTruth, type GroundTruth } from "./groundTruth.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";
 import { deletedSince } from "./writeDurability.ts";

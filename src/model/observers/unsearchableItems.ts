@@ -2,7 +2,7 @@
 
 import type { Member } from "../cluster/world.ts";
 import { compareVersions, isWrite } from "../protocol/item.ts";
-import type { Entry } from "../protocol/log.ts";
+import type { Entry } from "../protocol/replication/log.ts";
 import { versionOf } from "../replica/log.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { trySearchableMirrorOf } from "./replicaMirror.ts";

@@ -16,10 +16,10 @@ import type { ClusterState } from "../cluster/state.ts";
 import type { Member } from "../cluster/world.ts";
 import { announcedMembers } from "../leaderless/quorums.ts";
 import { linkKey } from "../network/network.ts";
-import { hasLeader } from "../protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import type { ReplicaEvent } from "../protocol/events.ts";
-import { type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import type { ReplicaEvent } from "../protocol/events/events.ts";
+import { type QuorumRules, quorumRulesOf } from "../protocol/replication/quorumRules.ts";
 import { effectiveMembers, membershipFromDisk } from "../replica/configurations.ts";
 import type { Observer } from "./combineObservers.ts";
 

@@ -6,11 +6,17 @@
 import { present } from "../../base/assert.ts";
 import { type LogIndex, replicaId, slotOf } from "../../base/ids.ts";
 import { LogAncestry } from "../checkers/logAncestry.ts";
-import { electsLeader } from "../protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
+import { electsLeader } from "../protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
 import { compareVersions, type Item, isWrite, type Version } from "../protocol/item.ts";
-import type { Disk, DiskChange, Entry, Snapshot } from "../protocol/log.ts";
-import { allMembersOf, initialMembers, isMajorityOf, type Members, voterSetsOf } from "../protocol/membership.ts";
+import {
+  allMembersOf,
+  initialMembers,
+  isMajorityOf,
+  type Members,
+  voterSetsOf,
+} from "../protocol/membership/membership.ts";
+import type { Disk, DiskChange, Entry, Snapshot } from "../protocol/replication/log.ts";
 import { type Log, termAt } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { type GroundTruth, type ItemTruth, type LoggedWrite, putTruth } from "./groundTruth.ts";

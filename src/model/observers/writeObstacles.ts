@@ -12,12 +12,11 @@ import { hasData, isDisconnectNoticed, readControllerFacts } from "../cluster/co
 import { committedMembers } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { HostedController, Member } from "../cluster/world.ts";
-import type { PhaseKind } from "../protocol/causes.ts";
-import { hasLeader } from "../protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import type { ControllerConfig, ControllerFacts } from "../protocol/controller.ts";
-import { electionTimeOf } from "../protocol/controllerMembers.ts";
-import { allowsUncleanElection, silenceLimitOf } from "../protocol/effectiveConfig.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { allowsUncleanElection, silenceLimitOf } from "../protocol/config/effectiveConfig.ts";
+import type { ControllerConfig, ControllerFacts } from "../protocol/controller/controller.ts";
+import { electionTimeOf } from "../protocol/controller/controllerMembers.ts";
 import {
   countGuaranteedCopies,
   countVotesToElect,
@@ -25,7 +24,8 @@ import {
   meetsQuorum,
   type QuorumRules,
   quorumRulesOf,
-} from "../protocol/quorumRules.ts";
+} from "../protocol/replication/quorumRules.ts";
+import type { PhaseKind } from "../protocol/requests/causes.ts";
 import { listHeldClients } from "./controllerFrame.ts";
 import type { WriteAccess } from "./writeAccess.ts";
 

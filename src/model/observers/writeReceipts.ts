@@ -4,11 +4,11 @@ import { isInRanges } from "../../base/rangeSet.ts";
 import type { Micros } from "../../base/units.ts";
 import type { LogAncestry } from "../checkers/logAncestry.ts";
 import { MAX_USER_WRITES, type Member, predatesRestore, type UserWrite, type World } from "../cluster/world.ts";
-import type { ClientEvent } from "../protocol/events.ts";
+import type { ClientEvent } from "../protocol/events/events.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { StoredVersion } from "../protocol/leaderless.ts";
-import type { Disk, DiskChange, Entry, LeaderlessDisk, RequestId } from "../protocol/log.ts";
-import type { Receipt } from "../protocol/receipt.ts";
+import type { StoredVersion } from "../protocol/leaderless/leaderless.ts";
+import type { Disk, DiskChange, Entry, LeaderlessDisk, RequestId } from "../protocol/replication/log.ts";
+import type { Receipt } from "../protocol/requests/receipt.ts";
 import { termAt } from "../replica/log.ts";
 import type { DiscardedWrites } from "./discardedWrites.ts";
 

@@ -1,5 +1,5 @@
 /** Counts of acknowledged writes, divided by the way in which they were acknowledged. */
-import type { ReplicationMode } from "../protocol/config.ts";
+import type { ReplicationMode } from "../protocol/config/config.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 
 /** Every write is in the group of its mode. A write that was acknowledged after its timeout is also in `late`. */

@@ -5,12 +5,12 @@
 import type { HashText } from "../../base/hash.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { hasController } from "./clusterTraits.ts";
 import type { TimedCommand } from "./commands.ts";
-import type { ClusterConfig, ReplicationMode } from "./config.ts";
-import type { UntargetedCommand } from "./faultTable.ts";
+import { hasController } from "./config/clusterTraits.ts";
+import type { ClusterConfig, ReplicationMode } from "./config/config.ts";
+import type { UntargetedCommand } from "./faults/faultTable.ts";
 import type { Frame } from "./frame.ts";
-import { defaultQuorumSize } from "./quorumRules.ts";
+import { defaultQuorumSize } from "./replication/quorumRules.ts";
 import type { ClientFigures } from "./report.ts";
 import type { RunInputs } from "./session.ts";
 

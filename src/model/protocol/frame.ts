@@ -4,20 +4,21 @@ import type { HashText } from "../../base/hash.ts";
 import type { Address, ClientId, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { RandomFaultPlan, TimedCommand } from "./commands.ts";
-import type { RunConfig } from "./config.ts";
-import type { PartitionConflict } from "./conflict.ts";
-import type { ControllerFrame } from "./controller.ts";
-import type { ClusterEvent } from "./events.ts";
-import type { MissingReplica, QuorumHealth, Rebuild, RebuildEvent } from "./healing.ts";
-import type { IndexProgress } from "./indexReports.ts";
+import type { RunConfig } from "./config/config.ts";
+import type { ControllerFrame } from "./controller/controller.ts";
+import type { ClusterEvent } from "./events/events.ts";
+import type { Verdict } from "./guarantees/verdict.ts";
 import type { Version } from "./item.ts";
-import type { RequestId } from "./log.ts";
-import type { Members, Membership, OperatorRequest } from "./membership.ts";
-import type { MessageShape } from "./messages.ts";
-import type { MetadataFrame } from "./metadata.ts";
-import type { ModeCounts } from "./modeCounts.ts";
-import type { Receipt, UserSearch } from "./receipt.ts";
-import type { RequestsFrame } from "./requests.ts";
+import type { PartitionConflict } from "./leaderless/conflict.ts";
+import type { MetadataFrame } from "./leaderless/metadata.ts";
+import type { Members, Membership, OperatorRequest } from "./membership/membership.ts";
+import type { MessageShape } from "./network/messages.ts";
+import type { RequestId } from "./replication/log.ts";
+import type { ReplicaStatus } from "./replication/step.ts";
+import type { Receipt, UserSearch } from "./requests/receipt.ts";
+import type { RequestsFrame } from "./requests/requests.ts";
+import type { IndexProgress } from "./search/indexReports.ts";
+import type { MissingReplica, QuorumHealth, Rebuild, RebuildEvent } from "./shards/healing.ts";
 import type {
   MachineId,
   MergedAnswer,
@@ -28,9 +29,8 @@ import type {
   ShardedSearchCounts,
   ShardsConfig,
   WriteHarm,
-} from "./shards.ts";
-import type { ReplicaStatus } from "./step.ts";
-import type { Verdict } from "./verdict.ts";
+} from "./shards/shards.ts";
+import type { ModeCounts } from "./writes/modeCounts.ts";
 
 /** One square in the picture of a replica's log. It stands for one log index. */
 export interface LogCell {

@@ -2,7 +2,7 @@
 
 import type { LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { Members } from "./membership.ts";
+import type { Members } from "./membership/membership.ts";
 
 /** An immutable vector of unit length, with the two halves of its digest. Logs, stores and checkpoints share it. */
 export interface Embedding {

@@ -1,8 +1,8 @@
 /** The configurations in a log, and the one that a replica uses. Before the first change a log has none. */
-import type { ClusterConfig } from "../protocol/config.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { Disk, Entry } from "../protocol/log.ts";
-import { type Configuration, initialMembers, type Members } from "../protocol/membership.ts";
+import { type Configuration, initialMembers, type Members } from "../protocol/membership/membership.ts";
+import type { Disk, Entry } from "../protocol/replication/log.ts";
 import type { Log } from "./log.ts";
 
 /** A replica's knowledge of the members of its group. */

@@ -1,8 +1,8 @@
 /** What a replica knows of its controller. A crash loses all of it. */
 import type { LogIndex, ReplicaId } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
-import type { Assignment, AssignmentRequest, ControllerConfig } from "../protocol/controller.ts";
-import type { Disk, WaitingWriter } from "../protocol/log.ts";
+import type { Assignment, AssignmentRequest, ControllerConfig } from "../protocol/controller/controller.ts";
+import type { Disk, WaitingWriter } from "../protocol/replication/log.ts";
 
 export interface ControllerSession {
   readonly config: ControllerConfig;

@@ -5,8 +5,8 @@
  */
 import { type LogIndex, logIndex } from "../../base/ids.ts";
 import { later, type Micros } from "../../base/units.ts";
-import type { AppendReply, Message, SnapshotReply } from "../protocol/messages.ts";
-import type { Effect } from "../protocol/step.ts";
+import type { AppendReply, Message, SnapshotReply } from "../protocol/network/messages.ts";
+import type { Effect } from "../protocol/replication/step.ts";
 import { lastLogIndex } from "./log.ts";
 import { hasSlowSync, nextSyncEnd, type SyncEffects } from "./machineState.ts";
 import type { ReplicaState } from "./state.ts";

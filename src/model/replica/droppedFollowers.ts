@@ -1,8 +1,8 @@
 /** With `dropFollowerAfter`, a leader stops waiting for silent followers that the controller may still appoint. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { later, ZERO } from "../../base/units.ts";
-import { minimumInSync } from "../protocol/effectiveConfig.ts";
-import { mayDropFollowers } from "../protocol/quorumRules.ts";
+import { minimumInSync } from "../protocol/config/effectiveConfig.ts";
+import { mayDropFollowers } from "../protocol/replication/quorumRules.ts";
 import type { ControllerSession } from "./controllerSession.ts";
 import type { ReplicaState } from "./state.ts";
 import type { StepContext } from "./stepContext.ts";

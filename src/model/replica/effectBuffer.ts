@@ -1,5 +1,5 @@
 /** Effects of a step. A run has millions of steps with one effect or none, so all steps of a thread share a buffer. */
-import type { Effect } from "../protocol/step.ts";
+import type { Effect } from "../protocol/replication/step.ts";
 
 const NOTHING: readonly Effect[] = [];
 /** Fills the unused places of the buffer, so that it keeps no old effect in memory. */

@@ -1,8 +1,8 @@
 /** The follower's side of replication: the consistency check and the repair of diverged logs (Raft section 5.3). */
 import { type LogIndex, logIndex, type ReplicaId, term } from "../../base/ids.ts";
 import { later } from "../../base/units.ts";
-import { BLANK_SNAPSHOT_INDEX, type Entry } from "../protocol/log.ts";
-import type { AppendEntries } from "../protocol/messages.ts";
+import type { AppendEntries } from "../protocol/network/messages.ts";
+import { BLANK_SNAPSHOT_INDEX, type Entry } from "../protocol/replication/log.ts";
 import { finishCatchUp } from "./catchUp.ts";
 import { applyCommitted, undoFrom } from "./commit.ts";
 import { firstIndexOfTerm, lastLogIndex, termAt } from "./log.ts";

@@ -1,6 +1,6 @@
 /** The queue of inputs that wait for a busy replica, with its priorities and its timeout. */
 import { type Micros, ZERO } from "../../base/units.ts";
-import type { Effect, ReplicaInput } from "../protocol/step.ts";
+import type { Effect, ReplicaInput } from "../protocol/replication/step.ts";
 import type { MachineState } from "./machineState.ts";
 
 /** Maximum number of inputs that wait at a replica. Beyond it the oldest is dropped, as by a full socket. */

@@ -3,8 +3,8 @@
  * other work, and no other work delays it. The graph itself is still made on demand, as `searchIndex.ts` describes.
  */
 import { after, between, type Micros, micros, ZERO } from "../../base/units.ts";
-import { indexSettingsOf } from "../protocol/effectiveConfig.ts";
-import type { Effect, IndexRebuild } from "../protocol/step.ts";
+import { indexSettingsOf } from "../protocol/config/effectiveConfig.ts";
+import type { Effect, IndexRebuild } from "../protocol/replication/step.ts";
 import type { MachineState } from "./machineState.ts";
 
 function rebuildTime({ config, id }: MachineState, items: number): Micros {

@@ -16,7 +16,7 @@ import {
 } from "../../base/hash.ts";
 import type { Item, ItemPayload, Stamp } from "../protocol/item.ts";
 import { isWrite } from "../protocol/item.ts";
-import type { Entry, Snapshot } from "../protocol/log.ts";
+import type { Entry, Snapshot } from "../protocol/replication/log.ts";
 import { updateMatrix } from "../vector/exactSearch.ts";
 import { type Journal, recordInJournal } from "../vector/hnswInsertionLog.ts";
 import { versionOf } from "./log.ts";

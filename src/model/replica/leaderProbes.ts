@@ -1,6 +1,6 @@
 /** Answers clients that are looking for the leader. A probe that the replica cannot answer yet is held until it can. */
 import type { Address, ReplicaId } from "../../base/ids.ts";
-import type { LeaderProbe } from "../protocol/messages.ts";
+import type { LeaderProbe } from "../protocol/network/messages.ts";
 import type { ReplicaState } from "./state.ts";
 import { type StepContext, send } from "./stepContext.ts";
 

@@ -1,7 +1,7 @@
 /** The log in memory. Its entries are immutable and shared; the array belongs to one replica and changes in place. */
 import { type LogIndex, logIndex, type Term } from "../../base/ids.ts";
 import type { Version } from "../protocol/item.ts";
-import type { Entry, Snapshot } from "../protocol/log.ts";
+import type { Entry, Snapshot } from "../protocol/replication/log.ts";
 
 /** A snapshot followed by entries without gaps: `entries[0].index` is `snapshot.lastIncludedIndex + 1`. */
 export interface Log {

@@ -1,9 +1,9 @@
 /** The state that a machine keeps for the replica that runs on it, and the interface of the replica's program. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import type { SearchCosts } from "../protocol/searchTime.ts";
-import type { Effect, FaultConditions, IndexRebuild, ReplicaInput } from "../protocol/step.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import type { Effect, FaultConditions, IndexRebuild, ReplicaInput } from "../protocol/replication/step.ts";
+import type { SearchCosts } from "../protocol/search/searchTime.ts";
 
 /** Effects that happen later than their step: when the work is done, or when the disk has finished a sync. */
 export interface DeferredEffects {

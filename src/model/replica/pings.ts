@@ -1,8 +1,8 @@
 /** A replica's pings, which also carry its requests to the controller. */
 import { CONTROLLER } from "../../base/ids.ts";
 import { after, earlier } from "../../base/units.ts";
-import type { AssignmentRequest } from "../protocol/controller.ts";
-import { BLANK_SNAPSHOT_INDEX } from "../protocol/log.ts";
+import type { AssignmentRequest } from "../protocol/controller/controller.ts";
+import { BLANK_SNAPSHOT_INDEX } from "../protocol/replication/log.ts";
 import type { ControllerSession } from "./controllerSession.ts";
 import { logEnd } from "./log.ts";
 import { ownDuration, type ReplicaState } from "./state.ts";

@@ -7,7 +7,7 @@ import { present } from "../../base/assert.ts";
 import { type LogIndex, logIndex } from "../../base/ids.ts";
 import { type Micros, micros, NEVER } from "../../base/units.ts";
 import { isWrite } from "../protocol/item.ts";
-import type { Entry } from "../protocol/log.ts";
+import type { Entry } from "../protocol/replication/log.ts";
 import { applyEntry, copyItemStore, type ItemStore, undoEntry } from "./itemStore.ts";
 import { entryAt, type Log } from "./log.ts";
 

@@ -1,10 +1,10 @@
 /** A replica's search: exact, or with an approximate index, which is built from a journal in the replica's store. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { RngState } from "../../base/rng.ts";
-import type { ClusterConfig, SearchIndexConfig } from "../protocol/config.ts";
-import { indexSettingsOf, usableIndexOf } from "../protocol/effectiveConfig.ts";
-import type { IndexProgress, IndexSize, SearchPath } from "../protocol/indexReports.ts";
+import type { ClusterConfig, SearchIndexConfig } from "../protocol/config/config.ts";
+import { indexSettingsOf, usableIndexOf } from "../protocol/config/effectiveConfig.ts";
 import type { Embedding } from "../protocol/item.ts";
+import type { IndexProgress, IndexSize, SearchPath } from "../protocol/search/indexReports.ts";
 import { approximateNearest, type IndexedItems, indexCounts, stepsOfSearch } from "../vector/approximateSearch.ts";
 import { findNearest } from "../vector/exactSearch.ts";
 import { advanceGraph, graphOwner, missingInsertions } from "../vector/hnswCache.ts";

@@ -5,11 +5,11 @@
 
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { entryCountOf, type Message } from "../protocol/messages.ts";
-import { type SearchCosts, searchesTakeTime, searchTime } from "../protocol/searchTime.ts";
-import { SLOW_COST } from "../protocol/slowdown.ts";
-import type { Effect, FaultConditions, ReplicaInput } from "../protocol/step.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import { SLOW_COST } from "../protocol/faults/slowdown.ts";
+import { entryCountOf, type Message } from "../protocol/network/messages.ts";
+import type { Effect, FaultConditions, ReplicaInput } from "../protocol/replication/step.ts";
+import { type SearchCosts, searchesTakeTime, searchTime } from "../protocol/search/searchTime.ts";
 import { dropExpiredReads, enqueueInput } from "./inbox.ts";
 import { applyPause, handleIndexTimer } from "./indexRebuild.ts";
 import { type DeferredEffects, hasSlowSync, type MachineState, type ReplicaProgram } from "./machineState.ts";

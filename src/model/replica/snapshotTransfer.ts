@@ -7,9 +7,9 @@
  */
 import { present } from "../../base/assert.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import type { Snapshot } from "../protocol/log.ts";
-import type { SnapshotReply } from "../protocol/messages.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
+import type { SnapshotReply } from "../protocol/network/messages.ts";
+import type { Snapshot } from "../protocol/replication/log.ts";
 import type { FollowerProgress } from "./state.ts";
 import { report, type StepContext, send } from "./stepContext.ts";
 

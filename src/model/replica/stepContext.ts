@@ -2,11 +2,11 @@
 
 import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ReplicaEvent } from "../protocol/events.ts";
+import type { ReplicaEvent } from "../protocol/events/events.ts";
 import { compareVersions } from "../protocol/item.ts";
-import type { Entry } from "../protocol/log.ts";
-import type { Configuration } from "../protocol/membership.ts";
-import type { Message } from "../protocol/messages.ts";
+import type { Configuration } from "../protocol/membership/membership.ts";
+import type { Message } from "../protocol/network/messages.ts";
+import type { Entry } from "../protocol/replication/log.ts";
 import { configurationsIn, lastCommitted } from "./configurations.ts";
 import { recordLogReplaced } from "./diskSync.ts";
 import type { EffectBuffer } from "./effectBuffer.ts";

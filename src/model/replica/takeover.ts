@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBetween } from "../../base/rng.ts";
 import { after, earlier, later, type Micros, micros, ZERO } from "../../base/units.ts";
-import { fetchTimeoutOf } from "../protocol/effectiveConfig.ts";
+import { fetchTimeoutOf } from "../protocol/config/effectiveConfig.ts";
 import type { ReplicaState } from "./state.ts";
 import { report, type StepContext } from "./stepContext.ts";
 

@@ -7,8 +7,8 @@
 import { type Address, logIndex } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
 import type { Version } from "../protocol/item.ts";
-import { LOG_CAPACITY, type RequestId } from "../protocol/log.ts";
-import type { WriteRequest } from "../protocol/messages.ts";
+import type { WriteRequest } from "../protocol/network/messages.ts";
+import { LOG_CAPACITY, type RequestId } from "../protocol/replication/log.ts";
 import { advanceCommitIndex } from "./commit.ts";
 import { replicate } from "./leader.ts";
 import { lastLogIndex } from "./log.ts";

@@ -6,7 +6,7 @@ import { LossRecorder, mergeLosses } from "../observers/lossRecorder.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { ObstacleRecorder } from "../observers/obstacleRecorder.ts";
 import { findLongestWait, listCountedSpans, measureWait } from "../observers/requestAccount.ts";
-import type { LossGroup, OutagePhase, PhaseKind } from "../protocol/causes.ts";
+import type { LossGroup, OutagePhase, PhaseKind } from "../protocol/requests/causes.ts";
 
 /** The longest wait of one client for an acknowledgement from one shard. */
 export interface Outage {

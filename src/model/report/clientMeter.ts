@@ -6,7 +6,7 @@ import { monitorOf } from "../observers/monitor.ts";
 import { buildClientsReport, type RequestStreams } from "../observers/requestFigures.ts";
 import type { RequestsSoFar } from "../observers/writeStalls.ts";
 import type { Report } from "../protocol/report.ts";
-import type { MergedAnswer } from "../protocol/shards.ts";
+import type { MergedAnswer } from "../protocol/shards/shards.ts";
 import { collectRequestStreams } from "../shards/shardedRequests.ts";
 import { ShardedRun } from "../shards/shardedRun.ts";
 

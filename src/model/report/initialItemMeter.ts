@@ -2,7 +2,7 @@ import { remainingReplicas } from "../cluster/membership.ts";
 import type { Run } from "../cluster/run.ts";
 import { addObserver } from "../observers/combineObservers.ts";
 import { isWrite } from "../protocol/item.ts";
-import type { Disk } from "../protocol/log.ts";
+import type { Disk } from "../protocol/replication/log.ts";
 
 export interface InitialItems {
   readonly total: number;

@@ -5,10 +5,10 @@ import type { ClusterState } from "../cluster/state.ts";
 import { addObserver } from "../observers/combineObservers.ts";
 import { createSurvivalTest } from "../observers/logSurvival.ts";
 import { monitorOf } from "../observers/monitor.ts";
-import { hasLeader } from "../protocol/clusterTraits.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
 import { isInitialVersion, type Version, type WriteOperation } from "../protocol/item.ts";
-import type { RequestId } from "../protocol/log.ts";
-import { INITIAL_VERSION, type ItemRecord, type WriteRecord } from "../protocol/searchRecords.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import { INITIAL_VERSION, type ItemRecord, type WriteRecord } from "../protocol/search/searchRecords.ts";
 
 export interface LedgerItem extends ItemRecord {
   readonly position: number;

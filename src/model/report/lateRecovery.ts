@@ -2,7 +2,7 @@
 import { after, type Micros, micros, seconds } from "../../base/units.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import { inspectQueues } from "../observers/loadHistoryRecorder.ts";
-import { GOODPUT_WINDOW } from "../protocol/overload.ts";
+import { GOODPUT_WINDOW } from "../protocol/overload/overload.ts";
 
 const MAX_OVERTIME = seconds(300);
 

@@ -10,7 +10,7 @@ import { type MonitorOptions, monitorOf } from "../observers/monitor.ts";
 import { ReadQuality } from "../observers/readQuality.ts";
 import { RecallProbe } from "../observers/recallStatistics.ts";
 import type { Report } from "../protocol/report.ts";
-import { shardName } from "../protocol/shards.ts";
+import { shardName } from "../protocol/shards/shards.ts";
 import { ShardedRun } from "../shards/shardedRun.ts";
 import { buildClusterReport } from "./clusterReport.ts";
 import { OwnWriteCounter } from "./ownWritesFound.ts";

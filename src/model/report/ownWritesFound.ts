@@ -2,7 +2,7 @@
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Observer } from "../observers/combineObservers.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { StoreAnswer } from "../protocol/messages.ts";
+import type { StoreAnswer } from "../protocol/network/messages.ts";
 
 function itemsInAnswer(answer: StoreAnswer): readonly { readonly id: string; readonly version: Version }[] {
   if (answer.kind === "neighbours") return answer.neighbours;

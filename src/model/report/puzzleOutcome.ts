@@ -2,9 +2,14 @@
 import { after, between, type Micros, micros } from "../../base/units.ts";
 import { createRun, replay } from "../history/replay.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
-import { type GoalReading, isOverloadPuzzle, type PuzzleOutcome, type PuzzleRules } from "../protocol/puzzle.ts";
-import { findRuleViolation, movesIn } from "../protocol/puzzleMoves.ts";
-import { meetsRequirement } from "../protocol/requirement.ts";
+import { meetsRequirement } from "../protocol/guarantees/requirement.ts";
+import {
+  type GoalReading,
+  isOverloadPuzzle,
+  type PuzzleOutcome,
+  type PuzzleRules,
+} from "../protocol/lessons/puzzle.ts";
+import { findRuleViolation, movesIn } from "../protocol/lessons/puzzleMoves.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { findLateRecovery } from "./lateRecovery.ts";
 import { measureRun, REPORT_MONITORING } from "./measureRun.ts";

@@ -5,9 +5,9 @@
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
-import type { Disk, DiskChange } from "../protocol/log.ts";
-import type { Configuration } from "../protocol/membership.ts";
-import type { StepRecord } from "../protocol/replicaWork.ts";
+import type { Configuration } from "../protocol/membership/membership.ts";
+import type { Disk, DiskChange } from "../protocol/replication/log.ts";
+import type { StepRecord } from "../protocol/replication/replicaWork.ts";
 import { configurationsOf, type MembershipKnowledge } from "../replica/configurations.ts";
 import { lastLogIndex } from "../replica/log.ts";
 

@@ -1,6 +1,7 @@
 /** Looks up the value that a requirement refers to in a report. */
+
+import type { Requirement } from "../protocol/guarantees/requirement.ts";
 import type { Report } from "../protocol/report.ts";
-import type { Requirement } from "../protocol/requirement.ts";
 
 /** The figure at a path such as `replicas.A.r1.lagSeconds`, where names may have dots; a list counts by its length. */
 function metricAt(report: Report, path: string): number | undefined {

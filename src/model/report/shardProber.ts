@@ -11,7 +11,7 @@ import type { AnyReplica } from "../cluster/replicaRuntime.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import { isDisconnected } from "../network/network.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
-import type { ReplicaProbe, ShardProbe } from "../protocol/searchRecords.ts";
+import type { ReplicaProbe, ShardProbe } from "../protocol/search/searchRecords.ts";
 import type { ItemStore } from "../replica/itemStore.ts";
 import { ItemLedger, type LedgerItem, nameVersion } from "./itemLedger.ts";
 

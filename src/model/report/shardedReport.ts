@@ -7,11 +7,17 @@ import type { Observer } from "../observers/combineObservers.ts";
 import { RunLatencies } from "../observers/latencies.ts";
 import type { ReadQuality } from "../observers/readQuality.ts";
 import { buildClientsReport } from "../observers/requestFigures.ts";
-import { bytesOfDisk } from "../protocol/byteSizes.ts";
-import type { RebuildEvent } from "../protocol/healing.ts";
-import { machinesOfShard } from "../protocol/placement.ts";
+import { bytesOfDisk } from "../protocol/network/byteSizes.ts";
 import type { Recall, Report } from "../protocol/report.ts";
-import { type MergedAnswer, type MoveEvent, machineName, shardName, shareOfItemsSearched } from "../protocol/shards.ts";
+import type { RebuildEvent } from "../protocol/shards/healing.ts";
+import { machinesOfShard } from "../protocol/shards/placement.ts";
+import {
+  type MergedAnswer,
+  type MoveEvent,
+  machineName,
+  shardName,
+  shareOfItemsSearched,
+} from "../protocol/shards/shards.ts";
 import { worstVerdict } from "../shards/combinedVerdicts.ts";
 import { loadTotalsAt, summarizeLoad } from "../shards/machineLoad.ts";
 import type { ShardedCluster } from "../shards/shardedCluster.ts";

@@ -8,8 +8,8 @@ import { createSurvivalTest } from "../observers/logSurvival.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { withoutDepartedReplicas } from "../observers/membershipTracking.ts";
 import { monitorOf } from "../observers/monitor.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 import type { Untested, VerdictReport } from "../protocol/report.ts";
-import type { VerdictName } from "../protocol/verdict.ts";
 
 /** Returns undefined if it finds no gap. `canServe` is true if a replica could acknowledge a write now. */
 type GapFinder = (

@@ -3,7 +3,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import { isInitialItem } from "../observers/leaderlessTruth.ts";
-import type { Disk } from "../protocol/log.ts";
+import type { Disk } from "../protocol/replication/log.ts";
 import { lastLogIndex } from "../replica/log.ts";
 import { compareLogEnds, type ReplicaViews } from "./replicaViews.ts";
 

@@ -12,9 +12,9 @@ import {
   type TruthAtRequest,
   truthNow,
 } from "../observers/staleAnswers.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
 import type { Embedding, ItemPayload, Neighbour } from "../protocol/item.ts";
-import type { FoundInShard, JudgedInShard, MergedAnswer, MissedNeighbour } from "../protocol/shards.ts";
+import type { FoundInShard, JudgedInShard, MergedAnswer, MissedNeighbour } from "../protocol/shards/shards.ts";
 
 /** The acknowledged items of one shard when a search was asked, and the comparison of the shard's answer with them. */
 export interface ShardAnswerCheck {

@@ -2,7 +2,7 @@
  * Combines the shards' verdicts for the page and the report. A sharded cluster guarantees only what every shard
  * guarantees.
  */
-import { shardName } from "../protocol/shards.ts";
+import { shardName } from "../protocol/shards/shards.ts";
 
 /** The fields of a shard's verdict that determine the combined verdict. */
 interface ShardVerdict {

@@ -4,10 +4,10 @@ import { earlier, NEVER } from "../../base/units.ts";
 import { type Machines, reviewGroup } from "../cluster/controllerGroup.ts";
 import { borrowAllLinks, followGroup, reachesController } from "../cluster/controllerLinks.ts";
 import { isDisconnected, type Network, type PartitionGroups } from "../network/network.ts";
-import { hasController } from "../protocol/clusterTraits.ts";
-import type { ControllerStatus } from "../protocol/controller.ts";
-import { placeControllerBeside } from "../protocol/controllerMembers.ts";
-import { machinesOfShard } from "../protocol/placement.ts";
+import { hasController } from "../protocol/config/clusterTraits.ts";
+import type { ControllerStatus } from "../protocol/controller/controller.ts";
+import { placeControllerBeside } from "../protocol/controller/controllerMembers.ts";
+import { machinesOfShard } from "../protocol/shards/placement.ts";
 import { isPaused, machineOf } from "./machines.ts";
 import type { ShardedState, ShardedWorld } from "./state.ts";
 

@@ -1,7 +1,7 @@
 /** The items of the option `evenLoad`. A small data set leaves some of many shards empty, so these get copies. */
 import { present } from "../../base/assert.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
-import { shardName } from "../protocol/shards.ts";
+import { shardName } from "../protocol/shards/shards.ts";
 
 /** Enough that consecutive writes to a shard usually change different items. */
 export const MIN_ITEMS_PER_SHARD = 10;

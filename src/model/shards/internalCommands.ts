@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
 import { validateCommand } from "../cluster/validateCommand.ts";
 import { hasDisconnection } from "../network/network.ts";
-import type { CommandSource } from "../protocol/events.ts";
+import type { CommandSource } from "../protocol/events/events.ts";
 import { findCommandProblem } from "./commandProblems.ts";
 import { commandForShard } from "./commandTranslation.ts";
 import { applyToMachines, settleMachines } from "./rebalancing.ts";

@@ -6,9 +6,9 @@ import { present } from "../../base/assert.ts";
 import type { Run, RunSnapshot } from "../cluster/run.ts";
 import type { Gauge } from "../observers/gauge.ts";
 import type { GaugeRequest } from "../observers/lessonGauges.ts";
-import type { RunConfig } from "../protocol/config.ts";
+import type { RunConfig } from "../protocol/config/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
-import type { ShardsConfig } from "../protocol/shards.ts";
+import type { ShardsConfig } from "../protocol/shards/shards.ts";
 
 export type ShardedConfig = RunConfig & { readonly shards: ShardsConfig };
 

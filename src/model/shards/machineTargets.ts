@@ -6,10 +6,10 @@ import { slotOf } from "../../base/ids.ts";
 import { nextBelow } from "../../base/rng.ts";
 import { liveLeader } from "../cluster/world.ts";
 import type { Command, SelectorCommand } from "../protocol/commands.ts";
-import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
-import type { UntargetedCommand } from "../protocol/faultTable.ts";
-import { type LeaderMachines, machinesOfShard } from "../protocol/placement.ts";
-import type { MachineId } from "../protocol/shards.ts";
+import { type ClusterKind, kindOfCluster } from "../protocol/config/config.ts";
+import type { UntargetedCommand } from "../protocol/faults/faultTable.ts";
+import { type LeaderMachines, machinesOfShard } from "../protocol/shards/placement.ts";
+import type { MachineId } from "../protocol/shards/shards.ts";
 import type { ShardedWorld } from "./state.ts";
 
 type CommandPredicate = (command: Command) => boolean;

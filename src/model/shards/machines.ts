@@ -8,10 +8,10 @@ import { problem } from "../cluster/valueChecks.ts";
 import type { ActiveFault } from "../cluster/world.ts";
 import { isDisconnected, type Network, replaceDisconnections } from "../network/network.ts";
 import type { Command, CommandProblem, FaultIds } from "../protocol/commands.ts";
-import { FAULTS, type FaultKind, hasEffect } from "../protocol/faultTable.ts";
-import type { PlacementTable } from "../protocol/placement.ts";
-import { type MachineId, machineName, sideToJoin, withMachine } from "../protocol/shards.ts";
-import { type FaultConditions, HEALTHY } from "../protocol/step.ts";
+import { FAULTS, type FaultKind, hasEffect } from "../protocol/faults/faultTable.ts";
+import { type FaultConditions, HEALTHY } from "../protocol/replication/step.ts";
+import type { PlacementTable } from "../protocol/shards/placement.ts";
+import { type MachineId, machineName, sideToJoin, withMachine } from "../protocol/shards/shards.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import { clearWork, createProcessor, type Processor } from "./machineLoad.ts";
 

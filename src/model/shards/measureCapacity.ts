@@ -1,11 +1,11 @@
 /** Measures in short runs how much load sharded clusters of several sizes can sustain. */
 import { between, micros, seconds, toMillis, ZERO } from "../../base/units.ts";
 import { quantilesOf } from "../observers/quantiles.ts";
-import type { RunConfig } from "../protocol/config.ts";
+import type { RunConfig } from "../protocol/config/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
-import { defaultVisitTime } from "../protocol/searchTime.ts";
-import { type ClusterCapacity, type ShardedClusterSize, WORK_COSTS } from "../protocol/shardingCapacity.ts";
-import { DEFAULT_SHARDS } from "../protocol/shards.ts";
+import { defaultVisitTime } from "../protocol/search/searchTime.ts";
+import { type ClusterCapacity, type ShardedClusterSize, WORK_COSTS } from "../protocol/shards/shardingCapacity.ts";
+import { DEFAULT_SHARDS } from "../protocol/shards/shards.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import { ShardedRun } from "./shardedRun.ts";
 

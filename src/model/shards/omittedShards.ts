@@ -2,7 +2,7 @@
 import { type ClientId, clientIds, clientSlotOf } from "../../base/ids.ts";
 import { between, earlier, type Micros, NEVER } from "../../base/units.ts";
 import { isDisconnected } from "../network/network.ts";
-import type { MachineId } from "../protocol/shards.ts";
+import type { MachineId } from "../protocol/shards/shards.ts";
 import { isPaused, type MachinesState, machineOf } from "./machines.ts";
 
 /** A time in which a client reaches no running replica of a shard. A timed pause ends it without any command. */

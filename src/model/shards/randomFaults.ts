@@ -6,7 +6,7 @@ import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
 import { resolveFaultEnd } from "../cluster/activeFaults.ts";
 import { recoveryCommandFor } from "../cluster/faults.ts";
 import type { Command, RandomFaultPlan } from "../protocol/commands.ts";
-import { FAULTS } from "../protocol/faultTable.ts";
+import { FAULTS } from "../protocol/faults/faultTable.ts";
 import { isPossible, runInternalCommand } from "./internalCommands.ts";
 import { recordCrashDuringRestart } from "./rollingRestart.ts";
 import type { InternalCommand, ShardedState, ShardedWorld, ShardLifecycle } from "./state.ts";

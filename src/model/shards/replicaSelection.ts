@@ -6,9 +6,9 @@ import { after, between, type Micros } from "../../base/units.ts";
 import { type ClientState, READS_PER_HEDGE } from "../client/state.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { linkKey } from "../network/network.ts";
-import type { WorkloadConfig } from "../protocol/config.ts";
-import { machinesOfShard, type PlacementTable } from "../protocol/placement.ts";
-import type { MachineId } from "../protocol/shards.ts";
+import type { WorkloadConfig } from "../protocol/config/config.ts";
+import { machinesOfShard, type PlacementTable } from "../protocol/shards/placement.ts";
+import type { MachineId } from "../protocol/shards/shards.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import type { ReportedLoad, RouterState } from "./scatterGather.ts";
 

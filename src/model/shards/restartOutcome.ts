@@ -4,8 +4,8 @@ import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { sumRequestCounts } from "../observers/requestFigures.ts";
 import type { ShardedClusterFrame } from "../protocol/frame.ts";
-import { countUnsuccessful } from "../protocol/requests.ts";
-import type { WriteHarm } from "../protocol/shards.ts";
+import { countUnsuccessful } from "../protocol/requests/requests.ts";
+import type { WriteHarm } from "../protocol/shards/shards.ts";
 import type { ShardedWorld } from "./state.ts";
 
 /** The counts since the run began. A run without monitors has no frames, and counts nothing. */

@@ -18,11 +18,11 @@ import {
 } from "../cluster/rollingRestart.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { problem } from "../cluster/valueChecks.ts";
-import { hasController } from "../protocol/clusterTraits.ts";
 import { type Command, type CommandProblem, createKillCommand } from "../protocol/commands.ts";
-import { wouldLoseMajority } from "../protocol/controllerMembers.ts";
-import { machinesOfShard } from "../protocol/placement.ts";
-import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards.ts";
+import { hasController } from "../protocol/config/clusterTraits.ts";
+import { wouldLoseMajority } from "../protocol/controller/controllerMembers.ts";
+import { machinesOfShard } from "../protocol/shards/placement.ts";
+import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards/shards.ts";
 import { machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
 import { countWriteHarm } from "./restartOutcome.ts";

@@ -4,8 +4,8 @@ import { liveLeader } from "../cluster/world.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
 import type { Gauge, GaugeSpan, ObservingGauge } from "../observers/gauge.ts";
 import { createGauge, type GaugeRequest } from "../observers/lessonGauges.ts";
-import { computeModuloPlacements, countMovedReplicas } from "../protocol/placement.ts";
-import type { MergedAnswer } from "../protocol/shards.ts";
+import { computeModuloPlacements, countMovedReplicas } from "../protocol/shards/placement.ts";
+import type { MergedAnswer } from "../protocol/shards/shards.ts";
 import { placementRulesOf } from "./failureDetection.ts";
 import type { ShardedCluster } from "./shardedCluster.ts";
 

@@ -5,8 +5,8 @@
 import { monitorOf } from "../observers/monitor.ts";
 import { recordRequestEvent } from "../observers/requestAccount.ts";
 import type { RequestStreams } from "../observers/requestFigures.ts";
-import type { RequestEvent } from "../protocol/requests.ts";
-import type { MergedAnswer } from "../protocol/shards.ts";
+import type { RequestEvent } from "../protocol/requests/requests.ts";
+import type { MergedAnswer } from "../protocol/shards/shards.ts";
 import type { ScatterRequest } from "./scatterGather.ts";
 import type { ShardedState, ShardedWorld } from "./state.ts";
 

@@ -12,13 +12,13 @@ import type { Link } from "../network/link.ts";
 import { networkWithoutLinks } from "../network/network.ts";
 import { createRequestAccount, type RequestAccount } from "../observers/requestAccount.ts";
 import type { Command, CommandProblem, RandomFaultPlan, TimedCommand } from "../protocol/commands.ts";
-import type { RunConfig } from "../protocol/config.ts";
-import type { ControllerGroupView } from "../protocol/controller.ts";
+import type { RunConfig } from "../protocol/config/config.ts";
+import { healingTime } from "../protocol/config/effectiveConfig.ts";
+import type { ControllerGroupView } from "../protocol/controller/controller.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
-import { healingTime } from "../protocol/effectiveConfig.ts";
-import type { Rebuild, RebuildEvent } from "../protocol/healing.ts";
-import type { RestartPlan } from "../protocol/membership.ts";
-import { computePlacement, machinesOfShard, type PlacementTable } from "../protocol/placement.ts";
+import type { RestartPlan } from "../protocol/membership/membership.ts";
+import type { Rebuild, RebuildEvent } from "../protocol/shards/healing.ts";
+import { computePlacement, machinesOfShard, type PlacementTable } from "../protocol/shards/placement.ts";
 import type {
   MachineId,
   MergedAnswer,
@@ -28,7 +28,7 @@ import type {
   RestartSpan,
   ShardedSearchCounts,
   WriteHarm,
-} from "../protocol/shards.ts";
+} from "../protocol/shards/shards.ts";
 import { networkForShard } from "./commandTranslation.ts";
 import { MIN_ITEMS_PER_SHARD } from "./evenLoad.ts";
 import { createShardingScheme, type ShardingScheme, shardOfItem, splitDataset } from "./itemSharding.ts";

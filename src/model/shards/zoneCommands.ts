@@ -5,7 +5,7 @@
 import type { Address } from "../../base/ids.ts";
 import { hasDisconnection } from "../network/network.ts";
 import type { NextCommand, ZoneCondition } from "../protocol/commands.ts";
-import type { MachineId } from "../protocol/shards.ts";
+import type { MachineId } from "../protocol/shards/shards.ts";
 import { type MachinesState, machineOf } from "./machines.ts";
 
 function listMachines({ config }: MachinesState, zone: string): readonly MachineId[] {

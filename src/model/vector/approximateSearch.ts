@@ -1,14 +1,14 @@
 /** Search with the approximate index of a replica. Answers have the order of an exact search: by score, then by id. */
-import type { SearchIndexConfig } from "../protocol/config.ts";
+import type { SearchIndexConfig } from "../protocol/config/config.ts";
+import type { Embedding, Item } from "../protocol/item.ts";
 import {
   type IndexSize,
   MAX_GRAPH_LINKS,
   MAX_PATH_LINKS,
   type PathStep,
   type SearchPath,
-} from "../protocol/indexReports.ts";
-import type { Embedding, Item } from "../protocol/item.ts";
-import { searchBreadth } from "../protocol/searchTime.ts";
+} from "../protocol/search/indexReports.ts";
+import { searchBreadth } from "../protocol/search/searchTime.ts";
 import type { GraphAnswer, HnswGraph, Visit } from "./hnsw.ts";
 import { advanceGraph } from "./hnswCache.ts";
 import type { Journal } from "./hnswInsertionLog.ts";

@@ -4,8 +4,8 @@ import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
 import { remainingReplicas } from "../../model/cluster/membership.ts";
 import type { ClusterState } from "../../model/cluster/state.ts";
 import type { Member } from "../../model/cluster/world.ts";
-import { conditionOf } from "../../model/protocol/controllerMembers.ts";
-import { getInSyncStatus } from "../../model/protocol/inSyncStatus.ts";
+import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
+import { getInSyncStatus } from "../../model/protocol/controller/inSyncStatus.ts";
 
 /** The replicas, clients and controller on each side of a partition. A connected cluster has one side. */
 export type ClusterSketch = readonly (readonly { readonly name: string; readonly role: string }[])[];

@@ -9,7 +9,7 @@ import type { Run } from "../../model/cluster/run.ts";
 import { userWriteOutcomes } from "../../model/observers/lostWrites.ts";
 import { monitorOf } from "../../model/observers/monitor.ts";
 import { receiptFrame } from "../../model/observers/writeReceipts.ts";
-import { listAwaitedReplicas, type Receipt, type UserWriteOutcome } from "../../model/protocol/receipt.ts";
+import { listAwaitedReplicas, type Receipt, type UserWriteOutcome } from "../../model/protocol/requests/receipt.ts";
 import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 
 export interface OrderCard {

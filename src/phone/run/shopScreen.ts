@@ -15,7 +15,7 @@ import { compareSearch, type SearchableRun } from "../../host/searchComparison.t
 import type { Run } from "../../model/cluster/run.ts";
 import { buildFrame } from "../../model/observers/buildFrame.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import { formatProductValue, getProductNote } from "../../view/narration/productNotes.ts";
 import { formatClientName } from "../../view/narration/storyPhrases.ts";
 import { type ClientResults, getClientResults, hasStalePrice } from "../../view/store/clientResults.ts";

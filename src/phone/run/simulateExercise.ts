@@ -9,7 +9,7 @@ import { datasetByName } from "../../data/dataset.ts";
 import { readLink } from "../../data/link/link.ts";
 import { inputsWithPress, toMeasurementPlan } from "../../data/scenarios/exerciseRuns.ts";
 import { computeExerciseOutcome } from "../../model/history/exerciseOutcome.ts";
-import type { ExerciseOutcome } from "../../model/protocol/classExercise.ts";
+import type { ExerciseOutcome } from "../../model/protocol/lessons/classExercise.ts";
 import { type ClusterSketch, sketchCluster } from "./clusterSketch.ts";
 
 export interface ExerciseRequest {

@@ -1,6 +1,6 @@
 /** Builds the command that changes some of the retry options. */
-import type { RunConfig } from "../../model/protocol/config.ts";
-import type { OverloadCommand, RetryOptions } from "../../model/protocol/overload.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import type { OverloadCommand, RetryOptions } from "../../model/protocol/overload/overload.ts";
 
 /** `setRetries` replaces all three options, so the command repeats those that stay. */
 export function changeRetries({ workload }: RunConfig, change: RetryOptions): OverloadCommand {

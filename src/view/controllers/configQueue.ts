@@ -4,7 +4,7 @@
  */
 import { deepEqual } from "../../base/equality.ts";
 import type { Command } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { withCurrentMembers } from "../store/membershipView.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";

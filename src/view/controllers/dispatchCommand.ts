@@ -1,7 +1,7 @@
 /** Sends commands from buttons, shortcuts and menus to the simulation, and notifies the user of errors. */
 
 import type { Command, UserCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { REAL_RATE, SLOW_RATE } from "../layout/playbackSpeeds.ts";
 import { withShownNames } from "../names/shownNames.ts";
 import { extractFrameState } from "../store/applyFrame.ts";

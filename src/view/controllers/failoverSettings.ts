@@ -1,9 +1,9 @@
 /** Changes how a cluster fails over. That is fixed for the length of a run, so each change starts or replays a run. */
 
-import type { RunConfig } from "../../model/protocol/config.ts";
-import type { ControllerConfig } from "../../model/protocol/controller.ts";
-import { removeController } from "../../model/protocol/convertClusterType.ts";
-import type { MetadataConfig } from "../../model/protocol/metadata.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { removeController } from "../../model/protocol/config/convertClusterType.ts";
+import type { ControllerConfig } from "../../model/protocol/controller/controller.ts";
+import type { MetadataConfig } from "../../model/protocol/leaderless/metadata.ts";
 import { replaceController } from "../store/controllerPlacements.ts";
 import { addController } from "../store/failoverConversion.ts";
 import { configForNewRun } from "../store/membershipView.ts";

@@ -2,8 +2,8 @@
 
 import { replicaId } from "../../base/ids.ts";
 import { later, millis, seconds, ZERO } from "../../base/units.ts";
-import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
-import { onlyLeaderAnswers } from "../../model/protocol/effectiveConfig.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
+import { onlyLeaderAnswers } from "../../model/protocol/config/effectiveConfig.ts";
 import { REAL_RATE } from "../layout/playbackSpeeds.ts";
 import { configForNewRun } from "../store/membershipView.ts";
 import { createRunInputs } from "../store/runInputs.ts";

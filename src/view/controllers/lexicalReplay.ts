@@ -4,7 +4,7 @@ import { embedProduct } from "../../data/embedQuery.ts";
 import { compileSearchAction, encodeSearchAction } from "../../data/scenarios/requestActions.ts";
 import { loadWordTable } from "../../data/wordVectors/wordTable.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { rewriteRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";

@@ -1,11 +1,11 @@
 /** Builds the menu items for membership changes. Each item explains the impact of its change. */
 
 import { type ReplicaId, replicaId } from "../../base/ids.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { Command } from "../../model/protocol/commands.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
-import { meetsQuorum, quorumRulesAmong } from "../../model/protocol/quorumRules.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
+import { meetsQuorum, quorumRulesAmong } from "../../model/protocol/replication/quorumRules.ts";
 import { describeMembershipImpact, describeRestartImpact, type VoterChange } from "../narration/membershipImpact.ts";
 import {
   createCancelButton,

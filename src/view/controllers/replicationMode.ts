@@ -4,10 +4,10 @@
  */
 
 import type { Micros } from "../../base/units.ts";
-import type { ReplicationMode } from "../../model/protocol/config.ts";
-import { changesClusterType } from "../../model/protocol/convertClusterType.ts";
+import type { ReplicationMode } from "../../model/protocol/config/config.ts";
+import { changesClusterType } from "../../model/protocol/config/convertClusterType.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import type { ModeResult, ModeSwitch } from "../../model/protocol/modeCounts.ts";
+import type { ModeResult, ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
 import { convertRunToMode, describeModeConversion } from "../store/modeConversion.ts";
 import { hasHarmedWrites, listModeResults, sumModeCounts } from "../store/modeResults.ts";

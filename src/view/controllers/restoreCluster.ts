@@ -1,6 +1,6 @@
 /** Restores the cluster, but only at the cost that the user has seen. */
 import { deepEqual } from "../../base/equality.ts";
-import type { RestorePoint } from "../../model/protocol/backups.ts";
+import type { RestorePoint } from "../../model/protocol/backups/backups.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
 import type { AppServices } from "./services.ts";
 

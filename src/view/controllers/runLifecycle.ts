@@ -9,7 +9,7 @@ import { later, type Micros } from "../../base/units.ts";
 import { describeMemoryUse } from "../../data/memoryEstimate.ts";
 import { keepOnlyScripted } from "../../data/scenarios/scriptedCommands.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
-import { FIRST_SEED, firstPageRun, type RunConfig } from "../../model/protocol/config.ts";
+import { FIRST_SEED, firstPageRun, type RunConfig } from "../../model/protocol/config/config.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { SLOW_RATE } from "../layout/playbackSpeeds.ts";

@@ -3,7 +3,7 @@
 import { embedQuery } from "../../data/embedQuery.ts";
 import { SUGGESTED_QUERIES } from "../../data/suggestedQueries.ts";
 import { loadWordTable } from "../../data/wordVectors/wordTable.ts";
-import type { WorkloadConfig } from "../../model/protocol/config.ts";
+import type { WorkloadConfig } from "../../model/protocol/config/config.ts";
 import { type BuiltInDataset, type DatasetName, isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { Item } from "../../model/protocol/item.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../store/uiState.ts";

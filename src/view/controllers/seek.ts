@@ -1,7 +1,7 @@
 /** Moves the playhead through virtual time. While the user drags it, only one seek runs at a time. */
 import { formatClock } from "../../base/formatTime.ts";
 import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import type { ClusterSession, SeekableEvent, SeekDestination, SeekResult } from "../../model/protocol/session.ts";
 import { describeEvent } from "../narration/eventText.ts";
 import { describeShardedKeyEvent } from "../narration/shardedEventText.ts";

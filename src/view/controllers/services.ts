@@ -2,12 +2,12 @@
 
 import type { OpenTrialPool } from "../../data/drill/drillTypes.ts";
 import type { ReadFileInWorker } from "../../data/fileReading.ts";
-import type { MeasureExercises } from "../../model/protocol/classExercise.ts";
 import type { OpenComparison } from "../../model/protocol/comparison.ts";
-import type { PlanMany, PlanScenes } from "../../model/protocol/lessonScenes.ts";
-import type { JudgePuzzle } from "../../model/protocol/puzzle.ts";
+import type { MeasureExercises } from "../../model/protocol/lessons/classExercise.ts";
+import type { PlanMany, PlanScenes } from "../../model/protocol/lessons/lessonScenes.ts";
+import type { JudgePuzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { ClusterSession } from "../../model/protocol/session.ts";
-import type { MeasureCapacities } from "../../model/protocol/shardingCapacity.ts";
+import type { MeasureCapacities } from "../../model/protocol/shards/shardingCapacity.ts";
 import type { FrameSource } from "../store/frameSource.ts";
 import type { ViewStore } from "../store/viewStore.ts";
 

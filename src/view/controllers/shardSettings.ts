@@ -6,10 +6,10 @@
 import { plural } from "../../base/formatText.ts";
 import type { Micros } from "../../base/units.ts";
 import { followPresetRouting } from "../../data/scenarios/presetConfig.ts";
-import type { ReplicationMode } from "../../model/protocol/config.ts";
-import { findOverloadOption } from "../../model/protocol/overload.ts";
+import type { ReplicationMode } from "../../model/protocol/config/config.ts";
+import { findOverloadOption } from "../../model/protocol/overload/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import type { Placement, ShardsConfig } from "../../model/protocol/shards.ts";
+import type { Placement, ShardsConfig } from "../../model/protocol/shards/shards.ts";
 import { selectLessonProgress } from "../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
 import {

@@ -55,7 +55,8 @@ async function sendAndRecord(
   const { inputs: before, at: now } = await session.inputs();
   const puzzle = shown.lesson?.puzzle;
   const moves = [placed, ...others].map((one) => ({ at: now, ...one }));
-  const foul = puzzle && (await import("../../model/protocol/puzzleMoves.ts")).validateNextMove(before, moves, puzzle);
+  const foul =
+    puzzle && (await import("../../model/protocol/lessons/puzzleMoves.ts")).validateNextMove(before, moves, puzzle);
   if (foul !== undefined) return { taken: false, problem: { field: "kind", message: foul } };
   const outcome = await session.command(placed.command, placed.shard);
   if (!outcome.taken) return outcome;

@@ -1,5 +1,5 @@
 /** Tells which views the user has opened, and leaves the views that hide the open run. */
-import type { ReplicaPair } from "../../model/protocol/searchComparison.ts";
+import type { ReplicaPair } from "../../model/protocol/search/searchComparison.ts";
 import { selectLessonProgress } from "../store/lessonProgress.ts";
 import { listOpenViews, withViews } from "../store/openViews.ts";
 import type { ViewState } from "../store/viewStore.ts";

@@ -6,9 +6,9 @@
 import { earlier, type Micros } from "../../base/units.ts";
 import { initialCombination, listCombinations } from "../../data/scenarios/whatIfCombinations.ts";
 import { measuringScenes } from "../../data/scenarios/whatIfRuns.ts";
-import type { ChronicleSpan } from "../../model/protocol/chronicle.ts";
-import { isDiagramName } from "../../model/protocol/diagrams.ts";
-import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../model/protocol/lessonScenes.ts";
+import type { ChronicleSpan } from "../../model/protocol/events/chronicle.ts";
+import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
+import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MAX_SEQUENCE_EVENTS } from "../layout/messageSequence.ts";
 import { selectScenePair } from "../store/lessonProgress.ts";

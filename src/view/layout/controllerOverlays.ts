@@ -1,6 +1,6 @@
 /** The parts of a stage layout that show the in-sync set and the running timeouts. */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { Countdown } from "../../model/protocol/controller.ts";
+import type { Countdown } from "../../model/protocol/controller/controller.ts";
 import type { Box, Point } from "./geometry.ts";
 
 /** One timeout or, on a stage without space for a bar each, all timeouts of one kind. */

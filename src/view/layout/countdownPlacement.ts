@@ -1,6 +1,6 @@
 /** Places a labelled bar for each running timeout, beside the controller if possible. */
 
-import type { Countdown } from "../../model/protocol/controller.ts";
+import type { Countdown } from "../../model/protocol/controller/controller.ts";
 import type { CountdownBox, CountdownGroup } from "./controllerOverlays.ts";
 import { countLinksUnder, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
 import { type Box, centreOf, clampBetween, distance, inflateBox } from "./geometry.ts";

@@ -1,7 +1,7 @@
 /** Short labels for the controller's decisions in message diagrams. */
 
-import type { ChronicleEvent } from "../../model/protocol/chronicle.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ChronicleEvent } from "../../model/protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { shownName } from "../names/shownNames.ts";
 
 export function labelDecision({ fact }: ClusterEvent): string | undefined {

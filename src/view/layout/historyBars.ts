@@ -4,7 +4,7 @@
  */
 import type { ClientId } from "../../base/ids.ts";
 import { millis } from "../../base/units.ts";
-import type { ItemOperation } from "../../model/protocol/itemHistory.ts";
+import type { ItemOperation } from "../../model/protocol/guarantees/itemHistory.ts";
 
 /** Space for the item's initial value, before the first bar. */
 const LEAD_IN_EM = 3;

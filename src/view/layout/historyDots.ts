@@ -1,5 +1,5 @@
 /** The dots of the history diagram. Each marks when an operation took effect, and together they imply a sequence. */
-import { canTakeEffect } from "../../model/protocol/itemHistory.ts";
+import { canTakeEffect } from "../../model/protocol/guarantees/itemHistory.ts";
 import type { HistoryBar } from "./historyBars.ts";
 
 /** How far beyond its bar the dot of a write rests if the write never took effect. */

@@ -3,7 +3,7 @@
  * more similar to the query are further right.
  */
 import { extent, scaleLinear } from "d3";
-import type { SearchPath } from "../../model/protocol/indexReports.ts";
+import type { SearchPath } from "../../model/protocol/search/indexReports.ts";
 
 /** One node on the path of the search. */
 export interface LayerMark {

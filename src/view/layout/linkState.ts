@@ -1,9 +1,9 @@
 /** Derives a link's faults from the network settings and partitions, and chooses its line style and label. */
 import { type Address, isClient } from "../../base/ids.ts";
 import { after, later, type Micros, micros, toMillis, ZERO } from "../../base/units.ts";
-import { type LinkQuality, linkQualityOverride, type NetworkConfig } from "../../model/protocol/config.ts";
+import { type LinkQuality, linkQualityOverride, type NetworkConfig } from "../../model/protocol/config/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import { longestLatency, meanLatency, scaledLatency } from "../../model/protocol/latency.ts";
+import { longestLatency, meanLatency, scaledLatency } from "../../model/protocol/network/latency.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
 
 interface DirectionState {

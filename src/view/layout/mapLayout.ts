@@ -1,6 +1,6 @@
 /** The map of embeddings: conversion to pixels, the item under the pointer, and the worst state of each item. */
 import { type Quadtree, quadtree } from "d3";
-import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../model/protocol/replicaContents.ts";
+import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../model/protocol/replication/replicaContents.ts";
 import type { Point } from "./geometry.ts";
 
 /** Coordinates of all items in the units of the map: x and y of the first item, then of the second, and so on. */

@@ -1,8 +1,8 @@
 /** Selects the messages of one write, election or controller decision for a lesson's sequence diagram. */
 import { type Address, isClient } from "../../base/ids.ts";
 import { between, type Micros, micros } from "../../base/units.ts";
-import type { Chronicle, ChronicleMessage } from "../../model/protocol/chronicle.ts";
-import type { MessageShape } from "../../model/protocol/messages.ts";
+import type { Chronicle, ChronicleMessage } from "../../model/protocol/events/chronicle.ts";
+import type { MessageShape } from "../../model/protocol/network/messages.ts";
 import { labelDecision } from "./decisionLabels.ts";
 
 /** A message in the diagram. Its times count from the diagram's beginning. */

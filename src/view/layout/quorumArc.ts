@@ -2,9 +2,9 @@
  * Shows write latency on a region map as an arc around the leader that reaches the furthest replica a write waits for.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { replicationDelays } from "../../model/protocol/roundTrips.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import { replicationDelays } from "../../model/protocol/network/roundTrips.ts";
 import { countLinksUnder, isBoxFree } from "./freeSpace.ts";
 import { boxCentredAt, distance, type Point } from "./geometry.ts";
 import type { StageLayout } from "./stageLayout.ts";

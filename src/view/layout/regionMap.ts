@@ -3,8 +3,8 @@
  * regions move at the same speed. More regions rarely fit in a plane, so they use the ring.
  */
 import { present } from "../../base/assert.ts";
-import type { NetworkConfig, Region } from "../../model/protocol/config.ts";
-import { type RegionRoundTrip, regionRoundTrips, roundTrip } from "../../model/protocol/roundTrips.ts";
+import type { NetworkConfig, Region } from "../../model/protocol/config/config.ts";
+import { type RegionRoundTrip, regionRoundTrips, roundTrip } from "../../model/protocol/network/roundTrips.ts";
 import { type Box, boundsOf, centreOf, centroid, direction, distance, movePoint, type Point } from "./geometry.ts";
 import type { ReplicaPosition } from "./labelPlacement.ts";
 import type { StageSize, StageSizes } from "./stageSizes.ts";

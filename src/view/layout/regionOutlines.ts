@@ -2,7 +2,7 @@
  * Computes the outline drawn behind each region's replicas. It includes their cards unless outlines would then overlap.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { Region } from "../../model/protocol/config.ts";
+import type { Region } from "../../model/protocol/config/config.ts";
 import { findBestFreeBox, type Obstacles, withBoxes } from "./freeSpace.ts";
 import {
   type Box,

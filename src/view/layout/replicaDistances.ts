@@ -4,9 +4,9 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { type Micros, micros, millis, ZERO } from "../../base/units.ts";
-import type { NetworkConfig } from "../../model/protocol/config.ts";
+import type { NetworkConfig } from "../../model/protocol/config/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import { roundTrip } from "../../model/protocol/roundTrips.ts";
+import { roundTrip } from "../../model/protocol/network/roundTrips.ts";
 import { clampBetween, type Point } from "./geometry.ts";
 import { distantRegionGaps } from "./regionMap.ts";
 import type { DistantReplica, StageInput } from "./stageInput.ts";

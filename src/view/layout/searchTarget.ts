@@ -3,7 +3,7 @@
  * similarity, so a hop to a more similar item always leads inwards. The target has the radius 1.
  */
 import { cumsum, least, median, min, quantile, range, scaleLinear, sum, ticks } from "d3";
-import type { PathNode, PathStep, SearchPath } from "../../model/protocol/indexReports.ts";
+import type { PathNode, PathStep, SearchPath } from "../../model/protocol/search/indexReports.ts";
 import { type Box, boxCentredAt, centroid, clampBetween, overlapArea, type Point } from "./geometry.ts";
 
 /** An item with its similarity to the query, and its position on the embedding map. */

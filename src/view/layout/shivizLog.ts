@@ -4,7 +4,7 @@
  */
 
 import { type Address, nameOf } from "../../base/ids.ts";
-import type { ChronicleEvent, ChronicleMessage } from "../../model/protocol/chronicle.ts";
+import type { ChronicleEvent, ChronicleMessage } from "../../model/protocol/events/chronicle.ts";
 
 /** The regular expression with which ShiViz or another program can parse the log. */
 export const SHIVIZ_PATTERN = "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)";

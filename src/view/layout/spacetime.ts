@@ -9,11 +9,11 @@ import {
   type ReplicaId,
   replicaIds,
 } from "../../base/ids.ts";
-import type { ChronicleEvent, ChronicleMessage, InitialReplicaState } from "../../model/protocol/chronicle.ts";
-import type { ControllerStatus } from "../../model/protocol/controller.ts";
-import type { InitialControllerState } from "../../model/protocol/controllerChronicle.ts";
-import { FAULTS, isControllerCommand } from "../../model/protocol/faultTable.ts";
-import type { Role } from "../../model/protocol/step.ts";
+import type { ControllerStatus } from "../../model/protocol/controller/controller.ts";
+import type { InitialControllerState } from "../../model/protocol/controller/controllerChronicle.ts";
+import type { ChronicleEvent, ChronicleMessage, InitialReplicaState } from "../../model/protocol/events/chronicle.ts";
+import { FAULTS, isControllerCommand } from "../../model/protocol/faults/faultTable.ts";
+import type { Role } from "../../model/protocol/replication/step.ts";
 
 /** A contiguous part of a run, with its events in time order. Times are in virtual microseconds. */
 export interface RunSegment {

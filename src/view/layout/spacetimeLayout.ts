@@ -3,7 +3,7 @@
  */
 
 import { type Address, isClient } from "../../base/ids.ts";
-import type { ChronicleEvent } from "../../model/protocol/chronicle.ts";
+import type { ChronicleEvent } from "../../model/protocol/events/chronicle.ts";
 import { distanceToSegment, type Point } from "./geometry.ts";
 import { lastIndexAt } from "./laneScales.ts";
 import { arrowsWithin, type LifelineInterval, type MessageArrow, type TimeScale } from "./spacetime.ts";

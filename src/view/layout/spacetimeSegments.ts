@@ -1,5 +1,5 @@
 /** Merges separately fetched parts of a run into one contiguous segment of bounded size. */
-import type { Chronicle, ChronicleMessage } from "../../model/protocol/chronicle.ts";
+import type { Chronicle, ChronicleMessage } from "../../model/protocol/events/chronicle.ts";
 import { controllerStatusAfter, type RunSegment, replicaStateAfter } from "./spacetime.ts";
 
 /** When a segment grows past this size at one end, events are dropped from the other. */

@@ -2,12 +2,12 @@
 
 import { type Address, type ClientId, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { Region } from "../../model/protocol/config.ts";
-import type { Countdown } from "../../model/protocol/controller.ts";
-import { hasIndexOrRefresh } from "../../model/protocol/effectiveConfig.ts";
+import type { Region } from "../../model/protocol/config/config.ts";
+import { hasIndexOrRefresh } from "../../model/protocol/config/effectiveConfig.ts";
+import type { Countdown } from "../../model/protocol/controller/controller.ts";
 import type { ClientFrame, Frame } from "../../model/protocol/frame.ts";
-import { votersOf } from "../../model/protocol/membership.ts";
-import type { RegionRoundTrip } from "../../model/protocol/roundTrips.ts";
+import { votersOf } from "../../model/protocol/membership/membership.ts";
+import type { RegionRoundTrip } from "../../model/protocol/network/roundTrips.ts";
 import type { Box, Point } from "./geometry.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
 import type { StageScope, StageSize } from "./stageSizes.ts";

@@ -1,5 +1,5 @@
 /** Vertical layout of the timeline, in CSS pixels. */
-import type { ClusterKind } from "../../model/protocol/config.ts";
+import type { ClusterKind } from "../../model/protocol/config/config.ts";
 
 /** The lanes (charts) that the user can show, from top to bottom. */
 export const LANES = ["lag", "queue", "kept", "recall", "writes", "quantiles", "availability"] as const;

@@ -6,7 +6,7 @@
 
 import { type Address, isReplica, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { micros } from "../../base/units.ts";
-import { machineName, nameReplicaAt, renameReplicas, type ShardNames } from "../../model/protocol/shards.ts";
+import { machineName, nameReplicaAt, renameReplicas, type ShardNames } from "../../model/protocol/shards/shards.ts";
 
 export const OWN_NAMES: ShardNames = { names: [], moves: [] };
 

@@ -1,7 +1,7 @@
 /** Stories for the time in which a cluster with a controller has no working leader. */
 
 import { nameOf } from "../../base/ids.ts";
-import { allowsUncleanElection, silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
+import { allowsUncleanElection, silenceLimitOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
 import { explainLostMajority } from "../store/controllerStatusText.ts";
 import { formatShortDuration } from "../store/format.ts";

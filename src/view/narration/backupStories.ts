@@ -7,7 +7,7 @@ import {
   type BackupOverview,
   type ClusterRestore,
   type RestorePoint,
-} from "../../model/protocol/backups.ts";
+} from "../../model/protocol/backups/backups.ts";
 import { formatNames } from "../store/format.ts";
 import { describeSource, formatItems, formatMoment, nameItem } from "./restoreText.ts";
 

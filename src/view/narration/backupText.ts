@@ -3,7 +3,7 @@
 import { plural } from "../../base/formatText.ts";
 import { formatClock } from "../../base/formatTime.ts";
 import { nameOf } from "../../base/ids.ts";
-import type { BackupCommand } from "../../model/protocol/backups.ts";
+import type { BackupCommand } from "../../model/protocol/backups/backups.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";

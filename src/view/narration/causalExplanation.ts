@@ -5,8 +5,8 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import type { ReplicaId, Term } from "../../base/ids.ts";
-import type { Claim, Explanation, Reason } from "../../model/protocol/chronicle.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { Claim, Explanation, Reason } from "../../model/protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatAddress, formatList, formatNames } from "../store/format.ts";
 import { formatChronologicalExplanation, isChronologicalExplanation } from "./chronologicalExplanation.ts";

@@ -4,7 +4,7 @@
  */
 
 import { capitalize } from "../../base/formatText.ts";
-import type { Reason } from "../../model/protocol/chronicle.ts";
+import type { Reason } from "../../model/protocol/events/chronicle.ts";
 import { formatList } from "../store/format.ts";
 import { describeClaim, describeLostMessages, toMidSentence } from "./claimText.ts";
 import type { NarrationContext } from "./eventText.ts";

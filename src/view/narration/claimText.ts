@@ -2,8 +2,8 @@
 
 import { plural } from "../../base/formatText.ts";
 import { CONTROLLER } from "../../base/ids.ts";
-import type { ChronicleMessage, Claim, LossReason } from "../../model/protocol/chronicle.ts";
-import type { MessageShape } from "../../model/protocol/messages.ts";
+import type { ChronicleMessage, Claim, LossReason } from "../../model/protocol/events/chronicle.ts";
+import type { MessageShape } from "../../model/protocol/network/messages.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatAddress, formatNames } from "../store/format.ts";
 import { describeControllerStatement } from "./controllerClaimText.ts";

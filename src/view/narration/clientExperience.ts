@@ -1,10 +1,10 @@
 /** Collects what `failingClientStories.ts` needs to know about an unsharded cluster. */
 
 import { ZERO } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { supports } from "../../model/protocol/features.ts";
-import type { RequestsFrame } from "../../model/protocol/requests.ts";
-import { searchTime } from "../../model/protocol/searchTime.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { supports } from "../../model/protocol/config/features.ts";
+import type { RequestsFrame } from "../../model/protocol/requests/requests.ts";
+import { searchTime } from "../../model/protocol/search/searchTime.ts";
 import { shownName } from "../names/shownNames.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { isResponsive } from "./clusterHealth.ts";

@@ -1,8 +1,8 @@
 /** Describes a search that the user sent through a client: which replicas took part, which one answered, and why. */
 
 import { plural } from "../../base/formatText.ts";
-import type { ClusterKind } from "../../model/protocol/config.ts";
-import type { UserSearch } from "../../model/protocol/receipt.ts";
+import type { ClusterKind } from "../../model/protocol/config/config.ts";
+import type { UserSearch } from "../../model/protocol/requests/receipt.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
 import { describeWriteVersion } from "./eventText.ts";

@@ -1,6 +1,6 @@
 /** The finale of the guided tour, in which both sides of a partition update the same shoe. */
 import type { ClientId } from "../../base/ids.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import type { ItemPayload } from "../../model/protocol/item.ts";
 import { createLessonsButton } from "./storyButtons.ts";
 import { type StoryContext, suggestWaiting } from "./storyContext.ts";

@@ -2,10 +2,10 @@
  * Describes the outcome of each conflict resolution rule: which version survives, and which customers can still find
  * it.
  */
-import type { SearchIndexConfig, WorkloadConfig } from "../../model/protocol/config.ts";
-import type { ConflictText, FoundItem, ItemConflict, RuleOutcome } from "../../model/protocol/conflict.ts";
+import type { SearchIndexConfig, WorkloadConfig } from "../../model/protocol/config/config.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
-import type { ConflictRule } from "../../model/protocol/leaderless.ts";
+import type { ConflictText, FoundItem, ItemConflict, RuleOutcome } from "../../model/protocol/leaderless/conflict.ts";
+import type { ConflictRule } from "../../model/protocol/leaderless/leaderless.ts";
 import { formatNames } from "../store/format.ts";
 import { spellNumber } from "./storyPhrases.ts";
 

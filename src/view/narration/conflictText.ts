@@ -1,10 +1,10 @@
 /** Describes a write conflict, in which both sides of a partition updated the same product. */
 
 import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import type { PartitionConflict } from "../../model/protocol/conflict.ts";
-import { leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ItemPayload } from "../../model/protocol/item.ts";
+import type { PartitionConflict } from "../../model/protocol/leaderless/conflict.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDemoProduct } from "./conflictDemoStories.ts";
 import { selectStoryHistory } from "./storyHistory.ts";

@@ -1,8 +1,8 @@
 /** Chooses the highest-priority story for an unsharded cluster with a controller. This module is loaded lazily. */
 
 import type { Micros } from "../../base/units.ts";
-import { silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
-import { findControllerFailoverTime } from "../../model/protocol/failoverTime.ts";
+import { silenceLimitOf } from "../../model/protocol/config/effectiveConfig.ts";
+import { findControllerFailoverTime } from "../../model/protocol/replication/failoverTime.ts";
 import { findLeaders } from "../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { narrateVacancy } from "./appointmentStories.ts";

@@ -1,6 +1,6 @@
 /** Describes the steps of a "Why?" explanation that occur only in a cluster with a controller. */
 
-import type { ControllerStatement } from "../../model/protocol/controllerChronicle.ts";
+import type { ControllerStatement } from "../../model/protocol/controller/controllerChronicle.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
 

@@ -2,9 +2,9 @@
 
 import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
-import type { ControllerConfig, ControllerFrame, Countdown } from "../../model/protocol/controller.ts";
-import { conditionOf } from "../../model/protocol/controllerMembers.ts";
-import { silenceLimitOf } from "../../model/protocol/effectiveConfig.ts";
+import { silenceLimitOf } from "../../model/protocol/config/effectiveConfig.ts";
+import type { ControllerConfig, ControllerFrame, Countdown } from "../../model/protocol/controller/controller.ts";
+import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
 import { shownName } from "../names/shownNames.ts";
 import type { Wait } from "../store/countdowns.ts";
 import { formatNames, formatShortDuration } from "../store/format.ts";

@@ -1,6 +1,6 @@
 /** Stories about planned work in a cluster with a controller: transfers, membership changes and rolling restarts. */
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import type { MembershipRequest } from "../../model/protocol/membership.ts";
+import type { MembershipRequest } from "../../model/protocol/membership/membership.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";

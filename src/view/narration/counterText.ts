@@ -7,7 +7,7 @@ import {
   type FailureStep,
   REQUEST_KINDS,
   type RequestKind,
-} from "../../model/protocol/requests.ts";
+} from "../../model/protocol/requests/requests.ts";
 import { countDrillFailures, type RunWithHistory, selectDrillResult } from "../store/drillResult.ts";
 import { countFailedRequests, type FailedRequests, selectWriteFailures } from "../store/failedRequests.ts";
 import { formatCount, formatList } from "../store/format.ts";

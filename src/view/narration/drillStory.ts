@@ -1,6 +1,6 @@
 /** The story of an unchanged run from the failover drill: it names the cell's cause, and follows the experiment. */
 
-import { shardName } from "../../model/protocol/shards.ts";
+import { shardName } from "../../model/protocol/shards/shards.ts";
 import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../store/drillResult.ts";
 import { isPreviewShown } from "../store/searchPanel.ts";
 import type { ViewState } from "../store/viewStore.ts";

@@ -1,8 +1,8 @@
 /** What the stories say about a leader that has stopped waiting for followers without the controller's consent. */
 
 import { nameOf } from "../../base/ids.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { countGuaranteedCopies } from "../../model/protocol/quorumRules.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { countGuaranteedCopies } from "../../model/protocol/replication/quorumRules.ts";
 import { formatNames } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { formatReplicaCount } from "./storyPhrases.ts";

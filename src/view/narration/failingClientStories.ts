@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { type Micros, seconds } from "../../base/units.ts";
-import { REQUEST_KINDS, type RequestKind, type RequestsFrame } from "../../model/protocol/requests.ts";
+import { REQUEST_KINDS, type RequestKind, type RequestsFrame } from "../../model/protocol/requests/requests.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
 import { type CauseInputs, type FailureCause, findFailureCause } from "./failureCauses.ts";
 import { pickFittingHeadline } from "./storyPhrases.ts";

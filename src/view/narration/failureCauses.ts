@@ -2,13 +2,13 @@
 
 import type { ReplicaId } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { mayWaitForRefresh } from "../../model/protocol/effectiveConfig.ts";
-import { meanLatency } from "../../model/protocol/latency.ts";
-import type { RequestKind } from "../../model/protocol/requests.ts";
-import type { FaultConditions } from "../../model/protocol/step.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { mayWaitForRefresh } from "../../model/protocol/config/effectiveConfig.ts";
+import { meanLatency } from "../../model/protocol/network/latency.ts";
+import type { FaultConditions } from "../../model/protocol/replication/step.ts";
+import type { RequestKind } from "../../model/protocol/requests/requests.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
 import { listReplicaIds } from "../store/membershipView.ts";

@@ -4,7 +4,12 @@
  */
 
 import { plural } from "../../base/formatText.ts";
-import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
+import {
+  type ClientEvent,
+  type ClusterEvent,
+  isNextFact,
+  type WorldEvent,
+} from "../../model/protocol/events/events.ts";
 import { nameAsOf, shownName } from "../names/shownNames.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
 import { formatCount, formatNames } from "../store/format.ts";

@@ -1,8 +1,8 @@
 /** Stories about a leader that has lost contact with the controller, or that the controller has replaced. */
 
 import { nameOf } from "../../base/ids.ts";
-import { conditionOf } from "../../model/protocol/controllerMembers.ts";
-import { countGuaranteedCopies, mayDropFollowers } from "../../model/protocol/quorumRules.ts";
+import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
+import { countGuaranteedCopies, mayDropFollowers } from "../../model/protocol/replication/quorumRules.ts";
 import { describeControllerFault, explainLostMajority } from "../store/controllerStatusText.ts";
 import { formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";

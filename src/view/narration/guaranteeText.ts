@@ -3,7 +3,7 @@
  * anomalies that the settings allow, it names the first and counts the rest.
  */
 import { plural } from "../../base/formatText.ts";
-import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../model/protocol/verdict.ts";
+import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import { formatCount } from "../store/format.ts";
 import { countLostWrites, type LossFigures } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";

@@ -2,8 +2,8 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { roundTrip, votersByDistance } from "../../model/protocol/roundTrips.ts";
+import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import { roundTrip, votersByDistance } from "../../model/protocol/network/roundTrips.ts";
 import { formatLatency } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { describeLaggingFollowers, describeRestartedFollower } from "./catchUpText.ts";

@@ -2,8 +2,8 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import { minFollowersOf, minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { mayDropFollowers } from "../../model/protocol/quorumRules.ts";
+import { minFollowersOf, minimumInSync, replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import { mayDropFollowers } from "../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatShortDuration } from "../store/format.ts";
 import { listReplicaIds } from "../store/membershipView.ts";

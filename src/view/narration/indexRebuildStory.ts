@@ -1,7 +1,7 @@
 /** The story while a replica's searches are slow because it rebuilds its index. */
 import { nameOf } from "../../base/ids.ts";
-import { onlyLeaderAnswers } from "../../model/protocol/effectiveConfig.ts";
-import { searchTime } from "../../model/protocol/searchTime.ts";
+import { onlyLeaderAnswers } from "../../model/protocol/config/effectiveConfig.ts";
+import { searchTime } from "../../model/protocol/search/searchTime.ts";
 import { formatShortDuration } from "../store/format.ts";
 import { isResponsive } from "./clusterHealth.ts";
 import { createSkipButton } from "./controllerButtons.ts";

@@ -2,9 +2,9 @@
 
 import { nameOf } from "../../base/ids.ts";
 import { between, type Micros, seconds } from "../../base/units.ts";
-import { electsLeader } from "../../model/protocol/clusterTraits.ts";
 import type { Command } from "../../model/protocol/commands.ts";
-import type { FaultKind } from "../../model/protocol/faultTable.ts";
+import { electsLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { FaultKind } from "../../model/protocol/faults/faultTable.ts";
 import { describeDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { hasBacklog } from "./backlogStories.ts";

@@ -5,8 +5,8 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { toSeconds, ZERO } from "../../base/units.ts";
-import { leaderlessConfigOf, usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
-import { HINT_AFTER, type LeaderlessConfig } from "../../model/protocol/leaderless.ts";
+import { leaderlessConfigOf, usesRegionalQuorums } from "../../model/protocol/config/effectiveConfig.ts";
+import { HINT_AFTER, type LeaderlessConfig } from "../../model/protocol/leaderless/leaderless.ts";
 import { shownName } from "../names/shownNames.ts";
 import { mayQuorumsShrinkApart } from "../store/clusterSelectors.ts";
 import { formatList } from "../store/format.ts";

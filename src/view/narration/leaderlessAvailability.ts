@@ -1,7 +1,7 @@
 /** Determines which clients can write in a leaderless cluster. */
 
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
-import { type QuorumRules, tallyQuorum } from "../../model/protocol/quorumRules.ts";
+import { type QuorumRules, tallyQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";

@@ -3,8 +3,8 @@
 import { plural } from "../../base/formatText.ts";
 import { formatClock } from "../../base/formatTime.ts";
 import { type Micros, micros, millis } from "../../base/units.ts";
-import type { Claim } from "../../model/protocol/chronicle.ts";
-import type { LeaderlessClaim, Remedy } from "../../model/protocol/leaderlessChronicle.ts";
+import type { Claim } from "../../model/protocol/events/chronicle.ts";
+import type { LeaderlessClaim, Remedy } from "../../model/protocol/leaderless/leaderlessChronicle.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatCount, formatList, formatNames } from "../store/format.ts";
 import { formatItem, type ItemNameContext } from "./itemNames.ts";

@@ -1,8 +1,8 @@
 /** Describes the settings of a leaderless cluster. */
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
-import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../model/protocol/leaderless.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
+import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../model/protocol/leaderless/leaderless.ts";
 import { describeDuration, formatList, formatShortDuration } from "../store/format.ts";
 
 /** Says which of two concurrent writes survives under each rule. */

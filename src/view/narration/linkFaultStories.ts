@@ -2,9 +2,9 @@
 
 import { deepEqual } from "../../base/equality.ts";
 import { type Address, isClient, nameOf } from "../../base/ids.ts";
-import { electsLeader } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
-import { qualityBetween } from "../../model/protocol/config.ts";
+import { electsLeader } from "../../model/protocol/config/clusterTraits.ts";
+import { qualityBetween } from "../../model/protocol/config/config.ts";
 import { formatPercent } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { canAllCoordinateWrites } from "./leaderlessAvailability.ts";

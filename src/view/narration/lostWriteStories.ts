@@ -2,9 +2,9 @@
 
 import { present } from "../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { defaultQuorumSize, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
-import type { Verdict } from "../../model/protocol/verdict.ts";
+import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import type { Verdict } from "../../model/protocol/guarantees/verdict.ts";
+import { defaultQuorumSize, keepsWritesOnFailover } from "../../model/protocol/replication/quorumRules.ts";
 import { formatCount, formatNames } from "../store/format.ts";
 import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";

@@ -2,7 +2,7 @@
 
 import { nameOf } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import { describeDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { countRequiredAcks } from "./clusterHealth.ts";

@@ -1,6 +1,6 @@
 /** Describes the machines of a sharded cluster that are down, isolated or paused. */
 
-import { machineName } from "../../model/protocol/shards.ts";
+import { machineName } from "../../model/protocol/shards/shards.ts";
 import { describeControllerFault } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { summarizeController } from "../store/shardedController.ts";

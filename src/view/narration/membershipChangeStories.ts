@@ -2,15 +2,15 @@
 
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
-import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { MembershipFrame } from "../../model/protocol/frame.ts";
 import {
   allMembersOf,
   type MembershipRequest,
   type RollingRestartRequest,
   votersOf,
-} from "../../model/protocol/membership.ts";
-import { countVotesToElect, majorityQuorumOf, tallyQuorum } from "../../model/protocol/quorumRules.ts";
+} from "../../model/protocol/membership/membership.ts";
+import { countVotesToElect, majorityQuorumOf, tallyQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import { findLeaders, isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
 import { isVotingMember, listReplicaIds } from "../store/membershipView.ts";

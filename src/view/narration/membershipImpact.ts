@@ -2,17 +2,17 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import { electsLeader, hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { mayHideWrite } from "../../model/protocol/membership.ts";
+import { electsLeader, hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import { mayHideWrite } from "../../model/protocol/membership/membership.ts";
 import {
   countRequiredReplicas,
   countVotesToElect,
   type QuorumRules,
   quorumRulesAmong,
   restartRulesAmong,
-} from "../../model/protocol/quorumRules.ts";
+} from "../../model/protocol/replication/quorumRules.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
 import { filterVoters, listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../store/runState.ts";

@@ -1,11 +1,11 @@
 /** Stories for the outcome of a membership change: completed, rejected, or unknown to the replica that it removed. */
 
 import { nameOf } from "../../base/ids.ts";
-import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { Rules } from "../../model/protocol/config.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
-import type { MembershipRequest } from "../../model/protocol/membership.ts";
-import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { Rules } from "../../model/protocol/config/config.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
+import type { MembershipRequest } from "../../model/protocol/membership/membership.ts";
+import { countRequiredReplicas } from "../../model/protocol/replication/quorumRules.ts";
 import { formatNames } from "../store/format.ts";
 import { canVote, isResponsive } from "./clusterHealth.ts";
 import { createCommandButton, createKillButton, createMembershipButton, createRestartButton } from "./storyButtons.ts";

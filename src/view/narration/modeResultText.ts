@@ -1,8 +1,8 @@
 /** Says what happened to the writes of each replication mode. */
 
 import { plural } from "../../base/formatText.ts";
-import type { ModeResult } from "../../model/protocol/modeCounts.ts";
-import { countFailures } from "../../model/protocol/requests.ts";
+import { countFailures } from "../../model/protocol/requests/requests.ts";
+import type { ModeResult } from "../../model/protocol/writes/modeCounts.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
 import { formatCount, formatList } from "../store/format.ts";
 import { type ModeFacts, rankOtherModes, selectComparedModes } from "../store/modeResults.ts";

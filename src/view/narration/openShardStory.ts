@@ -1,10 +1,10 @@
 /** The story of an opened shard. It gives the same causes as the overview, as far as they concern that shard. */
 
 import { plural } from "../../base/formatText.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
 import type { ShardFrame } from "../../model/protocol/frame.ts";
-import { machineName, shardName } from "../../model/protocol/shards.ts";
+import { machineName, shardName } from "../../model/protocol/shards/shards.ts";
 import { shownName } from "../names/shownNames.ts";
 import { explainLostMajority, labelMember } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";

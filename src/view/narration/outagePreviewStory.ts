@@ -1,10 +1,10 @@
 /** The story that predicts what a machine or zone failure would do to a sharded cluster. */
 
 import { capitalize, plural } from "../../base/formatText.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import { listOwnMembers } from "../../model/protocol/controllerMembers.ts";
-import type { SupposedChange } from "../../model/protocol/controllerPrediction.ts";
-import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { listOwnMembers } from "../../model/protocol/controller/controllerMembers.ts";
+import type { SupposedChange } from "../../model/protocol/controller/controllerPrediction.ts";
+import { type MachineId, machineName, shardName } from "../../model/protocol/shards/shards.ts";
 import { describeControllerFault } from "../store/controllerStatusText.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
 import { summarizeController, supposeShardedController } from "../store/shardedController.ts";

@@ -1,6 +1,6 @@
 /** Describes the settings for retries, load balancing and queues. */
 import { ZERO } from "../../base/units.ts";
-import type { OverloadCommand, RetryOptions } from "../../model/protocol/overload.ts";
+import type { OverloadCommand, RetryOptions } from "../../model/protocol/overload/overload.ts";
 import { formatShortDuration } from "../store/format.ts";
 
 function describeBudget(tokensPerAnswer: number): string {

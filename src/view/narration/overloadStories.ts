@@ -1,7 +1,7 @@
 /** Narrates the load diagram. It uses only measurements at the playhead, so it stays true after undo and seeking. */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { WorkloadConfig } from "../../model/protocol/config.ts";
-import type { LoadCounts, LoadHistory } from "../../model/protocol/overload.ts";
+import type { WorkloadConfig } from "../../model/protocol/config/config.ts";
+import type { LoadCounts, LoadHistory } from "../../model/protocol/overload/overload.ts";
 import { formatCount, formatNames } from "../store/format.ts";
 import type { Story } from "./storyTypes.ts";
 

@@ -1,7 +1,7 @@
 /** The short corrections shown under stale or missing products in search results. */
 
 import type { ItemPayload } from "../../model/protocol/item.ts";
-import type { UserSearchHit } from "../../model/protocol/receipt.ts";
+import type { UserSearchHit } from "../../model/protocol/requests/receipt.ts";
 import { formatPrice } from "../store/format.ts";
 import type { StorefrontProduct } from "../store/storefrontResults.ts";
 

@@ -1,8 +1,8 @@
 /** Formats the replication mode and quorum sizes for titles and captions. */
 
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { effectiveReadPolicy, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { effectiveReadPolicy, replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
 import { READ_POLICY_LABELS } from "./commandText.ts";
 

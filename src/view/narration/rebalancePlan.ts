@@ -1,8 +1,8 @@
 /** Predicts which replicas would move if a machine joined or left a sharded cluster. It does not change the run. */
 import { MAX_REPLICAS, replicaId, slotOf } from "../../base/ids.ts";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
+import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
-import { isStaying } from "../../model/protocol/healing.ts";
+import { isStaying } from "../../model/protocol/shards/healing.ts";
 import {
   computeTargetPlacement,
   estimateMovesByStrategy,
@@ -10,7 +10,7 @@ import {
   type PlacementTable,
   placeMissingReplicas,
   type Reachability,
-} from "../../model/protocol/placement.ts";
+} from "../../model/protocol/shards/placement.ts";
 import {
   type MachineId,
   type Placement,
@@ -18,7 +18,7 @@ import {
   type ShardsConfig,
   sideToJoin,
   withMachine,
-} from "../../model/protocol/shards.ts";
+} from "../../model/protocol/shards/shards.ts";
 import type { HypotheticalChange } from "../store/uiState.ts";
 
 /** A new replica on machine `to` that would replace a missing replica on machine `from`. */

@@ -1,7 +1,7 @@
 /** Stories about rebalancing a sharded cluster when a machine joins or leaves. */
 
 import { capitalize } from "../../base/formatText.ts";
-import { machineName, sideToJoin } from "../../model/protocol/shards.ts";
+import { machineName, sideToJoin } from "../../model/protocol/shards/shards.ts";
 import { formatList } from "../store/format.ts";
 import { formatMachineNames } from "./machineStatusText.ts";
 import { planRebalance } from "./rebalancePlan.ts";

@@ -1,9 +1,17 @@
 /** One-line descriptions of the four replication modes. */
 
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, ReplicationMode } from "../../model/protocol/config.ts";
-import { allowsUncleanElection, minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { countVotesToElect, keepsWritesOnFailover, mayDropFollowers } from "../../model/protocol/quorumRules.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, ReplicationMode } from "../../model/protocol/config/config.ts";
+import {
+  allowsUncleanElection,
+  minimumInSync,
+  replicasToAcknowledge,
+} from "../../model/protocol/config/effectiveConfig.ts";
+import {
+  countVotesToElect,
+  keepsWritesOnFailover,
+  mayDropFollowers,
+} from "../../model/protocol/replication/quorumRules.ts";
 import { spellQuantity } from "./storyPhrases.ts";
 
 export const MODE_DISPLAY_ORDER: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];

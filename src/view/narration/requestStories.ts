@@ -2,9 +2,9 @@
 
 import { nameOf } from "../../base/ids.ts";
 import { after } from "../../base/units.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model/protocol/config/config.ts";
 import type { MissedWrite } from "../../model/protocol/frame.ts";
-import type { UserSearchHit } from "../../model/protocol/receipt.ts";
+import type { UserSearchHit } from "../../model/protocol/requests/receipt.ts";
 import { getElectionCandidate } from "../store/electionEvents.ts";
 import { getEventImportance } from "./eventText.ts";
 import { nameEarlierLossModes } from "./modeResultText.ts";

@@ -3,7 +3,7 @@
 import { plural } from "../../base/formatText.ts";
 import { formatTime } from "../../base/formatTime.ts";
 import type { Micros } from "../../base/units.ts";
-import { ALL_ITEMS, type BackupOverview, type RestorePoint } from "../../model/protocol/backups.ts";
+import { ALL_ITEMS, type BackupOverview, type RestorePoint } from "../../model/protocol/backups/backups.ts";
 
 /** The category that the diagram shows until another category is deleted. */
 export const DEFAULT_CATEGORY = "Tents";

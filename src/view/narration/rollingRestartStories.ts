@@ -1,7 +1,7 @@
 /** Stories about a rolling restart of a sharded cluster's machines. */
 
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
-import { machineName, ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards.ts";
+import { machineName, ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards/shards.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
 import type { MachineSummary } from "../store/shardedSelectors.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";

@@ -1,6 +1,6 @@
 /** The search panel's words for where an answer comes from, and for how good each replica's own answer is. */
 import { plural } from "../../base/formatText.ts";
-import type { MergedAnswer } from "../../model/protocol/shards.ts";
+import type { MergedAnswer } from "../../model/protocol/shards/shards.ts";
 import { shownName } from "../names/shownNames.ts";
 import type { SearchMark } from "../store/searchTable.ts";
 import type { StorefrontProduct } from "../store/storefrontResults.ts";

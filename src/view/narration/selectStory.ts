@@ -5,7 +5,7 @@
 
 import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
-import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
+import { type ClusterKind, kindOfCluster } from "../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { narratePowerOutage } from "./allDownStory.ts";

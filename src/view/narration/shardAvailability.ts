@@ -1,11 +1,11 @@
 /** Determines which shards accept writes, both now and if certain machines were to fail. */
 
 import { type ClientId, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { clusterOfSize, minFollowersOf } from "../../model/protocol/effectiveConfig.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { clusterOfSize, minFollowersOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
-import type { MachineId } from "../../model/protocol/shards.ts";
+import type { MachineId } from "../../model/protocol/shards/shards.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { filterVoters } from "../store/membershipView.ts";
 import { supposeShardedController } from "../store/shardedController.ts";

@@ -1,7 +1,12 @@
 /** Describes a search on the shard map: which shards it probes, and which true neighbours it finds or misses. */
 
 import { capitalize } from "../../base/formatText.ts";
-import { type ItemInShard, type MergedAnswer, type MissedNeighbour, shardName } from "../../model/protocol/shards.ts";
+import {
+  type ItemInShard,
+  type MergedAnswer,
+  type MissedNeighbour,
+  shardName,
+} from "../../model/protocol/shards/shards.ts";
 import { formatList } from "../store/format.ts";
 import { describeShardResponses, RESULT_FAULT_TEXT } from "./shardedSearchText.ts";
 import { spellNumber, spellQuantity } from "./storyPhrases.ts";

@@ -1,9 +1,9 @@
 /** Short status labels for shards and replicas that cannot currently do their work. */
 
 import { slotOf } from "../../base/ids.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
-import { findControllerObstacle } from "../../model/protocol/healing.ts";
+import { findControllerObstacle } from "../../model/protocol/shards/healing.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {

@@ -1,8 +1,8 @@
 /** Applies `failingClientStories.ts` to a sharded cluster. */
 
 import { later, ZERO } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { machineName } from "../../model/protocol/shards.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { machineName } from "../../model/protocol/shards/shards.ts";
 import type { ClientExperience } from "./failingClientStories.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { assessShardHealth, type ShardedStoryContext } from "./shardAvailability.ts";

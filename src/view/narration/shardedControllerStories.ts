@@ -1,10 +1,10 @@
 /** What the stories of a sharded cluster say about its controller: outages, timeouts and why a shard has stopped. */
 import { plural } from "../../base/formatText.ts";
 import { slotOf } from "../../base/ids.ts";
-import { conditionOf } from "../../model/protocol/controllerMembers.ts";
-import { minFollowersOf, minimumInSync } from "../../model/protocol/effectiveConfig.ts";
-import { findControllerObstacle } from "../../model/protocol/healing.ts";
-import { machineName, shardName } from "../../model/protocol/shards.ts";
+import { minFollowersOf, minimumInSync } from "../../model/protocol/config/effectiveConfig.ts";
+import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
+import { findControllerObstacle } from "../../model/protocol/shards/healing.ts";
+import { machineName, shardName } from "../../model/protocol/shards/shards.ts";
 import { describeControllerFault, explainLostMajority } from "../store/controllerStatusText.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import { listShardCountdowns, type ShardCountdown, summarizeController } from "../store/shardedController.ts";

@@ -1,7 +1,7 @@
 /** Describes commands and timeline marks in a sharded cluster, naming machines and shards instead of replicas. */
 
 import type { Micros } from "../../base/units.ts";
-import { shardName } from "../../model/protocol/shards.ts";
+import { shardName } from "../../model/protocol/shards/shards.ts";
 import { nameAsMachines, withShownNames } from "../names/shownNames.ts";
 import { selectHasController } from "../store/clusterKind.ts";
 import type { RoutedCommand } from "../store/machineCommands.ts";

@@ -1,6 +1,6 @@
 /** What the stories of a sharded cluster say while every shard accepts writes, but not from everyone or not safely. */
 import { plural } from "../../base/formatText.ts";
-import { shardName } from "../../model/protocol/shards.ts";
+import { shardName } from "../../model/protocol/shards/shards.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
 import { assessShardHealth, isPartlyReachable, type ShardedStoryContext } from "./shardAvailability.ts";
 import { createShowShardButton, pickBestRecoveryButton } from "./shardedStoryButtons.ts";

@@ -1,8 +1,13 @@
 /** Describes the result of a scatter-gather search across shards. */
 import { capitalize, plural } from "../../base/formatText.ts";
 import { between } from "../../base/units.ts";
-import type { ClusterCapacity, ShardedClusterSize } from "../../model/protocol/shardingCapacity.ts";
-import { type MergedAnswer, type MissedNeighbour, type ProbeCoverage, shardName } from "../../model/protocol/shards.ts";
+import type { ClusterCapacity, ShardedClusterSize } from "../../model/protocol/shards/shardingCapacity.ts";
+import {
+  type MergedAnswer,
+  type MissedNeighbour,
+  type ProbeCoverage,
+  shardName,
+} from "../../model/protocol/shards/shards.ts";
 import { describeDuration, formatList, formatPercent } from "../store/format.ts";
 import { spellNumber } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";

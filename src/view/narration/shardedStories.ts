@@ -4,10 +4,10 @@
  */
 
 import { capitalize, plural } from "../../base/formatText.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
-import { mayDropFollowers } from "../../model/protocol/quorumRules.ts";
-import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { type ClusterKind, kindOfCluster } from "../../model/protocol/config/config.ts";
+import { mayDropFollowers } from "../../model/protocol/replication/quorumRules.ts";
+import { type MachineId, machineName, shardName } from "../../model/protocol/shards/shards.ts";
 import { labelMember } from "../store/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
 import { classifyLosses } from "../store/lostWrites.ts";

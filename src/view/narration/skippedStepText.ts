@@ -1,8 +1,8 @@
 /** Describes a scripted command that was skipped because the user had already overridden its setting. */
 
 import type { Setting, SettingPart, SkippedScriptStep } from "../../model/protocol/commands.ts";
-import type { LinkQuality, SearchIndexConfig } from "../../model/protocol/config.ts";
-import { partsOf } from "../../model/protocol/settingParts.ts";
+import type { LinkQuality, SearchIndexConfig } from "../../model/protocol/config/config.ts";
+import { partsOf } from "../../model/protocol/config/settingParts.ts";
 import { describeDuration, formatAddress, formatCount, formatList, formatPercent } from "../store/format.ts";
 import {
   describeNprobe,

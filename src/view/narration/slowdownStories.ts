@@ -2,11 +2,11 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
-import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
-import { roundTrip } from "../../model/protocol/roundTrips.ts";
-import { estimateSlowLoad } from "../../model/protocol/slowdown.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { estimateSlowLoad } from "../../model/protocol/faults/slowdown.ts";
+import { roundTrip } from "../../model/protocol/network/roundTrips.ts";
+import { meetsQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { findBackloggedWrite, hasBacklog, isSlow, narrateRestoredSpeed } from "./backlogStories.ts";
 import { assessClusterHealth, type ClusterHealth, currentRulesOf, findStoringReplicas } from "./clusterHealth.ts";

@@ -1,8 +1,8 @@
 /** The story when the user's search has shown that an isolated replica gives its client stale results. */
 import { nameOf } from "../../base/ids.ts";
-import { effectiveReadPolicy } from "../../model/protocol/effectiveConfig.ts";
+import { effectiveReadPolicy } from "../../model/protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
-import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
+import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import { getAnswerViaReplica } from "../store/clientResults.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { listReplicaIds } from "../store/membershipView.ts";

@@ -1,9 +1,9 @@
 /** Stories that explain the search panel's preview. Above the panel, a headline has room for about 26 characters. */
 
 import { type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
-import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
-import type { ReplicaLag } from "../../model/protocol/searchComparison.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import { type ClusterKind, kindOfCluster } from "../../model/protocol/config/config.ts";
+import type { ReplicaLag } from "../../model/protocol/search/searchComparison.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";

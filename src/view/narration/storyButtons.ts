@@ -2,9 +2,9 @@
 
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { createKillCommand, type UserCommand } from "../../model/protocol/commands.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
-import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../names/shownNames.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import { getClientsToIsolate } from "./storyPhrases.ts";

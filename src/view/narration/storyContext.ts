@@ -2,7 +2,7 @@
  * The input to every story: the cluster's status, its history and its lost writes. Also builds the prompts that ask the
  * user to wait.
  */
-import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
 import { countLostWrites, type LossCounts } from "../store/lostWrites.ts";
 import { assessClusterHealth, type ClusterHealth } from "./clusterHealth.ts";
 import { PLAY_BUTTON } from "./storyButtons.ts";

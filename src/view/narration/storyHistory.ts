@@ -1,8 +1,8 @@
 /** Queries the run's history up to the playhead: events, commands and recent losses. */
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
-import { hasEffect, isFaultKind } from "../../model/protocol/faultTable.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
+import { hasEffect, isFaultKind } from "../../model/protocol/faults/faultTable.ts";
 import { FAULT_DISPLAY } from "../store/faultDisplay.ts";
 import type { RunState } from "../store/runState.ts";
 

@@ -1,9 +1,9 @@
 /** Phrases shared by all stories. */
 
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { metadataOf, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { metadataOf, replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import { countRequiredReplicas } from "../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../names/shownNames.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";

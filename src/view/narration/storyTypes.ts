@@ -2,11 +2,11 @@
 
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
-import type { ReplicationMode } from "../../model/protocol/config.ts";
-import type { DiagramName } from "../../model/protocol/diagrams.ts";
-import type { VerdictName } from "../../model/protocol/verdict.ts";
+import type { ReplicationMode } from "../../model/protocol/config/config.ts";
+import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
+import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
+import type { DiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import type { Wait } from "../store/countdowns.ts";
 import type { ViewState } from "../store/viewStore.ts";
 

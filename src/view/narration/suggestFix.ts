@@ -1,7 +1,11 @@
 /** Suggests how to restore writes, by trying each recovery action on a copy of the cluster's state. */
 
 import { CONTROLLER, type ReplicaId, replicaIds } from "../../base/ids.ts";
-import { type SupposedChange, supposeController, supposeMetadata } from "../../model/protocol/controllerPrediction.ts";
+import {
+  type SupposedChange,
+  supposeController,
+  supposeMetadata,
+} from "../../model/protocol/controller/controllerPrediction.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";

@@ -1,7 +1,7 @@
 /** Explains why the term jumps when a partition heals. */
 
 import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { shownName } from "../names/shownNames.ts";
 import { formatNames } from "../store/format.ts";
 import type { StoryContext } from "./storyContext.ts";

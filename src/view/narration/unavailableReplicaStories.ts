@@ -2,9 +2,9 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
-import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
+import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config/config.ts";
+import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
+import { meetsQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatList } from "../store/format.ts";
 import { listReplicaIds } from "../store/membershipView.ts";

@@ -1,6 +1,6 @@
 /** Says which clients can write while part of a cluster or shard is unavailable. */
 import type { ClientId } from "../../base/ids.ts";
-import type { RequestsFrame } from "../../model/protocol/requests.ts";
+import type { RequestsFrame } from "../../model/protocol/requests/requests.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";

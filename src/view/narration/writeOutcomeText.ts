@@ -1,6 +1,6 @@
 /** Sentences about what became of the clients' writes. */
 import { type Micros, micros } from "../../base/units.ts";
-import type { RequestsFrame } from "../../model/protocol/requests.ts";
+import type { RequestsFrame } from "../../model/protocol/requests/requests.ts";
 import { describeDuration, formatCount } from "../store/format.ts";
 
 /** Adds up the outages that overlap a span. An outage that outlasts the span counts to its end. */

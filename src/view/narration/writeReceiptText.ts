@@ -1,7 +1,7 @@
 /** Describes a write receipt: the request, its outcome and which replicas have stored it. */
 
-import type { ClusterEvent } from "../../model/protocol/events.ts";
-import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
+import { listAwaitedReplicas, type Receipt } from "../../model/protocol/requests/receipt.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
 import { filterVoters } from "../store/membershipView.ts";

@@ -5,10 +5,10 @@
 
 import { deepEqual, keepIfEqual } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import { isDiagramName } from "../../model/protocol/diagrams.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import type { ClientFrame, Frame, LagSample, ReplicaFrame } from "../../model/protocol/frame.ts";
-import type { ShardNames } from "../../model/protocol/shards.ts";
+import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
+import type { ShardNames } from "../../model/protocol/shards/shards.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import { addConflictMarks } from "./conflictMarks.ts";

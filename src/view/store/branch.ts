@@ -1,8 +1,8 @@
 /** Identifies a branch: one of the alternative timelines that the user has tried in a run. */
 
 import type { Micros } from "../../base/units.ts";
-import type { ModeSwitch } from "../../model/protocol/modeCounts.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
+import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
 
 export interface BranchName {
   /** Id of the branch, which is unique on this page and never used again. */

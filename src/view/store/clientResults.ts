@@ -1,12 +1,12 @@
 /** Works out which search results a client would receive. The main app and the students' phones share this code. */
 
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import { votersByDistance } from "../../model/protocol/roundTrips.ts";
-import type { ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
+import { votersByDistance } from "../../model/protocol/network/roundTrips.ts";
+import type { ReplicaAnswer, SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import { type ConnectivityState, reachableFrom } from "./clusterSelectors.ts";
 import { predictRead } from "./readPrediction.ts";
 import {

@@ -1,7 +1,7 @@
 /** Tells whether the open run is leader-based or leaderless, and names the replication modes. */
 
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import { type ClusterKind, kindOfCluster, type ReplicationMode } from "../../model/protocol/config.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { type ClusterKind, kindOfCluster, type ReplicationMode } from "../../model/protocol/config/config.ts";
 import type { RunState } from "./runState.ts";
 import { selectEventsAtRisk } from "./timelineMarks.ts";
 

@@ -2,8 +2,8 @@
  * UI text that differs between leader-based and leaderless clusters. It is loaded with the first panel that needs it.
  */
 
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, ClusterKind } from "../../model/protocol/config.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, ClusterKind } from "../../model/protocol/config/config.ts";
 import { selectClusterKind } from "./clusterKind.ts";
 import type { RunState } from "./runState.ts";
 

@@ -3,15 +3,19 @@
  */
 
 import type { Address, ReplicaId } from "../../base/ids.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
 import {
   allowsUncleanElection,
   effectiveReadPolicy,
   replicasToAcknowledge,
   usesRegionalQuorums,
-} from "../../model/protocol/effectiveConfig.ts";
-import { countGuaranteedCopies, findSmallestQuorum, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
+} from "../../model/protocol/config/effectiveConfig.ts";
+import {
+  countGuaranteedCopies,
+  findSmallestQuorum,
+  keepsWritesOnFailover,
+} from "../../model/protocol/replication/quorumRules.ts";
 import type { ReplicaSummary, RunState } from "./runState.ts";
 
 /** Live replicas that believe they lead, the highest term first. */

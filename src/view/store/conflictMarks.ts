@@ -3,8 +3,8 @@
  * the partition heals.
  */
 import { nameOf } from "../../base/ids.ts";
-import type { PartitionConflict } from "../../model/protocol/conflict.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
+import type { PartitionConflict } from "../../model/protocol/leaderless/conflict.ts";
 import type { LaneMark, LaneSeries } from "./runState.ts";
 
 /** Adds a mark for each conflicting write that is still in the event feed. */

@@ -1,8 +1,8 @@
 /** The answers to "Where does the controller run?", for the cluster form and the Settings panel. */
 import { deepEqual } from "../../base/equality.ts";
 import { CONTROLLER } from "../../base/ids.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import type { ControllerConfig } from "../../model/protocol/controller.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import type { ControllerConfig } from "../../model/protocol/controller/controller.ts";
 
 export interface ControllerPlacement {
   /** Identifies the choice, even if the zones change. */

@@ -1,11 +1,11 @@
 /** The words for the controller's condition and its members, which the stories, figures and dialogs share. */
 
 import { type Address, isReplica, type ReplicaId, slotOf } from "../../base/ids.ts";
-import type { ControllerGroupView, MemberView } from "../../model/protocol/controller.ts";
-import type { ControllerCondition } from "../../model/protocol/controllerMembers.ts";
-import { countUnitedMembers } from "../../model/protocol/controllerPrediction.ts";
+import type { ControllerGroupView, MemberView } from "../../model/protocol/controller/controller.ts";
+import type { ControllerCondition } from "../../model/protocol/controller/controllerMembers.ts";
+import { countUnitedMembers } from "../../model/protocol/controller/controllerPrediction.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import { machineName } from "../../model/protocol/shards.ts";
+import { machineName } from "../../model/protocol/shards/shards.ts";
 import { shownName } from "../names/shownNames.ts";
 
 export const CONDITION_LABELS: Readonly<Record<ControllerCondition, string>> = {

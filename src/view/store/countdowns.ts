@@ -1,8 +1,8 @@
 /** Finds the timeouts that are running out in a cluster with a controller, and when their effects can be seen. */
 import { after, type Micros, micros } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
-import type { Countdown } from "../../model/protocol/controller.ts";
-import { meanLatency } from "../../model/protocol/latency.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import type { Countdown } from "../../model/protocol/controller/controller.ts";
+import { meanLatency } from "../../model/protocol/network/latency.ts";
 import type { RunState } from "./runState.ts";
 
 /** A failover takes a ping, the appointment, a request to shrink the in-sync set and its answer. This doubles that. */

@@ -1,6 +1,6 @@
 /** Decides whether the open diagram narrates the run itself. */
 
-import { isDiagramName } from "../../model/protocol/diagrams.ts";
+import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import { isExploringLesson, isLessonOpen } from "./lessonProgress.ts";
 import { isPuzzleOpen } from "./puzzle.ts";
 import type { ViewState } from "./viewStore.ts";

@@ -7,7 +7,7 @@ import {
   NO_FAILURES,
   type RequestKind,
   type RequestStatus,
-} from "../../model/protocol/requests.ts";
+} from "../../model/protocol/requests/requests.ts";
 import type { RunState } from "./runState.ts";
 
 /** A time to which the large button advances. `label` is the button's text until then. */

@@ -1,9 +1,9 @@
 /** Tells the user which of a run's options do not carry over to a leaderless cluster. */
-import { usesFeature } from "../../model/protocol/commandFeatures.ts";
-import type { ReplicationMode } from "../../model/protocol/config.ts";
-import { supports } from "../../model/protocol/features.ts";
-import type { Feature } from "../../model/protocol/featureTable.ts";
-import { findOverloadOption } from "../../model/protocol/overload.ts";
+import { usesFeature } from "../../model/protocol/config/commandFeatures.ts";
+import type { ReplicationMode } from "../../model/protocol/config/config.ts";
+import { supports } from "../../model/protocol/config/features.ts";
+import type { Feature } from "../../model/protocol/config/featureTable.ts";
+import { findOverloadOption } from "../../model/protocol/overload/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 
 /** Returns undefined if the run can be repeated in all of `modes` with its options. */

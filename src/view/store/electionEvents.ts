@@ -3,7 +3,7 @@
  * retries.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterEvent, ReplicaEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent, ReplicaEvent } from "../../model/protocol/events/events.ts";
 
 /** The start of an election or pre-vote. */
 export type ElectionEvent = Extract<ClusterEvent, { readonly source: "replica" }> & {

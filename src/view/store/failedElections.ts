@@ -3,7 +3,7 @@
  * the feed shows them as a single row.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { type ElectionEvent, getElectionCandidate, getEndedCandidacy, isElection } from "./electionEvents.ts";
 
 /** Two or more elections of one replica in which it never got a majority. */

@@ -5,7 +5,7 @@ import {
   type FailureCounts,
   NO_FAILURES,
   type RequestKind,
-} from "../../model/protocol/requests.ts";
+} from "../../model/protocol/requests/requests.ts";
 import { type RunWithHistory, selectDrillResult } from "./drillResult.ts";
 import type { RunState } from "./runState.ts";
 

@@ -2,13 +2,13 @@
 
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { type Micros, micros } from "../../base/units.ts";
-import type { ClusterKind } from "../../model/protocol/config.ts";
+import type { ClusterKind } from "../../model/protocol/config/config.ts";
 import {
   type FaultCommand,
   type FaultKind,
   type FaultOf,
   isControllerCommand,
-} from "../../model/protocol/faultTable.ts";
+} from "../../model/protocol/faults/faultTable.ts";
 import type { Leadership } from "../../model/protocol/frame.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatAddress, formatNames, formatPercent } from "./format.ts";

@@ -1,6 +1,6 @@
 /** Keeps the options of a controller or of the metadata valid when its cluster loses replicas, machines or zones. */
-import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
-import type { ControllerConfig, MemberSite } from "../../model/protocol/controller.ts";
+import { memberCount, type RunConfig } from "../../model/protocol/config/config.ts";
+import type { ControllerConfig, MemberSite } from "../../model/protocol/controller/controller.ts";
 
 type Members = ControllerConfig["members"];
 

@@ -3,7 +3,7 @@
  * data.
  */
 import type { Micros } from "../../base/units.ts";
-import { type ClusterEvent, OBSERVER_SEQUENCE_STEP } from "../../model/protocol/events.ts";
+import { type ClusterEvent, OBSERVER_SEQUENCE_STEP } from "../../model/protocol/events/events.ts";
 import type { BranchPoint, Frame, LagSample, RecallSample, WriteSample } from "../../model/protocol/frame.ts";
 import { getShownShard } from "./shardSelection.ts";
 

@@ -1,9 +1,9 @@
 /** Says how much of a replica's data its searches reflect: the state and the texts of the index indicator. */
 import { formatCount, plural } from "../../base/formatText.ts";
 import { between, earlier, type Micros, micros, millis, seconds, toSeconds, ZERO } from "../../base/units.ts";
-import { hasIndexOrRefresh, indexSettingsOf } from "../../model/protocol/effectiveConfig.ts";
+import { hasIndexOrRefresh, indexSettingsOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
-import type { IndexRebuild } from "../../model/protocol/step.ts";
+import type { IndexRebuild } from "../../model/protocol/replication/step.ts";
 import { describeDuration } from "./format.ts";
 import { hasOpenQuestion, selectLessonProgress } from "./lessonProgress.ts";
 

@@ -1,6 +1,6 @@
 /** Finds key events, such as elections and faults, before and after the playhead in the recorded history. */
 import { type Micros, seconds } from "../../base/units.ts";
-import { type ClusterEvent, isKeyEvent } from "../../model/protocol/events.ts";
+import { type ClusterEvent, isKeyEvent } from "../../model/protocol/events/events.ts";
 import { findRepeatedElections } from "./electionEvents.ts";
 import type { RunState } from "./runState.ts";
 

@@ -1,6 +1,6 @@
 /** The lesson that a user is writing in the editor, with immutable operations on its scenes. */
 import { after, later, type Micros, micros, seconds } from "../../base/units.ts";
-import type { LessonMetadata, Scene } from "../../model/protocol/lessonScenes.ts";
+import type { LessonMetadata, Scene } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 
 export interface LessonDraft {

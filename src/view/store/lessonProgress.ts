@@ -4,7 +4,7 @@
  */
 
 import { between, earlier, type Micros, seconds, toSeconds, ZERO } from "../../base/units.ts";
-import { type DiagramName, isDiagramName } from "../../model/protocol/diagrams.ts";
+import { type DiagramName, isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import type {
   Guess,
   LessonMetadata,
@@ -12,7 +12,7 @@ import type {
   Scene,
   SceneAnswer,
   SceneQuestion,
-} from "../../model/protocol/lessonScenes.ts";
+} from "../../model/protocol/lessons/lessonScenes.ts";
 import { selectPreviewSpan } from "./whatIfState.ts";
 
 /** A lesson that pauses at each scene and asks questions. */

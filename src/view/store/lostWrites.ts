@@ -1,6 +1,6 @@
 /** Counts the acknowledged writes that the screen calls lost (red), and those that it calls at risk (amber). */
 
-import type { ModeCounts } from "../../model/protocol/modeCounts.ts";
+import type { ModeCounts } from "../../model/protocol/writes/modeCounts.ts";
 import { type RunWithHistory, selectDrillResult } from "./drillResult.ts";
 import type { RunState } from "./runState.ts";
 

@@ -1,13 +1,13 @@
 /** Describes membership changes for the event feed and screen readers. */
 
 import type { Command } from "../../model/protocol/commands.ts";
-import type { ReplicaEvent, WorldEvent } from "../../model/protocol/events.ts";
+import type { ReplicaEvent, WorldEvent } from "../../model/protocol/events/events.ts";
 import {
   MAX_CATCH_UP_ROUNDS,
   type Members,
   type MembershipChange,
   type OperatorRequest,
-} from "../../model/protocol/membership.ts";
+} from "../../model/protocol/membership/membership.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "./format.ts";
 

@@ -3,15 +3,15 @@
  * the result.
  */
 import type { Micros } from "../../base/units.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { Command, ReplicaSelectorCommand } from "../../model/protocol/commands.ts";
-import { kindOfCluster, type ReplicationMode } from "../../model/protocol/config.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { kindOfCluster, type ReplicationMode } from "../../model/protocol/config/config.ts";
 import {
   convertCommand,
   convertConfig,
   removeControllerFromCommands,
-} from "../../model/protocol/convertClusterType.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+} from "../../model/protocol/config/convertClusterType.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MODE_TITLES } from "./clusterKind.ts";
 import { CLUSTER_KIND_TEXT } from "./clusterKindText.ts";

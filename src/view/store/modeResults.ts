@@ -1,8 +1,8 @@
 /** Lost and failed writes by replication mode. */
-import type { ReplicationMode } from "../../model/protocol/config.ts";
+import type { ReplicationMode } from "../../model/protocol/config/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import type { ModeResult } from "../../model/protocol/modeCounts.ts";
-import { addFailures, countFailures, NO_FAILURES } from "../../model/protocol/requests.ts";
+import { addFailures, countFailures, NO_FAILURES } from "../../model/protocol/requests/requests.ts";
+import type { ModeResult } from "../../model/protocol/writes/modeCounts.ts";
 import { classifyLosses } from "./lostWrites.ts";
 import type { ViewState } from "./viewStore.ts";
 

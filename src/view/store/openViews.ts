@@ -1,9 +1,9 @@
 /** The open views form a stack: closing the view that is shown uncovers the view that was opened before it. */
 
 import type { ReplicaId } from "../../base/ids.ts";
-import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/comparison.ts";
-import type { ReplicaPair } from "../../model/protocol/searchComparison.ts";
+import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
+import type { ReplicaPair } from "../../model/protocol/search/searchComparison.ts";
 import { openShardFor, type ShardOpening, type ShardSelection } from "./shardSelection.ts";
 import { getViewName, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 

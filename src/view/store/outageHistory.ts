@@ -1,7 +1,7 @@
 /** The write outages for the timeline. A frame lists only those up to the playhead, so later ones are remembered. */
 import type { Micros } from "../../base/units.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
-import type { WriteOutage } from "../../model/protocol/requests.ts";
+import type { WriteOutage } from "../../model/protocol/requests/requests.ts";
 import type { FrameBatch } from "./frameCollector.ts";
 
 export interface TimelineOutage extends WriteOutage {

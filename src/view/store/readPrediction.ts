@@ -1,12 +1,17 @@
 /** Predicts who would answer a client's search now, and why. Messages take time, so the real answer may differ. */
 
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
-import { hasController } from "../../model/protocol/clusterTraits.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster, type ReadPolicy } from "../../model/protocol/config.ts";
-import { mayWaitForRefresh, onlyLeaderAnswers } from "../../model/protocol/effectiveConfig.ts";
+import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import {
+  type ClusterConfig,
+  type ClusterKind,
+  kindOfCluster,
+  type ReadPolicy,
+} from "../../model/protocol/config/config.ts";
+import { mayWaitForRefresh, onlyLeaderAnswers } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ClientFrame, Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
-import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../model/protocol/quorumRules.ts";
+import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../names/shownNames.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import { describeDuration, formatNames } from "./format.ts";

@@ -6,7 +6,7 @@
 import { plural } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Item } from "../../model/protocol/item.ts";
-import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
+import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../names/shownNames.ts";
 import { formatList } from "./format.ts";
 import type { ReplicaSummary } from "./runState.ts";

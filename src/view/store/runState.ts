@@ -6,10 +6,9 @@
 import type { HashText } from "../../base/hash.ts";
 import type { Address, ClientId, ReplicaId, Term } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
-import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
-import type { PartitionConflict } from "../../model/protocol/conflict.ts";
-import type { ControllerFrame } from "../../model/protocol/controller.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
+import type { ControllerFrame } from "../../model/protocol/controller/controller.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import type {
   Counters,
   DisconnectedLink,
@@ -31,15 +30,16 @@ import type {
   StrandedWrites,
   WriteSample,
 } from "../../model/protocol/frame.ts";
+import type { Verdict } from "../../model/protocol/guarantees/verdict.ts";
 import type { Version } from "../../model/protocol/item.ts";
-import type { Members, Membership } from "../../model/protocol/membership.ts";
-import type { MetadataFrame } from "../../model/protocol/metadata.ts";
-import type { ModeResult } from "../../model/protocol/modeCounts.ts";
-import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
-import type { RequestsFrame } from "../../model/protocol/requests.ts";
-import type { MachineId, ShardNames } from "../../model/protocol/shards.ts";
-import type { FaultConditions, IndexRebuild, Role, Takeover } from "../../model/protocol/step.ts";
-import type { Verdict } from "../../model/protocol/verdict.ts";
+import type { PartitionConflict } from "../../model/protocol/leaderless/conflict.ts";
+import type { MetadataFrame } from "../../model/protocol/leaderless/metadata.ts";
+import type { Members, Membership } from "../../model/protocol/membership/membership.ts";
+import type { FaultConditions, IndexRebuild, Role, Takeover } from "../../model/protocol/replication/step.ts";
+import type { Receipt, UserSearch } from "../../model/protocol/requests/receipt.ts";
+import type { RequestsFrame } from "../../model/protocol/requests/requests.ts";
+import type { MachineId, ShardNames } from "../../model/protocol/shards/shards.ts";
+import type { ModeResult } from "../../model/protocol/writes/modeCounts.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
 import { NO_OUTAGES, type OutageHistory } from "./outageHistory.ts";
 

@@ -1,13 +1,13 @@
 /** Judges one search on two replicas, with the same marks as the table of results. */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { PathNode, SearchPath } from "../../model/protocol/indexReports.ts";
+import type { PathNode, SearchPath } from "../../model/protocol/search/indexReports.ts";
 import {
   countUnsharedItems,
   type PairedSearch,
   type ReplicaAnswer,
   type ReplicaPair,
   type SearchComparison,
-} from "../../model/protocol/searchComparison.ts";
+} from "../../model/protocol/search/searchComparison.ts";
 import { buildSearchTable, type SearchColumn, type SearchMark } from "./searchTable.ts";
 
 /** An item that a replica returned, or should have returned. */

@@ -1,6 +1,6 @@
 /** What the side panel shows and, in the search panel, whose search it is. */
 import type { ClientId } from "../../base/ids.ts";
-import type { UserSearch } from "../../model/protocol/receipt.ts";
+import type { UserSearch } from "../../model/protocol/requests/receipt.ts";
 import { hasOpenQuestion, selectLessonProgress } from "./lessonProgress.ts";
 import { isShardOverview } from "./shardSelection.ts";
 import type { StorefrontState } from "./uiState.ts";

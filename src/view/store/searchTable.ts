@@ -6,7 +6,7 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { compareVersions, type Item, type Version } from "../../model/protocol/item.ts";
-import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
+import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 
 /**
  * `missing`, `outdated` and `ghost` (a deleted item) disappear by themselves, `lost` does not. `displaced`: a wrong

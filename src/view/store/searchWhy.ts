@@ -1,8 +1,8 @@
 /** The "Why?" question behind a wrong search result. */
-import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { compareVersions, type Version } from "../../model/protocol/item.ts";
-import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import type { SearchCell } from "./searchTable.ts";
 
 function findLossQuestion(feed: readonly ClusterEvent[], id: string, version: Version): WhyQuestion | undefined {

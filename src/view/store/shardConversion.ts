@@ -5,14 +5,19 @@
 
 import { isClient, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { featureOfCommand } from "../../model/protocol/commandFeatures.ts";
 import { isForOneShard, type TimedCommand } from "../../model/protocol/commands.ts";
-import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
-import { findShardingGap } from "../../model/protocol/features.ts";
-import type { Feature } from "../../model/protocol/featureTable.ts";
-import { findOverloadOption, withoutOverloadOptions } from "../../model/protocol/overload.ts";
+import { featureOfCommand } from "../../model/protocol/config/commandFeatures.ts";
+import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config/config.ts";
+import { findShardingGap } from "../../model/protocol/config/features.ts";
+import type { Feature } from "../../model/protocol/config/featureTable.ts";
+import { findOverloadOption, withoutOverloadOptions } from "../../model/protocol/overload/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type Placement, type ShardsConfig } from "../../model/protocol/shards.ts";
+import {
+  DEFAULT_SHARDS,
+  PAGE_HEAL_DELAY,
+  type Placement,
+  type ShardsConfig,
+} from "../../model/protocol/shards/shards.ts";
 import { fitController } from "./fitController.ts";
 import { withRemainingMembers } from "./machineCommands.ts";
 import { restrictCommand, restrictNetwork } from "./runInputs.ts";

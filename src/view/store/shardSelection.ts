@@ -1,9 +1,9 @@
 /** Tells whether the UI shows the overview of all shards or a single shard, and which shard to open. */
 
-import { FEATURES, type Feature } from "../../model/protocol/featureTable.ts";
+import { FEATURES, type Feature } from "../../model/protocol/config/featureTable.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
-import { countUnsuccessful } from "../../model/protocol/requests.ts";
-import type { ShardNames } from "../../model/protocol/shards.ts";
+import { countUnsuccessful } from "../../model/protocol/requests/requests.ts";
+import type { ShardNames } from "../../model/protocol/shards/shards.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
 import { getViewName, isPageView, type MainViewName, VIEWS } from "./views.ts";
 

@@ -5,7 +5,7 @@
 
 import { replicaId, slotOf } from "../../base/ids.ts";
 import type { Counters, Frame, ShardedClusterFrame } from "../../model/protocol/frame.ts";
-import { machineAt, shardName } from "../../model/protocol/shards.ts";
+import { machineAt, shardName } from "../../model/protocol/shards/shards.ts";
 import type { LaneMark, RunState } from "./runState.ts";
 import { createTimelineMark } from "./timeSeries.ts";
 

@@ -1,11 +1,15 @@
 /** Combines the controller's records of all shards, and translates them from replicas to machines. */
 
 import { CONTROLLER, slotOf } from "../../base/ids.ts";
-import type { ControllerGroupView, ControllerStatus, Countdown } from "../../model/protocol/controller.ts";
-import { conditionOf } from "../../model/protocol/controllerMembers.ts";
-import { type SupposedChange, supposeController, supposeMetadata } from "../../model/protocol/controllerPrediction.ts";
+import type { ControllerGroupView, ControllerStatus, Countdown } from "../../model/protocol/controller/controller.ts";
+import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
+import {
+  type SupposedChange,
+  supposeController,
+  supposeMetadata,
+} from "../../model/protocol/controller/controllerPrediction.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
-import type { MachineId } from "../../model/protocol/shards.ts";
+import type { MachineId } from "../../model/protocol/shards/shards.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import type { ControllerFault } from "./controllerStatusText.ts";
 

@@ -11,7 +11,7 @@ import {
 } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
 import type { DisconnectedLink, ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
-import { type MachineId, shardName, zoneOf } from "../../model/protocol/shards.ts";
+import { type MachineId, shardName, zoneOf } from "../../model/protocol/shards/shards.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import type { ReplicaSummary, RunState } from "./runState.ts";
 

@@ -1,7 +1,7 @@
 /** Tells the user that a run's backups and restores do not carry over to a leaderless cluster. */
-import { usesFeature } from "../../model/protocol/commandFeatures.ts";
-import type { ReplicationMode } from "../../model/protocol/config.ts";
-import { supports } from "../../model/protocol/features.ts";
+import { usesFeature } from "../../model/protocol/config/commandFeatures.ts";
+import type { ReplicationMode } from "../../model/protocol/config/config.ts";
+import { supports } from "../../model/protocol/config/features.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 
 export function describeSkippedBackups(

@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { compareVersions, type Item, type ItemPayload, type Version } from "../../model/protocol/item.ts";
-import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
+import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import { buildSearchTable, isAnswerWrong, type SearchCell, type SearchMark, type SearchRow } from "./searchTable.ts";
 
 /** One position in the list of products that a customer sees. */

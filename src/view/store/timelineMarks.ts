@@ -1,5 +1,5 @@
 /** The loss events whose writes are still only at risk, and the timeline's markers with those events relabelled. */
-import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { classifyLosses } from "./lostWrites.ts";
 import type { LaneMark, RunState } from "./runState.ts";
 

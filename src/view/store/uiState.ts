@@ -3,13 +3,13 @@
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ImportedDataset, RequiredDataset } from "../../model/protocol/dataset.ts";
+import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import type { Item, ItemPayload } from "../../model/protocol/item.ts";
-import type { Puzzle } from "../../model/protocol/puzzle.ts";
-import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
+import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
+import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import type { ShardedClusterSize } from "../../model/protocol/shardingCapacity.ts";
-import type { MachineId, MergedAnswer } from "../../model/protocol/shards.ts";
-import type { VerdictName } from "../../model/protocol/verdict.ts";
+import type { ShardedClusterSize } from "../../model/protocol/shards/shardingCapacity.ts";
+import type { MachineId, MergedAnswer } from "../../model/protocol/shards/shards.ts";
 import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
 import type { DrillResult } from "./drillResult.ts";
 import type { Lecture } from "./lectureState.ts";

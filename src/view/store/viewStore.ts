@@ -5,7 +5,7 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
-import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
+import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
 import { setShownNames } from "../names/shownNames.ts";
 import type { Branch, BranchName } from "./branch.ts";
 import { FEATURE_OF_DIALOG, selectUnsupportedReason, whyViewUnavailable } from "./featureSupport.ts";

@@ -1,7 +1,7 @@
 /** The list of views. It feeds the View switcher, the command palette, the shortcuts and `?view=NAME`. */
 
-import { type DiagramName, FEATURE_OF_DIAGRAM } from "../../model/protocol/diagrams.ts";
-import type { Feature } from "../../model/protocol/featureTable.ts";
+import type { Feature } from "../../model/protocol/config/featureTable.ts";
+import { type DiagramName, FEATURE_OF_DIAGRAM } from "../../model/protocol/lessons/diagrams.ts";
 
 /** The names in addresses, in the order of the switcher. */
 export const VIEW_NAMES = [

@@ -3,8 +3,8 @@
  * run for each combination.
  */
 import type { Micros } from "../../base/units.ts";
-import type { ChronicleSpan } from "../../model/protocol/chronicle.ts";
-import type { WhatIfQuestion } from "../../model/protocol/lessonScenes.ts";
+import type { ChronicleSpan } from "../../model/protocol/events/chronicle.ts";
+import type { WhatIfQuestion } from "../../model/protocol/lessons/lessonScenes.ts";
 
 /** For each what-if parameter, the index of its selected value. */
 export type WhatIfChoice = readonly number[];

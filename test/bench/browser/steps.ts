@@ -4,7 +4,7 @@
  */
 import { after, type Micros, seconds } from "../../../src/base/units.ts";
 import { openSession } from "../../../src/host/openSession.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { fiveReplicaConfig, type Throughput, WARM_UP } from "../comlinkWorkload.ts";
 
 /** Events and virtual seconds per wall second over `virtualSeconds`. */

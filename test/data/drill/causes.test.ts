@@ -9,8 +9,8 @@ import type { ClusterSetup, FailureTask, FailureTrial } from "../../../src/data/
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { readOption, withOption } from "../../../src/data/scenarios/optionPaths.ts";
-import type { RunConfig } from "../../../src/model/protocol/config.ts";
-import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
 import { caseCount } from "../../support/cases.ts";
 import { planSetups } from "../../support/drills.ts";
 import { createRandomSetup } from "../../support/randomClusters.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../src/data/drill/drillLink.ts";
 import { packFragment } from "../../../src/data/link/fragment.ts";
 import { readLink } from "../../../src/data/link/link.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 
 const CLUSTERS: readonly LinkedCluster[] = [
   { name: "Today", setup: { cluster: { preset: "patroni" } }, search: { includesDiskLoss: true } },

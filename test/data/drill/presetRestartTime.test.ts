@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
-import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
+import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 
 it.each([
   [{ preset: "opensearch" }, 5, 5],

@@ -13,7 +13,7 @@ import type { ClusterSetup, DrillTable } from "../../../src/data/drill/drillType
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { parseDuration } from "../../../src/data/scenarios/duration.ts";
-import { listControllerMembers } from "../../../src/model/protocol/controllerMembers.ts";
+import { listControllerMembers } from "../../../src/model/protocol/controller/controllerMembers.ts";
 import { caseCount } from "../../support/cases.ts";
 import { drillSetup, formatCell, planSetups, resultOf } from "../../support/drills.ts";
 

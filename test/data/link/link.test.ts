@@ -10,7 +10,7 @@ import type { LinkResult, RunContent } from "../../../src/data/link/runContent.t
 import { parseRunDocument, roundTripsExactly, serializeRunDocument } from "../../../src/data/link/runDocument.ts";
 import { inputsDigest } from "../../../src/data/scenarios/exportScenario.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
 import { lessonRun } from "../../support/lessonRun.ts";

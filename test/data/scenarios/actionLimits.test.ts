@@ -5,7 +5,7 @@ import { parseRunDocument } from "../../../src/data/link/runDocument.ts";
 import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
 import type { Scenario } from "../../../src/data/scenarios/scenario.ts";
 import { encodeVectorBase64 } from "../../../src/data/scenarios/valueCodecs.ts";
-import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 
 const head = { format: "replicascope-scenario", version: 1 };

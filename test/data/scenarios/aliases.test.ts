@@ -14,7 +14,7 @@ import { puzzleToFile } from "../../../src/data/scenarios/puzzleFile.ts";
 import { compileScenario, type Scenario, type ScenarioResult } from "../../../src/data/scenarios/scenario.ts";
 import { buildJsonSchema, type ScenarioFile } from "../../../src/data/scenarios/schema.ts";
 import { substituteWhatIfValues } from "../../../src/data/scenarios/whatIfCombinations.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 
 const HEAD = { format: "replicascope-scenario", version: 1, until: "1s" };
 const shards = { count: 2, machines: 3 };

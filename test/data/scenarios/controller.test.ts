@@ -6,7 +6,7 @@ import { runScenario } from "../../../src/cli/headless.ts";
 import { linkFragment, readLink } from "../../../src/data/link/link.ts";
 import { createPausedRunContent } from "../../../src/data/link/runContent.ts";
 import { inputsDigest, runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import {
   compileWithController as compile,

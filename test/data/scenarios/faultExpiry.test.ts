@@ -7,7 +7,7 @@ import { datasetByName } from "../../../src/data/dataset.ts";
 import { scenarioToInputs } from "../../../src/data/scenarios/exportScenario.ts";
 import { toMachineName } from "../../../src/data/scenarios/modelNames.ts";
 import { createRun } from "../../../src/model/history/replay.ts";
-import { HEALTHY } from "../../../src/model/protocol/step.ts";
+import { HEALTHY } from "../../../src/model/protocol/replication/step.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { caseCount } from "../../support/cases.ts";
 import { readScenario } from "../../support/scenarioText.ts";

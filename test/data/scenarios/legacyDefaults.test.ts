@@ -11,7 +11,7 @@ import {
   defaultRun,
   MODEL_VERSION,
   type WorkloadConfig,
-} from "../../../src/model/protocol/config.ts";
+} from "../../../src/model/protocol/config/config.ts";
 import { compileTestScenario as scenarioFrom } from "../../cli/scenarioHelpers.ts";
 
 const now = {

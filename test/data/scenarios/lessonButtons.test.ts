@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { withButtonPressed } from "../../../src/data/scenarios/lessonButtons.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 
 it.each([

@@ -20,7 +20,7 @@ import {
   type Measure,
   type Scene,
   type SceneQuestion,
-} from "../../../src/model/protocol/lessonScenes.ts";
+} from "../../../src/model/protocol/lessons/lessonScenes.ts";
 import { caseCount } from "../../support/cases.ts";
 import { anyInputs } from "../../support/runArbitraries.ts";
 

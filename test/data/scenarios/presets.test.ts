@@ -12,8 +12,8 @@ import { applyPreset, findMatchingPreset, followPresetRouting } from "../../../s
 import { formatExpandedProblem } from "../../../src/data/scenarios/presetOptions.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../../../src/data/scenarios/scenario.ts";
 import { problemAt } from "../../../src/data/scenarios/scenarioProblem.ts";
-import { electsLeader, hasController } from "../../../src/model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../../src/model/protocol/config.ts";
+import { electsLeader, hasController } from "../../../src/model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
 import { convertToSharded, convertToUnsharded, getShardingBlocker } from "../../../src/view/store/shardConversion.ts";
 

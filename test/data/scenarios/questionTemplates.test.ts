@@ -16,8 +16,8 @@ import {
 } from "../../../src/data/scenarios/questionTemplates.ts";
 import { planScenes } from "../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import type { Measure, Scene } from "../../../src/model/protocol/lessonScenes.ts";
+import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import type { Measure, Scene } from "../../../src/model/protocol/lessons/lessonScenes.ts";
 
 const config = defaultRun(47);
 const askables = listQuestionTemplates(config);

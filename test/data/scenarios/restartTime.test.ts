@@ -4,7 +4,7 @@ import { checkSetup, scenarioOfSetup } from "../../../src/data/drill/clusterSetu
 import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../../src/data/scenarios/schema.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 
 function compile(file: ScenarioFile) {
   const compiled = compileScenario(file);

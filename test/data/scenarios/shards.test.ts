@@ -8,7 +8,7 @@ import { inputsDigest, runToScenario, scenarioToInputs } from "../../../src/data
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { parseScenarioText } from "../../../src/data/scenarios/scenarioText.ts";
 import { isDisconnected } from "../../../src/model/network/network.ts";
-import { DEFAULT_CLUSTER, DEFAULT_INDEX, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_INDEX, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
 import { readScenario } from "../../support/scenarioText.ts";

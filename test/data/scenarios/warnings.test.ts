@@ -7,7 +7,7 @@ import { compareExperiment } from "../../../src/cli/experiments/compare.ts";
 import { findScenario } from "../../../src/cli/findScenario.ts";
 import { parseScenario, run } from "../../../src/cli/library.ts";
 import { RULE_NAMES } from "../../../src/data/scenarios/modelNames.ts";
-import { DEFAULT_RULES, type Rules } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_RULES, type Rules } from "../../../src/model/protocol/config/config.ts";
 
 function runParts(parts: object): ReturnType<typeof run> {
   const file = { format: "replicascope-scenario", version: 1, until: "1s", ...parts };

@@ -4,7 +4,7 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { inputsDigest, runToScenario, scenarioToInputs } from "../../../src/data/scenarios/exportScenario.ts";
 import { isDisconnected } from "../../../src/model/network/network.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { buildShardedFrame } from "../../../src/model/shards/shardedFrame.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 import { createMonitoredShardedRun } from "../../support/shardedClusters.ts";

@@ -12,9 +12,9 @@ import {
   type LinkQuality,
   type NetworkConfig,
   type RunConfig,
-} from "../../../src/model/protocol/config.ts";
-import type { LatencyModel } from "../../../src/model/protocol/latency.ts";
-import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
+} from "../../../src/model/protocol/config/config.ts";
+import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
+import type { LatencyModel } from "../../../src/model/protocol/network/latency.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

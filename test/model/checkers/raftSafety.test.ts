@@ -5,7 +5,7 @@ import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import type { CheckedVerdict, Violation } from "../../../src/model/checkers/checker.ts";
 import type { LogView, Observation } from "../../../src/model/checkers/observation.ts";
 import { createRaftCheckers, SafetyChecks } from "../../../src/model/checkers/raftSafety.ts";
-import type { Rules } from "../../../src/model/protocol/config.ts";
+import type { Rules } from "../../../src/model/protocol/config/config.ts";
 import { QuorumReads } from "../../support/quorumReads.ts";
 import { anEntry, anItem, aSnapshot, entriesOf } from "../../support/replicaBuilders.ts";
 import { rebuildItemsFromLog, StoreEqualsLog } from "../../support/storeEqualsLog.ts";

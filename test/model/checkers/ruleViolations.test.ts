@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../../src/model/checkers/guarantees.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../../src/model/checkers/ruleViolations.ts";
-import { DEFAULT_NETWORK, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config.ts";
-import { CHECKED_GUARANTEES } from "../../../src/model/protocol/verdict.ts";
+import { DEFAULT_NETWORK, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { CHECKED_GUARANTEES } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { fuzzSeeds, RULE_FUZZ_PLANS } from "../../support/safetyRuleFuzzing.ts";
 
 const table = VIOLATIONS_WITHOUT_RULE.map(({ rule, breaks }) => ({ rule, known: breaks[0] }));

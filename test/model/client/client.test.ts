@@ -15,8 +15,8 @@ import {
   type ReadPolicy,
   type RunConfig,
   type WorkloadConfig,
-} from "../../../src/model/protocol/config.ts";
-import type { ClientAnswer } from "../../../src/model/protocol/messages.ts";
+} from "../../../src/model/protocol/config/config.ts";
+import type { ClientAnswer } from "../../../src/model/protocol/network/messages.ts";
 import { put } from "../../support/replicaBuilders.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];

@@ -14,7 +14,7 @@ import {
   defaultRun,
   type ReplicationMode,
   type WorkloadConfig,
-} from "../../../src/model/protocol/config.ts";
+} from "../../../src/model/protocol/config/config.ts";
 import { createEmbedding } from "../../../src/model/vector/embedding.ts";
 import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

@@ -13,7 +13,7 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { leadingMember } from "../../../src/model/observers/replicationLag.ts";
 import { type Command, LAST_LABEL, type TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 import { recordClusterEvents } from "../../support/recordEvents.ts";

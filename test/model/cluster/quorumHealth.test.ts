@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { measureQuorumHealth } from "../../../src/model/cluster/quorumHealth.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { r1, r2, r3 } from "../../support/frameBuilders.ts";
 import { aCluster, TestCluster } from "../../support/testCluster.ts";
 

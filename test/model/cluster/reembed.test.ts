@@ -10,7 +10,7 @@ import { validateCommand } from "../../../src/model/cluster/validateCommand.ts";
 import { nearestOfTruth } from "../../../src/model/observers/groundTruth.ts";
 import { attachMonitor, monitorOf, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
 import { recallNow } from "../../../src/model/observers/recallProbe.ts";
-import { type ClusterConfig, defaultRun } from "../../../src/model/protocol/config.ts";
+import { type ClusterConfig, defaultRun } from "../../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../../src/model/protocol/dataset.ts";
 import { createEmbedding, unitVector } from "../../../src/model/vector/embedding.ts";
 import { embedWithModel } from "../../../src/model/vector/embeddingModels.ts";

@@ -6,8 +6,8 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../../src/model/cluster/validateCommand.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK, defaultRun, type LinkQuality } from "../../../src/model/protocol/config.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { DEFAULT_NETWORK, defaultRun, type LinkQuality } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 

@@ -7,7 +7,7 @@ import { datasetByName } from "../../../src/data/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { linkKey } from "../../../src/model/network/network.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { CHECKED_GUARANTEES } from "../../../src/model/protocol/verdict.ts";
+import { CHECKED_GUARANTEES } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 import { act, compileWithController, ISOLATE_LEADER, runWithController, STALE_SURVIVOR } from "./controllerRuns.ts";
 

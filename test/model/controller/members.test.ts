@@ -2,8 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { checkScenario } from "../../../src/data/scenarios/scenario.ts";
-import { listControllerMembers, listSinglePointsOfFailure } from "../../../src/model/protocol/controllerMembers.ts";
-import { canSustainWrites, quorumRulesOf } from "../../../src/model/protocol/quorumRules.ts";
+import {
+  listControllerMembers,
+  listSinglePointsOfFailure,
+} from "../../../src/model/protocol/controller/controllerMembers.ts";
+import { canSustainWrites, quorumRulesOf } from "../../../src/model/protocol/replication/quorumRules.ts";
 import { buildControllerFile } from "../../support/controllerScenarios.ts";
 import { act, compileWithController, runWithController } from "./controllerRuns.ts";
 

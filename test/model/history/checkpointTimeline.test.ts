@@ -15,7 +15,7 @@ import {
   defaultRun,
   MODEL_VERSION,
   type ReplicationMode,
-} from "../../../src/model/protocol/config.ts";
+} from "../../../src/model/protocol/config/config.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";

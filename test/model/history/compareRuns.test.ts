@@ -26,9 +26,9 @@ import {
   defaultRun,
   kindOfCluster,
   MODEL_VERSION,
-} from "../../../src/model/protocol/config.ts";
+} from "../../../src/model/protocol/config/config.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { convertRunToMode } from "../../../src/view/store/modeConversion.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";

@@ -8,10 +8,15 @@ import { itemNames } from "../../../src/data/itemNames.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import type { WrittenChronicle } from "../../../src/model/history/chronicleJob.ts";
 import { explain } from "../../../src/model/history/explain.ts";
-import type { Explanation, Reason, WhyQuestion } from "../../../src/model/protocol/chronicle.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_RULES, defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
+import {
+  DEFAULT_CLUSTER,
+  DEFAULT_RULES,
+  defaultRun,
+  MODEL_VERSION,
+} from "../../../src/model/protocol/config/config.ts";
+import type { Explanation, Reason, WhyQuestion } from "../../../src/model/protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { formatExplanation } from "../../../src/view/narration/causalExplanation.ts";
 import { describeClaim } from "../../../src/view/narration/claimText.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";

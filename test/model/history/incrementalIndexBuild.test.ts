@@ -9,7 +9,7 @@ import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { ChronicleJob } from "../../../src/model/history/chronicleJob.ts";
 import { MeasuredRun } from "../../../src/model/history/measuredRun.ts";
 import { Replay } from "../../../src/model/history/replay.ts";
-import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { dropOtherGraphs } from "../../../src/model/vector/hnswCache.ts";
 import { clusteredData } from "../../support/clusteredVectors.ts";

@@ -13,12 +13,12 @@ import {
   readRemedies,
   stampRemedies,
 } from "../../../src/model/history/leaderlessRemedies.ts";
-import type { Reason } from "../../../src/model/protocol/chronicle.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { type ClusterConfig, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import { leaderlessConfigOf, tooSmallRegion } from "../../../src/model/protocol/effectiveConfig.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
-import type { Remedy } from "../../../src/model/protocol/leaderlessChronicle.ts";
+import { type ClusterConfig, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { leaderlessConfigOf, tooSmallRegion } from "../../../src/model/protocol/config/effectiveConfig.ts";
+import type { Reason } from "../../../src/model/protocol/events/chronicle.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
+import type { Remedy } from "../../../src/model/protocol/leaderless/leaderlessChronicle.ts";
 import { caseCount } from "../../support/cases.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 import { recordChronicle } from "../../support/recordChronicle.ts";

@@ -4,9 +4,9 @@ import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../src/base/units.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../src/model/history/explain.ts";
-import type { Reason } from "../../../src/model/protocol/chronicle.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import type { Reason } from "../../../src/model/protocol/events/chronicle.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 import { recordChronicle } from "../../support/recordChronicle.ts";
 

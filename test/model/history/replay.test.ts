@@ -10,9 +10,9 @@ import { checkScenario, compileScenario } from "../../../src/data/scenarios/scen
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import type { Verdict } from "../../../src/model/protocol/guarantees/verdict.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
-import type { Verdict } from "../../../src/model/protocol/verdict.ts";
 import { caseCount } from "../../support/cases.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 

@@ -6,8 +6,8 @@ import { datasetByName } from "../../../src/data/dataset.ts";
 import { measuringScene } from "../../../src/data/scenarios/questionTemplates.ts";
 import { planScenes } from "../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import type { Scene } from "../../../src/model/protocol/lessonScenes.ts";
+import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import type { Scene } from "../../../src/model/protocol/lessons/lessonScenes.ts";
 import { isLongSuite } from "../../support/cases.ts";
 
 const config = defaultRun(47);

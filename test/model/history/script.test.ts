@@ -4,9 +4,9 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { withAdjustedScript, withUserCommand } from "../../../src/model/history/script.ts";
 import type { Command, Setting, TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { settingNames } from "../../../src/model/protocol/config/settingParts.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
-import { settingNames } from "../../../src/model/protocol/settingParts.ts";
 
 const config = defaultRun(1);
 const { quality } = config.network;

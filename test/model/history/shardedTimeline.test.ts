@@ -7,7 +7,7 @@ import { capturePosition } from "../../../src/model/cluster/run.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
 import { randomMachineFaults, shardedTestConfig } from "../../support/shardedClusters.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { antiEntropyBound } from "../../../src/model/checkers/leaderlessGuarantees.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 

@@ -6,8 +6,8 @@ import { millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { attachMonitor, monitorOf, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
-import type { ConflictRule } from "../../../src/model/protocol/leaderless.ts";
-import type { StoreAnswer } from "../../../src/model/protocol/messages.ts";
+import type { ConflictRule } from "../../../src/model/protocol/leaderless/leaderless.ts";
+import type { StoreAnswer } from "../../../src/model/protocol/network/messages.ts";
 import { areReplicasEqual, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 
 const [r1, r2, r3, r4] = [1, 2, 3, 4].map(replicaId) as [ReplicaId, ReplicaId, ReplicaId, ReplicaId];

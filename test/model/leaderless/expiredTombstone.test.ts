@@ -4,8 +4,8 @@ import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { defaultRun } from "../../../src/model/protocol/config.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
 it("reports no violation if the item is rewritten during the read", () => {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
-import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
+import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { caseCount } from "../../support/cases.ts";
 import {
   areReplicasEqual,

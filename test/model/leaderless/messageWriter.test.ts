@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { clientId, logIndex, type ReplicaId, replicaId, term } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
-import type { StoredVersion, StoreVersions } from "../../../src/model/protocol/leaderless.ts";
-import { writerOf } from "../../../src/model/protocol/messages.ts";
+import type { StoredVersion, StoreVersions } from "../../../src/model/protocol/leaderless/leaderless.ts";
+import { writerOf } from "../../../src/model/protocol/network/messages.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 

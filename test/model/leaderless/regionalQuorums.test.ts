@@ -6,10 +6,10 @@ import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { whyNotGuaranteedLeaderless } from "../../../src/model/checkers/leaderlessGuarantees.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../../src/model/protocol/effectiveConfig.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
-import { REGIONAL_GUARANTEES, type VerdictName } from "../../../src/model/protocol/verdict.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER } from "../../../src/model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
+import { REGIONAL_GUARANTEES, type VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { caseCount } from "../../support/cases.ts";
 import {
   areReplicasEqual,

@@ -5,10 +5,10 @@ import { present } from "../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
-import { bytesOfDisk } from "../../../src/model/protocol/byteSizes.ts";
 import { type Command, createKillCommand } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK } from "../../../src/model/protocol/config.ts";
-import { isMajorityOf } from "../../../src/model/protocol/membership.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { isMajorityOf } from "../../../src/model/protocol/membership/membership.ts";
+import { bytesOfDisk } from "../../../src/model/protocol/network/byteSizes.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import type { CheckedRunOptions } from "../../support/checkedRuns.ts";
 import {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
-import type { RunConfig } from "../../../src/model/protocol/config.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { caseCount } from "../../support/cases.ts";
 import { findViolationsAtRest, randomMembershipConfig, runMembershipFuzz } from "../../support/membershipFuzzer.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

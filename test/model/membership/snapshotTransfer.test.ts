@@ -4,8 +4,8 @@ import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
-import { bytesOfDisk } from "../../../src/model/protocol/byteSizes.ts";
-import { type ClusterConfig, DEFAULT_NETWORK, type LinkQuality } from "../../../src/model/protocol/config.ts";
+import { type ClusterConfig, DEFAULT_NETWORK, type LinkQuality } from "../../../src/model/protocol/config/config.ts";
+import { bytesOfDisk } from "../../../src/model/protocol/network/byteSizes.ts";
 import { MembershipRun, membershipTestConfig, r1, r2, r3, r4 } from "../../support/membershipScenarios.ts";
 
 /** Wipes r3 after one second and gives its link from the leader the quality `line`. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { after, type Micros, micros, millis } from "../../../src/base/units.ts";
 import { createLink, lookaheadOf, type OutgoingMessage, transmit } from "../../../src/model/network/link.ts";
-import type { LinkQuality } from "../../../src/model/protocol/config.ts";
+import type { LinkQuality } from "../../../src/model/protocol/config/config.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];
 const minimum = micros(100);

@@ -13,7 +13,7 @@ import {
   qualityOf,
   setLinkDisconnected,
 } from "../../../src/model/network/network.ts";
-import { DEFAULT_NETWORK, type NetworkConfig } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_NETWORK, type NetworkConfig } from "../../../src/model/protocol/config/config.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const [c1, c2] = [clientId(1), clientId(2)];

@@ -13,8 +13,8 @@ import {
   DEFAULT_CLUSTER,
   defaultRun,
   type ReplicationMode,
-} from "../../../src/model/protocol/config.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+} from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
 const r1 = replicaId(1);

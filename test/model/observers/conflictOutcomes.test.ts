@@ -8,7 +8,7 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { itemIdOf } from "../../../src/model/leaderless/versionStore.ts";
 import { conflictsIn, countDifferentResults } from "../../../src/model/observers/conflictOutcomes.ts";
 import type { Item, Version } from "../../../src/model/protocol/item.ts";
-import type { ConflictRule } from "../../../src/model/protocol/leaderless.ts";
+import type { ConflictRule } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { NO_RATES, runPartitionedWorkload } from "../../support/divergedClusters.ts";
 import { healWithRule, searchAsClient } from "../../support/healAndSearch.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";

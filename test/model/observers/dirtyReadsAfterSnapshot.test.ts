@@ -6,7 +6,7 @@ import { seconds } from "../../../src/base/units.ts";
 import { applyDiskChange } from "../../../src/model/cluster/disk.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import type { DiskChange } from "../../../src/model/protocol/log.ts";
+import type { DiskChange } from "../../../src/model/protocol/replication/log.ts";
 import { logEnd } from "../../../src/model/replica/log.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

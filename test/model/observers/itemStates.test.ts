@@ -12,7 +12,7 @@ import { ItemLedger } from "../../../src/model/observers/itemStates.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { recallNow } from "../../../src/model/observers/recallProbe.ts";
 import { mirrorOf } from "../../../src/model/observers/replicaMirror.ts";
-import { defaultRun } from "../../../src/model/protocol/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/config.ts";
 import { compareVersions, type Item, type Version } from "../../../src/model/protocol/item.ts";
 import {
   ACKNOWLEDGED_ITEM_STATES,
@@ -23,7 +23,7 @@ import {
   REPLICA_ITEM_STATES,
   type ReplicaHoldings,
   type ReplicaItemState,
-} from "../../../src/model/protocol/replicaContents.ts";
+} from "../../../src/model/protocol/replication/replicaContents.ts";
 import { caseCount } from "../../support/cases.ts";
 import { runWithDataChurn } from "../../support/dataChurnRun.ts";
 import { createMonitoredShardedRun, shardedTestConfig } from "../../support/shardedClusters.ts";

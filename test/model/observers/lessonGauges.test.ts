@@ -7,9 +7,9 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { Gauge } from "../../../src/model/observers/gauge.ts";
 import { startGauges } from "../../../src/model/observers/lessonGauges.ts";
 import { MINIMAL_MONITORING } from "../../../src/model/observers/monitor.ts";
-import { type ClusterConfig, defaultRun, type RunConfig } from "../../../src/model/protocol/config.ts";
+import { type ClusterConfig, defaultRun, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../../src/model/protocol/dataset.ts";
-import type { Measure } from "../../../src/model/protocol/lessonScenes.ts";
+import type { Measure } from "../../../src/model/protocol/lessons/lessonScenes.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 

@@ -5,8 +5,8 @@ import { millis } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import logRepair from "../../../src/data/lessons/log-repair.json" with { type: "json" };
 import { planScenes } from "../../../src/model/history/scenePlan.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import { LOG_MEASURES } from "../../../src/model/protocol/lessonScenes.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { LOG_MEASURES } from "../../../src/model/protocol/lessons/lessonScenes.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 
 /** Takes every measure in the lesson on log repair, in which r2 returns at 3,350 ms. */

@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
-import type { LossKind } from "../../../src/model/protocol/causes.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import type { LossKind } from "../../../src/model/protocol/requests/causes.ts";
 import { measureCauses } from "../../../src/model/report/causeMeter.ts";
 import { REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";

@@ -11,9 +11,9 @@ import { describeLostWrites } from "../../../src/model/observers/describeLosses.
 import { itemsWritten, writesAbsentFrom } from "../../../src/model/observers/leaderlessTruth.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { holdersOf, unsettledWrites } from "../../../src/model/observers/writeDurability.ts";
-import { defaultRun } from "../../../src/model/protocol/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/config.ts";
 import { compareVersions, type Version } from "../../../src/model/protocol/item.ts";
-import type { StepRecord } from "../../../src/model/protocol/replicaWork.ts";
+import type { StepRecord } from "../../../src/model/protocol/replication/replicaWork.ts";
 import { caseCount } from "../../support/cases.ts";
 import { runWithDataChurn } from "../../support/dataChurnRun.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig, runLeaderlessWithFaults } from "../../support/leaderlessRuns.ts";

@@ -7,7 +7,7 @@ import { datasetByName } from "../../../src/data/dataset.ts";
 import { formatMeasureValue } from "../../../src/data/scenarios/lessonAnswers.ts";
 import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { planScenes } from "../../../src/model/history/scenePlan.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 
 const TENT = "p-082";
 const PRICE = { of: "price", client: clientId(2), id: TENT, from: ZERO } as const;

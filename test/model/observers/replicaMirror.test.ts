@@ -11,8 +11,8 @@ import type { ReplicaMirror } from "../../../src/model/observers/mirrorInterface
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { recallNow } from "../../../src/model/observers/recallProbe.ts";
 import { mirrorOf, tryMirrorOf } from "../../../src/model/observers/replicaMirror.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config.ts";
-import { LOG_CAPACITY } from "../../../src/model/protocol/log.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
+import { LOG_CAPACITY } from "../../../src/model/protocol/replication/log.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { dataChurnConfig, runWithDataChurn } from "../../support/dataChurnRun.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

@@ -12,8 +12,8 @@ import { computeLosses } from "../../../src/model/observers/lostWrites.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { addOutageSpan, createOutageSpan, toWriteOutage } from "../../../src/model/observers/outageHistory.ts";
 import { createRequestAccount, recordRequestEvent } from "../../../src/model/observers/requestAccount.ts";
-import { DEFAULT_WORKLOAD, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import { MAX_WRITE_OUTAGES } from "../../../src/model/protocol/requests.ts";
+import { DEFAULT_WORKLOAD, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MAX_WRITE_OUTAGES } from "../../../src/model/protocol/requests/requests.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 
 const dataset = datasetByName("products");

@@ -8,7 +8,7 @@ import { embedQuery } from "../../../src/data/embedQuery.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { listUserSearches } from "../../../src/model/observers/userSearches.ts";
-import { type ClusterConfig, defaultRun } from "../../../src/model/protocol/config.ts";
+import { type ClusterConfig, defaultRun } from "../../../src/model/protocol/config/config.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 import { withMonitor } from "../../support/withMonitor.ts";

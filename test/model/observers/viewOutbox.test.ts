@@ -6,7 +6,7 @@ import { datasetByName } from "../../../src/data/dataset.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { bufferRecallSample, createOutbox, OUTBOX_LIMIT } from "../../../src/model/observers/viewOutbox.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { isLongSuite } from "../../support/cases.ts";
 
 it.runIf(isLongSuite)("keeps an early crash and the peak lag after twenty minutes without a frame", () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { logIndex, term } from "../../../src/base/ids.ts";
 import { ZERO } from "../../../src/base/units.ts";
 import { firstDifferingIndex, STRIP_LENGTH, stripIndices } from "../../../src/model/observers/visibleLogIndexes.ts";
-import type { Entry } from "../../../src/model/protocol/log.ts";
+import type { Entry } from "../../../src/model/protocol/replication/log.ts";
 import type { Log } from "../../../src/model/replica/log.ts";
 
 /** Builds a log from [count, term] pairs. The first `folded` entries are compacted into its snapshot. */

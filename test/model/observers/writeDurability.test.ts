@@ -13,8 +13,8 @@ import {
   recordAcknowledgedWrite,
   unsettledAt,
 } from "../../../src/model/observers/writeDurability.ts";
-import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
-import type { Disk, DiskChange, Snapshot } from "../../../src/model/protocol/log.ts";
+import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/config.ts";
+import type { Disk, DiskChange, Snapshot } from "../../../src/model/protocol/replication/log.ts";
 import { createDisk } from "../../../src/model/replica/state.ts";
 import { anEntry, anItem, aSnapshot, put } from "../../support/replicaBuilders.ts";
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
-import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
+import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
 import type { ReplicaState } from "../../../src/model/replica/state.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import {

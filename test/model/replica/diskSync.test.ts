@@ -7,9 +7,9 @@ import { applyDiskChange, damageRecord, loseUnsynced } from "../../../src/model/
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { runReplica } from "../../../src/model/cluster/replicaRuntime.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import type { Disk, DiskChange } from "../../../src/model/protocol/log.ts";
-import type { Message } from "../../../src/model/protocol/messages.ts";
-import type { ReplicaInput } from "../../../src/model/protocol/step.ts";
+import type { Message } from "../../../src/model/protocol/network/messages.ts";
+import type { Disk, DiskChange } from "../../../src/model/protocol/replication/log.ts";
+import type { ReplicaInput } from "../../../src/model/protocol/replication/step.ts";
 import { createDisk, type ReplicaState } from "../../../src/model/replica/state.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { requireRaftReplica } from "../../support/raftReplicas.ts";

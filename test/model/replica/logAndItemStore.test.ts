@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { logIndex, term } from "../../../src/base/ids.ts";
 import { ZERO } from "../../../src/base/units.ts";
 import type { Operation } from "../../../src/model/protocol/item.ts";
-import type { Entry } from "../../../src/model/protocol/log.ts";
+import type { Entry } from "../../../src/model/protocol/replication/log.ts";
 import { applyEntry, createItemStore, itemsBefore, undoEntry } from "../../../src/model/replica/itemStore.ts";
 import {
   entriesFrom,

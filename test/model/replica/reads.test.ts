@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { clientId, logIndex, replicaId, term } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
-import type { ReadPolicy } from "../../../src/model/protocol/config.ts";
+import type { ReadPolicy } from "../../../src/model/protocol/config/config.ts";
 import type { Version } from "../../../src/model/protocol/item.ts";
-import type { Message, ProbeResult } from "../../../src/model/protocol/messages.ts";
+import type { Message, ProbeResult } from "../../../src/model/protocol/network/messages.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import {
   accepted,

@@ -6,8 +6,8 @@ import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import { LOG_CAPACITY } from "../../../src/model/protocol/log.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { LOG_CAPACITY } from "../../../src/model/protocol/replication/log.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";
 import { randomControllerScenario } from "../../support/controllerFuzzer.ts";

@@ -7,7 +7,7 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { runReplica } from "../../../src/model/cluster/replicaRuntime.ts";
 import type { InFlightMessage } from "../../../src/model/cluster/world.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import type { RunConfig } from "../../../src/model/protocol/config.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { caseCount } from "../../support/cases.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { aFollower, anEntry, append, received, sentOfKind } from "../../support/replicaBuilders.ts";

@@ -3,8 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { clientId, logIndex, replicaId, term } from "../../../src/base/ids.ts";
 import { millis, ZERO } from "../../../src/base/units.ts";
-import { type Entry, LOG_CAPACITY } from "../../../src/model/protocol/log.ts";
-import type { InstallSnapshot } from "../../../src/model/protocol/messages.ts";
+import type { InstallSnapshot } from "../../../src/model/protocol/network/messages.ts";
+import { type Entry, LOG_CAPACITY } from "../../../src/model/protocol/replication/log.ts";
 import { createItemStore } from "../../../src/model/replica/itemStore.ts";
 import { lastLogIndex } from "../../../src/model/replica/log.ts";
 import { step } from "../../../src/model/replica/step.ts";

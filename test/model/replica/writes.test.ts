@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { clientId, logIndex, replicaId, term } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
-import type { Snapshot } from "../../../src/model/protocol/log.ts";
+import type { Snapshot } from "../../../src/model/protocol/replication/log.ts";
 import { lastLogIndex } from "../../../src/model/replica/log.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import {

@@ -6,7 +6,7 @@ import { micros } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
 import { combineObservers } from "../../../src/model/observers/combineObservers.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";

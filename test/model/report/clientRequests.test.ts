@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { evaluateReport } from "../../../src/cli/evaluateReport.ts";
 import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
 import { createTraceObserver } from "../../../src/cli/trace.ts";
-import { REQUEST_KINDS } from "../../../src/model/protocol/requests.ts";
+import { REQUEST_KINDS } from "../../../src/model/protocol/requests/requests.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { ACTION_NAMES, randomScenario } from "../../support/everyAction.ts";

@@ -9,8 +9,8 @@ import {
   asksBeforeWriting,
   minimumInSync,
   replicasToAcknowledge,
-} from "../../../src/model/protocol/effectiveConfig.ts";
-import { voterSetsOf } from "../../../src/model/protocol/membership.ts";
+} from "../../../src/model/protocol/config/effectiveConfig.ts";
+import { voterSetsOf } from "../../../src/model/protocol/membership/membership.ts";
 import { effectiveMembers } from "../../../src/model/replica/configurations.ts";
 
 export function couldAcknowledgeWrite({ state, replicas }: LocalCluster): boolean {

@@ -3,7 +3,7 @@ import { present } from "../../../src/base/assert.ts";
 import { isReplica, slotOf } from "../../../src/base/ids.ts";
 import { memberOf } from "../../../src/model/cluster/applyEffects.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
-import { type MachineId, machineName } from "../../../src/model/protocol/shards.ts";
+import { type MachineId, machineName } from "../../../src/model/protocol/shards/shards.ts";
 import { workTime } from "../../../src/model/replica/simulatedMachine.ts";
 import type { ShardedCluster } from "../../../src/model/shards/shardedCluster.ts";
 

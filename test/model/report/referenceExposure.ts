@@ -7,8 +7,12 @@ import { type AnyReplica, hasLog } from "../../../src/model/cluster/replicaRunti
 import type { LocalCluster } from "../../../src/model/cluster/run.ts";
 import { linkKey } from "../../../src/model/network/network.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
-import { asksBeforeWriting, replicasToAcknowledge, scaleQuorum } from "../../../src/model/protocol/effectiveConfig.ts";
-import type { Disk } from "../../../src/model/protocol/log.ts";
+import {
+  asksBeforeWriting,
+  replicasToAcknowledge,
+  scaleQuorum,
+} from "../../../src/model/protocol/config/effectiveConfig.ts";
+import type { Disk } from "../../../src/model/protocol/replication/log.ts";
 import type { Report } from "../../../src/model/protocol/report.ts";
 import { effectiveMembers, lastCommitted } from "../../../src/model/replica/configurations.ts";
 import type { Log } from "../../../src/model/replica/log.ts";

@@ -5,7 +5,7 @@ import type { LocalCluster } from "../../../src/model/cluster/run.ts";
 import { liveLeader, type Member } from "../../../src/model/cluster/world.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
 import { compareVersions, type Version } from "../../../src/model/protocol/item.ts";
-import { allMembersOf, voterSetsOf, votersOf } from "../../../src/model/protocol/membership.ts";
+import { allMembersOf, voterSetsOf, votersOf } from "../../../src/model/protocol/membership/membership.ts";
 import { logEnd } from "../../../src/model/replica/log.ts";
 
 interface Write {

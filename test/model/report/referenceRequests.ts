@@ -1,6 +1,6 @@
 // A slow reference for `clients`. It reads only the lines of a trace, lists every request, and then counts.
 import { present } from "../../../src/base/assert.ts";
-import type { WorkloadConfig } from "../../../src/model/protocol/config.ts";
+import type { WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
 
 type Kind = "writes" | "reads" | "searches";
 type Rates = Pick<WorkloadConfig, `${Kind}PerSecond`>;

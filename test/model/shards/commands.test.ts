@@ -7,7 +7,7 @@ import { datasetByName } from "../../../src/data/dataset.ts";
 import { explainUnsupportedCommand } from "../../../src/model/cluster/unsupportedCommands.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import type { DatasetContent } from "../../../src/model/protocol/dataset.ts";
-import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { shardByHash } from "../../../src/model/shards/itemSharding.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { shardedTestConfig } from "../../support/shardedClusters.ts";

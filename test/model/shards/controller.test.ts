@@ -5,7 +5,7 @@ import { CONTROLLER, replicaId as m } from "../../../src/base/ids.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { measureQuorumHealth } from "../../../src/model/cluster/quorumHealth.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { ROLLING_RESTART_TIMEOUT } from "../../../src/model/protocol/shards.ts";
+import { ROLLING_RESTART_TIMEOUT } from "../../../src/model/protocol/shards/shards.ts";
 import { findMissingReplicas } from "../../../src/model/shards/failureDetection.ts";
 import { measureCapacity } from "../../../src/model/shards/measureCapacity.ts";
 import { countWriteHarm } from "../../../src/model/shards/restartOutcome.ts";

@@ -6,7 +6,7 @@ import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import { takeNextOperation } from "../../../src/model/client/workload.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
-import { MAX_SHARDS } from "../../../src/model/protocol/shards.ts";
+import { MAX_SHARDS } from "../../../src/model/protocol/shards/shards.ts";
 import { MIN_ITEMS_PER_SHARD } from "../../../src/model/shards/evenLoad.ts";
 import { hasShards } from "../../../src/model/shards/lazyFactory.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";

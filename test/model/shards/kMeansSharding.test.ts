@@ -6,7 +6,7 @@ import { clientId } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import type { CatalogueItem } from "../../../src/model/client/workload.ts";
-import { type MergedAnswer, probeResults } from "../../../src/model/protocol/shards.ts";
+import { type MergedAnswer, probeResults } from "../../../src/model/protocol/shards/shards.ts";
 import { computeCentroids, shardsByDistance } from "../../../src/model/shards/kMeansSharding.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { createEmbedding } from "../../../src/model/vector/embedding.ts";

@@ -7,7 +7,7 @@ import { checkScenario, compileScenario } from "../../../src/data/scenarios/scen
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { liveLeader } from "../../../src/model/cluster/world.ts";
 import { combineObservers } from "../../../src/model/observers/combineObservers.ts";
-import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 

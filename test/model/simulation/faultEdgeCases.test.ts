@@ -5,8 +5,8 @@ import { type Micros, millis, seconds, toMillis, ZERO } from "../../../src/base/
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { LostMessage } from "../../../src/model/cluster/world.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
-import type { Verdict, VerdictName } from "../../../src/model/protocol/verdict.ts";
+import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
+import type { Verdict, VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

@@ -6,7 +6,7 @@ import { nextBetween, rngStream, Stream } from "../../../src/base/rng.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
+import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { caseCount } from "../../support/cases.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { clientFiguresOf } from "../../support/requestCounts.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
-import type { ReadPolicy, Rules } from "../../../src/model/protocol/config.ts";
+import type { ReadPolicy, Rules } from "../../../src/model/protocol/config/config.ts";
 import { aCluster, constant, type TestCluster } from "../../support/testCluster.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Embedding, Item } from "../../../src/model/protocol/item.ts";
-import type { Entry } from "../../../src/model/protocol/log.ts";
+import type { Entry } from "../../../src/model/protocol/replication/log.ts";
 import { applyEntry, createItemStore, type ItemStore, undoEntry } from "../../../src/model/replica/itemStore.ts";
 import { KERNEL_LANES, scalarKernel } from "../../../src/model/vector/dotProductKernel.ts";
 import { findNearest, forgetMatrix } from "../../../src/model/vector/exactSearch.ts";

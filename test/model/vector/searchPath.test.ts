@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { rngStream } from "../../../src/base/rng.ts";
-import { MAX_PATH_LINKS } from "../../../src/model/protocol/indexReports.ts";
+import { MAX_PATH_LINKS } from "../../../src/model/protocol/search/indexReports.ts";
 import { approximateNearest, stepsOfSearch } from "../../../src/model/vector/approximateSearch.ts";
 import { advanceGraph } from "../../../src/model/vector/hnswCache.ts";
 import { createJournal } from "../../../src/model/vector/hnswInsertionLog.ts";

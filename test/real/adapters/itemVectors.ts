@@ -1,7 +1,7 @@
 // Small vectors, so that one computer can search several whole collections every second. An update changes an item's
 // vector, and its similarity to the probe's query shows which version the index has.
 import { createHash } from "node:crypto";
-import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
+import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import { WRITTEN_VERSION } from "./adapter.ts";
 
 export const DIMENSIONS = 8;

@@ -5,7 +5,7 @@ import { Client } from "@opensearch-project/opensearch";
 import { z } from "zod";
 import { present } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
-import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
+import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
 import { type Adapter, cachePerHost, type Items, includesHost, MAX_START_SECONDS, WRITTEN_VERSION } from "./adapter.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
-import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
+import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { WRITTEN_VERSION } from "./adapter.ts";
 import { createClient } from "./qdrantClient.ts";

@@ -1,7 +1,7 @@
 // The rig's own reads and writes of Qdrant's items, which it calls points. A key is a point's integer id, as text.
 import { z } from "zod";
 import { present } from "../../../src/base/assert.ts";
-import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
+import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { Host } from "../rig/layout.ts";
 import type { Items, ShardKeys } from "./adapter.ts";
 import { requestJson } from "./http.ts";

@@ -1,6 +1,6 @@
 // Loads and reads Weaviate's collection over plain HTTP. Reads have the default level, ONE, which repairs nothing.
 import { z } from "zod";
-import { INITIAL_VERSION } from "../../../src/model/protocol/searchRecords.ts";
+import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { Host } from "../rig/layout.ts";
 import type { Items } from "./adapter.ts";
 import { requestJson } from "./http.ts";

@@ -6,7 +6,7 @@ import { listMappedOptions } from "../../../src/data/databases/settings/settingT
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
-import { memberCount, type RunConfig } from "../../../src/model/protocol/config.ts";
+import { memberCount, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { REAL_DATABASES, REAL_PRESETS, type RealDatabase } from "../adapters/realDatabases.ts";
 
 /** What the rig reproduces by itself, besides the database's table of settings. */

@@ -12,8 +12,8 @@ import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterS
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
 import { hasSameSettings } from "../../../src/data/scenarios/setupOfConfig.ts";
-import type { RunConfig } from "../../../src/model/protocol/config.ts";
-import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
+import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { predictCell, readVerdict } from "../scoring/predictCell.ts";
 import { MIN_PREDICTED_RUNS, PREDICTIONS_FOLDER, type Prediction, readPrediction } from "../scoring/prediction.ts";
 import {

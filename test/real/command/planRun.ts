@@ -12,9 +12,9 @@ import { expandSettings } from "../../../src/data/scenarios/databaseSettings.ts"
 import { parseDuration } from "../../../src/data/scenarios/duration.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
 import type { ScenarioFile } from "../../../src/data/scenarios/schema.ts";
-import { memberCount, type RunConfig } from "../../../src/model/protocol/config.ts";
-import { listControllerMembers } from "../../../src/model/protocol/controllerMembers.ts";
-import { restartTimeOf } from "../../../src/model/protocol/effectiveConfig.ts";
+import { memberCount, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
+import { listControllerMembers } from "../../../src/model/protocol/controller/controllerMembers.ts";
 import type { RealDatabase } from "../adapters/realDatabases.ts";
 import type { FaultStep, Host, Layout, RunPlan } from "../rig/layout.ts";
 

@@ -3,7 +3,7 @@ import type { Micros } from "../../../src/base/units.ts";
 import type { SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import type { JudgedFault, Verdict } from "../../../src/data/drill/judgeRequests.ts";
 import type { MemberSpan, SearchVerdict } from "../../../src/data/drill/searches/searchTypes.ts";
-import type { ReadPolicy, WorkloadConfig } from "../../../src/model/protocol/config.ts";
+import type { ReadPolicy, WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
 
 export type DatabaseId = "etcd" | "redis" | "mongodb" | "patroni" | "opensearch" | "qdrant" | "weaviate";
 

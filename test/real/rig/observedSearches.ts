@@ -2,7 +2,12 @@
 import { clientIds, nameOf } from "../../../src/base/ids.ts";
 import { type Micros, seconds } from "../../../src/base/units.ts";
 import type { SearchConditions } from "../../../src/data/drill/searches/searchTypes.ts";
-import type { ItemRecord, Probe, ReplicaProbe, SearchRecords } from "../../../src/model/protocol/searchRecords.ts";
+import type {
+  ItemRecord,
+  Probe,
+  ReplicaProbe,
+  SearchRecords,
+} from "../../../src/model/protocol/search/searchRecords.ts";
 import { type Items, WRITTEN_VERSION } from "../adapters/adapter.ts";
 import type { RunPlan } from "./layout.ts";
 import { type FinalItems, isLost, type MeteredRequest } from "./requestMeter.ts";

@@ -4,7 +4,7 @@ import { type Micros, ZERO } from "../../../src/base/units.ts";
 import { judgeSearches } from "../../../src/data/drill/searches/judgeSearches.ts";
 import { areSearchesFailing } from "../../../src/data/drill/searches/searchOutage.ts";
 import { doReplicasDiffer, listWrongAnswers } from "../../../src/data/drill/searches/wrongAnswers.ts";
-import type { SearchRecords } from "../../../src/model/protocol/searchRecords.ts";
+import type { SearchRecords } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { RealSearches, RunPlan } from "./layout.ts";
 import {
   buildConditions,

@@ -10,8 +10,8 @@ import {
 } from "../../../src/model/observers/requestAccount.ts";
 import { buildClientsReport } from "../../../src/model/observers/requestFigures.ts";
 import type { RequestsSoFar } from "../../../src/model/observers/writeStalls.ts";
-import type { WorkloadConfig } from "../../../src/model/protocol/config.ts";
-import type { RequestStep } from "../../../src/model/protocol/requests.ts";
+import type { WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
+import type { RequestStep } from "../../../src/model/protocol/requests/requests.ts";
 import type { ClientReport } from "../../../src/model/report/clientMeter.ts";
 import { type Items, WRITTEN_VERSION } from "../adapters/adapter.ts";
 

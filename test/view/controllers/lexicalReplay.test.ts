@@ -5,7 +5,7 @@ import { seconds } from "../../../src/base/units.ts";
 import { datasetForWorkload } from "../../../src/data/dataset.ts";
 import { embedProduct, embedQuery } from "../../../src/data/embedQuery.ts";
 import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";
-import { firstPageRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { firstPageRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import {
   describeDroppedSearches,
   replayWithLexicalEmbeddings,

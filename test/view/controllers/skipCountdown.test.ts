@@ -5,7 +5,7 @@ import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { defaultInputs } from "../../../src/host/firstRun.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
-import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
+import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
 import { seekTo, skipCountdown } from "../../../src/view/controllers/seek.ts";
 import { findNextCountdown } from "../../../src/view/store/countdowns.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";

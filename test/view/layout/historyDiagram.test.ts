@@ -5,7 +5,7 @@ import { clientId } from "../../../src/base/ids.ts";
 import { micros } from "../../../src/base/units.ts";
 import { MAX_EXCERPT_OPERATIONS, selectExcerpt } from "../../../src/model/checkers/historyExcerpt.ts";
 import { checkHistory } from "../../../src/model/checkers/offlineLinearizability.ts";
-import { canTakeEffect, type ItemOperation } from "../../../src/model/protocol/itemHistory.ts";
+import { canTakeEffect, type ItemOperation } from "../../../src/model/protocol/guarantees/itemHistory.ts";
 import { layOutHistory } from "../../../src/view/layout/historyBars.ts";
 import {
   applyDots,

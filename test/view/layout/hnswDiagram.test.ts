@@ -1,7 +1,7 @@
 // Tests the layout of the HNSW search diagram.
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
-import type { SearchPath } from "../../../src/model/protocol/indexReports.ts";
+import type { SearchPath } from "../../../src/model/protocol/search/indexReports.ts";
 import { layoutHnswDiagram } from "../../../src/view/layout/hnswDiagram.ts";
 
 const step = (layer: number, id: string, score: number, isDead = false) => ({

@@ -1,7 +1,7 @@
 // Tests the style, label and description derived from a link's faults.
 import { describe, expect, it } from "vitest";
 import { millis } from "../../../src/base/units.ts";
-import type { LinkQuality } from "../../../src/model/protocol/config.ts";
+import type { LinkQuality } from "../../../src/model/protocol/config/config.ts";
 import {
   describeLinkState,
   linkDashes,

@@ -1,7 +1,7 @@
 // Tests the embedding map's PCA against a reference implementation, and its fitting, hit testing and item states.
 import { describe, expect, it } from "vitest";
 import { nextFraction, rngStream } from "../../../src/base/rng.ts";
-import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../../src/model/protocol/replicaContents.ts";
+import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../../src/model/protocol/replication/replicaContents.ts";
 import {
   applyZoom,
   buildQuadtree,

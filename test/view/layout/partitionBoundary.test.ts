@@ -4,7 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { nextBelow, rngStream } from "../../../src/base/rng.ts";
 import { millis } from "../../../src/base/units.ts";
-import type { RegionRoundTrip } from "../../../src/model/protocol/roundTrips.ts";
+import type { RegionRoundTrip } from "../../../src/model/protocol/network/roundTrips.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
 import { boxCentredAt, overlapArea } from "../../../src/view/layout/geometry.ts";
 import { labelBox } from "../../../src/view/layout/linkLabels.ts";

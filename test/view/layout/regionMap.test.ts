@@ -4,8 +4,8 @@ import { present } from "../../../src/base/assert.ts";
 import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { nextBetween, rngStream } from "../../../src/base/rng.ts";
 import { millis } from "../../../src/base/units.ts";
-import { defaultRun, type LinkOverride, type RunConfig } from "../../../src/model/protocol/config.ts";
-import type { RegionRoundTrip } from "../../../src/model/protocol/roundTrips.ts";
+import { defaultRun, type LinkOverride, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import type { RegionRoundTrip } from "../../../src/model/protocol/network/roundTrips.ts";
 import { CLIENT_COLUMNS_THRESHOLD } from "../../../src/view/layout/clientColumns.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
 import {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
-import type { Region } from "../../../src/model/protocol/config.ts";
+import type { Region } from "../../../src/model/protocol/config/config.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
 import {
   contains,

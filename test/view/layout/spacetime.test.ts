@@ -5,8 +5,8 @@ import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
-import type { Chronicle } from "../../../src/model/protocol/chronicle.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import type { Chronicle } from "../../../src/model/protocol/events/chronicle.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { SHIVIZ_PATTERN, ShivizWriter } from "../../../src/view/layout/shivizLog.ts";
 import {

@@ -1,6 +1,6 @@
 // Names, ids and categories that users have chosen appear as they were written.
 import { expect, it, onTestFinished } from "vitest";
-import { quoteIfAmbiguous } from "../../../src/model/protocol/shards.ts";
+import { quoteIfAmbiguous } from "../../../src/model/protocol/shards/shards.ts";
 import { OWN_NAMES, setShownNames, withShownNames } from "../../../src/view/names/shownNames.ts";
 import { categoryLabelAt } from "../../../src/view/ui/views/map/areaLabels.ts";
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { logIndex, term } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
-import type { UserSearch } from "../../../src/model/protocol/receipt.ts";
+import type { UserSearch } from "../../../src/model/protocol/requests/receipt.ts";
 import {
   describeSearchOutcome,
   describeSearchQuality,

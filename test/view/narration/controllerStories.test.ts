@@ -11,9 +11,9 @@ import {
   DEFAULT_CLUSTER,
   DEFAULT_WORKLOAD,
   defaultRun,
-} from "../../../src/model/protocol/config.ts";
-import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
-import { findReelectionTime } from "../../../src/model/protocol/controllerMembers.ts";
+} from "../../../src/model/protocol/config/config.ts";
+import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
+import { findReelectionTime } from "../../../src/model/protocol/controller/controllerMembers.ts";
 import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
 import { describeMembershipImpact } from "../../../src/view/narration/membershipImpact.ts";
 import type { Story, StoryButton } from "../../../src/view/narration/selectStory.ts";

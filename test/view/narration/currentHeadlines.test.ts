@@ -7,7 +7,7 @@ import { seconds } from "../../../src/base/units.ts";
 import badImport from "../../../src/data/scenarios/prepared/bad-import.json" with { type: "json" };
 import { defaultInputs } from "../../../src/host/firstRun.ts";
 import { type Command, createKillCommand } from "../../../src/model/protocol/commands.ts";
-import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
+import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
 import { openPreparedRun } from "../../../src/view/controllers/preparedRun.ts";
 import { setReplicationMode } from "../../../src/view/controllers/replicationMode.ts";
 import { startRushHour } from "../../../src/view/controllers/rushHour.ts";

@@ -11,8 +11,8 @@ import {
   DEFAULT_WORKLOAD,
   defaultRun,
   FIRST_SEED,
-} from "../../../src/model/protocol/config.ts";
-import { DEFAULT_SHARDS, type ShardsConfig } from "../../../src/model/protocol/shards.ts";
+} from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_SHARDS, type ShardsConfig } from "../../../src/model/protocol/shards/shards.ts";
 import { getFailedKind } from "../../support/failingClientClaims.ts";
 import { c1, r1, r3 } from "../../support/frames.ts";
 import { NarratedRun } from "../../support/narratedRun.ts";

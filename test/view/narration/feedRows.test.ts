@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { logIndex, type ReplicaId, replicaId, term } from "../../../src/base/ids.ts";
 import { type Micros, seconds, ZERO } from "../../../src/base/units.ts";
-import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { buildFeedRows, describeFeedRow, getRowBounds, sliceRowsAround } from "../../../src/view/narration/feedRows.ts";
 import { acknowledged, aDelete, clientEvent, done, lost, rolledBack, worldEvent } from "../store/eventFixtures.ts";
 

@@ -4,7 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { clientIds, type ReplicaId } from "../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../src/base/rng.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, type ReplicationMode } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_CLUSTER, type ReplicationMode } from "../../../src/model/protocol/config/config.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { LEADER_BASED_CLAIMS } from "../../support/leaderBasedClaims.ts";
 import { LEADERLESS_CLAIMS } from "../../support/leaderlessClaims.ts";

@@ -5,9 +5,14 @@ import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config.ts";
-import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
-import { DEFAULT_SHARDS } from "../../../src/model/protocol/shards.ts";
+import {
+  DEFAULT_CLUSTER,
+  DEFAULT_NETWORK,
+  DEFAULT_WORKLOAD,
+  defaultRun,
+} from "../../../src/model/protocol/config/config.ts";
+import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
+import { DEFAULT_SHARDS } from "../../../src/model/protocol/shards/shards.ts";
 import { caseCount } from "../../support/cases.ts";
 import { parseFirstReplicaId } from "../../support/clusterOracle.ts";
 import { getFailedKind, getSucceededKind } from "../../support/failingClientClaims.ts";

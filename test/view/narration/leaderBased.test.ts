@@ -13,7 +13,7 @@ import {
   defaultRun,
   type ReplicationMode,
   type Rules,
-} from "../../../src/model/protocol/config.ts";
+} from "../../../src/model/protocol/config/config.ts";
 import type { Story, StoryButton } from "../../../src/view/narration/selectStory.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { ClusterOracle } from "../../support/clusterOracle.ts";

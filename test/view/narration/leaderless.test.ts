@@ -5,8 +5,8 @@ import { clientId, majorityOf, replicaId } from "../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../src/base/rng.ts";
 import { seconds, ZERO } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config.ts";
-import { type ConflictRule, DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
+import { type ConflictRule, DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { LEADERLESS_CLAIMS } from "../../support/leaderlessClaims.ts";
 import {
   checkNarrationScenarios,

@@ -4,7 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { type Address, clientId, replicaId } from "../../../src/base/ids.ts";
 import { nextChance } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
-import type { ReplicationMode } from "../../../src/model/protocol/config.ts";
+import type { ReplicationMode } from "../../../src/model/protocol/config/config.ts";
 import { buildLinkMenu } from "../../../src/view/ui/views/cluster/stage/linkMenu.ts";
 import type { MenuEntry } from "../../../src/view/ui/views/cluster/stage/menuEntry.ts";
 import { FAULT_CLAIMS, randomMildFault } from "../../support/faultClaims.ts";

@@ -9,8 +9,8 @@ import {
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
   defaultRun,
-} from "../../../src/model/protocol/config.ts";
-import { DEFAULT_SHARDS, type ShardsConfig } from "../../../src/model/protocol/shards.ts";
+} from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_SHARDS, type ShardsConfig } from "../../../src/model/protocol/shards/shards.ts";
 import { selectLossFigures } from "../../../src/view/store/lostWrites.ts";
 import { NarratedRun } from "../../support/narratedRun.ts";
 

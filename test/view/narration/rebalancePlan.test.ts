@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import type { MachineId } from "../../../src/model/protocol/shards.ts";
+import type { MachineId } from "../../../src/model/protocol/shards/shards.ts";
 import { listPendingMoves } from "../../../src/model/shards/rebalancing.ts";
 import { canAddMachine, planRebalance } from "../../../src/view/narration/rebalancePlan.ts";
 import { describeMoveProgress } from "../../../src/view/narration/replicaMoveText.ts";

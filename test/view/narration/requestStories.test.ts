@@ -6,7 +6,7 @@ import { millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command, WriteDraft } from "../../../src/model/protocol/commands.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER } from "../../../src/model/protocol/config/config.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";

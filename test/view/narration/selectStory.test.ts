@@ -2,11 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
-import { DEFAULT_RULES } from "../../../src/model/protocol/config.ts";
-import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
+import { DEFAULT_RULES } from "../../../src/model/protocol/config/config.ts";
+import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
-import { HEALTHY } from "../../../src/model/protocol/step.ts";
-import type { Verdict } from "../../../src/model/protocol/verdict.ts";
+import type { Verdict } from "../../../src/model/protocol/guarantees/verdict.ts";
+import { HEALTHY } from "../../../src/model/protocol/replication/step.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";

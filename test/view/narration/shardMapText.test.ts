@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { clientId, logIndex, term } from "../../../src/base/ids.ts";
 import { nextBelow, rngStream } from "../../../src/base/rng.ts";
 import { seconds } from "../../../src/base/units.ts";
-import type { MergedAnswer } from "../../../src/model/protocol/shards.ts";
+import type { MergedAnswer } from "../../../src/model/protocol/shards/shards.ts";
 import {
   analyzeShardedSearch,
   describeNeighbourResult,

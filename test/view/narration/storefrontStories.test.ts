@@ -14,9 +14,9 @@ import {
   DEFAULT_NETWORK,
   DEFAULT_WORKLOAD,
   kindOfCluster,
-} from "../../../src/model/protocol/config.ts";
+} from "../../../src/model/protocol/config/config.ts";
 import { compareVersions } from "../../../src/model/protocol/item.ts";
-import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
+import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/search/searchComparison.ts";
 import { narrateStorefront, type StorefrontContext } from "../../../src/view/narration/storefrontStories.ts";
 import { createStoryContext } from "../../../src/view/narration/storyContext.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";

@@ -4,7 +4,7 @@ import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, FIRST_SEED, type ReplicationMode } from "../../../src/model/protocol/config.ts";
+import { defaultRun, FIRST_SEED, type ReplicationMode } from "../../../src/model/protocol/config/config.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";

@@ -10,7 +10,7 @@ import {
   DEFAULT_NETWORK,
   DEFAULT_WORKLOAD,
   type ReplicationMode,
-} from "../../../src/model/protocol/config.ts";
+} from "../../../src/model/protocol/config/config.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";

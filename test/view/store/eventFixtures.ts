@@ -2,8 +2,8 @@
 import { clientId, logIndex, type ReplicaId, replicaId, term } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK } from "../../../src/model/protocol/config.ts";
-import type { ClientEvent, ClusterEvent, ReplicaEvent, WorldEvent } from "../../../src/model/protocol/events.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import type { ClientEvent, ClusterEvent, ReplicaEvent, WorldEvent } from "../../../src/model/protocol/events/events.ts";
 import type { WriteOperation } from "../../../src/model/protocol/item.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];

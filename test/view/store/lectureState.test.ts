@@ -1,7 +1,7 @@
 // Presenter buttons and vote counting.
 import { describe, expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
-import type { PlannedScene, Scene, SceneQuestion } from "../../../src/model/protocol/lessonScenes.ts";
+import type { PlannedScene, Scene, SceneQuestion } from "../../../src/model/protocol/lessons/lessonScenes.ts";
 import {
   getOtherVotingRound,
   isLectureId,

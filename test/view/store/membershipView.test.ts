@@ -4,7 +4,7 @@ import { type ReplicaId, replicaIds } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
+import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
 import {
   buildClusterMembershipItems,
   buildReplicaMembershipItems,

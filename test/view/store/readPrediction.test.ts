@@ -12,9 +12,9 @@ import { InlineRun, type Stepping } from "../../../src/model/cluster/inlineRun.t
 import { hasLog } from "../../../src/model/cluster/replicaRuntime.ts";
 import { buildFrame } from "../../../src/model/observers/buildFrame.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_WORKLOAD, defaultRun, type ReadPolicy } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun, type ReadPolicy } from "../../../src/model/protocol/config/config.ts";
 import type { ClientFrame, Frame } from "../../../src/model/protocol/frame.ts";
-import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import { predictRead } from "../../../src/view/store/readPrediction.ts";
 import { caseCount } from "../../support/cases.ts";

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../src/base/units.ts";
-import type { ReadPolicy } from "../../../src/model/protocol/config.ts";
+import type { ReadPolicy } from "../../../src/model/protocol/config/config.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
-import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
-import type { ReplicaStatus } from "../../../src/model/protocol/step.ts";
+import type { ReplicaStatus } from "../../../src/model/protocol/replication/step.ts";
+import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/search/searchComparison.ts";
 import { extractFrameState } from "../../../src/view/store/applyFrame.ts";
 import { predictRead } from "../../../src/view/store/readPrediction.ts";
 import {

@@ -1,8 +1,8 @@
 // Adding replicas to a multi-region cluster preserves its regions and latencies.
 import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../../src/base/ids.ts";
-import { defaultRun } from "../../../src/model/protocol/config.ts";
-import { regionRoundTrips } from "../../../src/model/protocol/roundTrips.ts";
+import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { regionRoundTrips } from "../../../src/model/protocol/network/roundTrips.ts";
 import { distantRegionGaps } from "../../../src/view/layout/regionMap.ts";
 import { createPatchedRun } from "../../../src/view/store/runInputs.ts";
 import { applyRegionDraft, createRegionDraft } from "../../../src/view/ui/shell/regions/regionDraft.ts";

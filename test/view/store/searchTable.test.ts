@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
+import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/search/searchComparison.ts";
 import {
   buildSearchTable,
   describeHiddenRows,

@@ -9,9 +9,9 @@ import { compareSearch, type SearchableRun } from "../../../src/host/searchCompa
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
 import { compareVersions, type Item } from "../../../src/model/protocol/item.ts";
-import type { SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../src/model/protocol/search/searchComparison.ts";
 import { getProductNote } from "../../../src/view/narration/productNotes.ts";
 import {
   buildStorefrontResults,

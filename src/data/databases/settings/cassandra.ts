@@ -1,7 +1,7 @@
 import { MAX_REPLICAS, nameOf, replicaIds } from "../../../base/ids.ts";
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../../model/protocol/config.ts";
-import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { checkEnoughReplicas, countLevel, findWriteLevel } from "./commonSettings.ts";
 import type { SettingGroup, SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords, type ValueFormat, wholeNumber } from "./settingValues.ts";

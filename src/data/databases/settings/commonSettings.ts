@@ -2,11 +2,15 @@
 import { formatList, plural } from "../../../base/formatText.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import { MAX_REPLICAS } from "../../../base/ids.ts";
-import { hasController } from "../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, ReadPolicy } from "../../../model/protocol/config.ts";
-import { effectiveReadPolicy, minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../../model/protocol/quorumRules.ts";
-import { MAX_SHARDS } from "../../../model/protocol/shards.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, ReadPolicy } from "../../../model/protocol/config/config.ts";
+import {
+  effectiveReadPolicy,
+  minimumInSync,
+  replicasToAcknowledge,
+} from "../../../model/protocol/config/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../../model/protocol/replication/quorumRules.ts";
+import { MAX_SHARDS } from "../../../model/protocol/shards/shards.ts";
 import type { MappedConfig, Setting, SettingGroup } from "./settingTable.ts";
 import { oneOfWords, wholeNumber } from "./settingValues.ts";
 

@@ -1,5 +1,5 @@
 import { toMillis } from "../../../base/units.ts";
-import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
+import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, wholeNumber } from "./settingValues.ts";

@@ -1,11 +1,11 @@
 import { millis, toMillis } from "../../../base/units.ts";
-import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
+import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import {
   effectiveReadPolicy,
   replicasToAcknowledge,
   usesRegionalQuorums,
-} from "../../../model/protocol/effectiveConfig.ts";
-import { LIMITS } from "../../../model/protocol/limits.ts";
+} from "../../../model/protocol/config/effectiveConfig.ts";
+import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { checkEnoughReplicas, countLevel, findWriteLevel } from "./commonSettings.ts";
 import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { countOr, oneOfWords, wholeNumber } from "./settingValues.ts";

@@ -1,6 +1,10 @@
 import { toMillis } from "../../../base/units.ts";
-import { allowsUncleanElection, healingTime, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
-import { LIMITS } from "../../../model/protocol/limits.ts";
+import {
+  allowsUncleanElection,
+  healingTime,
+  usesRegionalQuorums,
+} from "../../../model/protocol/config/effectiveConfig.ts";
+import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import {
   checkEnoughReplicas,
   countRequiredReplicas,

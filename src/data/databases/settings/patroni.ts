@@ -1,7 +1,7 @@
 import { micros, toSeconds } from "../../../base/units.ts";
-import { hasController } from "../../../model/protocol/clusterTraits.ts";
-import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
-import { LIMITS } from "../../../model/protocol/limits.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
+import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";

@@ -1,4 +1,4 @@
-import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
+import { usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { oneOfWords, wholeNumber } from "./settingValues.ts";

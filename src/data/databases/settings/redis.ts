@@ -1,5 +1,5 @@
 import { toMillis, toSeconds } from "../../../base/units.ts";
-import { LIMITS } from "../../../model/protocol/limits.ts";
+import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber, YES_OR_NO } from "./settingValues.ts";

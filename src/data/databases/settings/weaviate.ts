@@ -1,5 +1,5 @@
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
-import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { countLevel, defineReplicaCount, defineShardCount, findWriteLevel } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords } from "./settingValues.ts";

@@ -5,7 +5,7 @@ import {
   type ItemRecord,
   type ShardProbe,
   type WriteRecord,
-} from "../../../model/protocol/searchRecords.ts";
+} from "../../../model/protocol/search/searchRecords.ts";
 import type { Flaw } from "./searchTypes.ts";
 
 /** The newest write that every answer must reflect. Lost writes are never due, because they have their own figure. */

@@ -1,7 +1,7 @@
 /** Turns the records of a run into the drill's verdict on searches. It does not matter whether they are simulated or real. */
 import { groupBy } from "../../../base/groupBy.ts";
 import { type Micros, micros, seconds, toSeconds } from "../../../base/units.ts";
-import type { SearchRecords } from "../../../model/protocol/searchRecords.ts";
+import type { SearchRecords } from "../../../model/protocol/search/searchRecords.ts";
 import { listMemberSpans, servesOthers } from "./memberSpans.ts";
 import { judgeSearchOutage } from "./searchOutage.ts";
 import type { SearchConditions, SearchVerdict } from "./searchTypes.ts";

@@ -1,6 +1,6 @@
 /** Says which replica, or which machine, was down, right or wrong at which time. */
 import { type Micros, micros } from "../../../base/units.ts";
-import type { Probe, Respondent, SearchRecords } from "../../../model/protocol/searchRecords.ts";
+import type { Probe, Respondent, SearchRecords } from "../../../model/protocol/search/searchRecords.ts";
 import type { MemberSpan, SearchConditions } from "./searchTypes.ts";
 import { countWrongItems, sumFlaws, type WrongAnswer } from "./wrongAnswers.ts";
 

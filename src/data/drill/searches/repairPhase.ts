@@ -1,6 +1,6 @@
 /** Places a fault within the interval between background repairs, so that a lucky timer cannot flatter a result. */
 import { type Micros, seconds, ZERO } from "../../../base/units.ts";
-import { leaderlessConfigOf } from "../../../model/protocol/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { chooseGrace, MAX_AWAITED_RECOVERY, roundUp, spreadEvenly } from "../drillTiming.ts";
 import type { ScriptedRun } from "../scriptedRun.ts";
 import { pickLargest } from "./wrongAnswers.ts";

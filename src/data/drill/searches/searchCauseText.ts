@@ -2,10 +2,10 @@
 
 import { capitalize } from "../../../base/formatText.ts";
 import { toSeconds, ZERO } from "../../../base/units.ts";
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../../model/protocol/config.ts";
-import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
-import { shardName } from "../../../model/protocol/shards.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
+import { shardName } from "../../../model/protocol/shards/shards.ts";
 import { stateReason, type TrialExplanation } from "../causeText.ts";
 import type { Reason } from "../causeWording.ts";
 import { configOfSetup } from "../clusterSetup.ts";

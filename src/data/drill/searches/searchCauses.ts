@@ -1,10 +1,10 @@
 /** Finds out why the searches of a simulated run failed or were wrong, and what ended that. */
 import { groupBy } from "../../../base/groupBy.ts";
 import { seconds } from "../../../base/units.ts";
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../../model/protocol/config.ts";
-import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
-import type { SearchRecord } from "../../../model/protocol/searchRecords.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { SearchRecord } from "../../../model/protocol/search/searchRecords.ts";
 import type { SimulatedRecords } from "../../../model/report/searchMeter.ts";
 import type { SimulatedProbe } from "../../../model/report/shardProber.ts";
 import { servesOthers } from "./memberSpans.ts";

@@ -1,7 +1,7 @@
 /** Judges the clients' own searches: for how long they failed, and whether they resumed. */
 import { groupBy } from "../../../base/groupBy.ts";
 import { toSeconds } from "../../../base/units.ts";
-import type { SearchRecord } from "../../../model/protocol/searchRecords.ts";
+import type { SearchRecord } from "../../../model/protocol/search/searchRecords.ts";
 import type { SearchConditions, SearchVerdict } from "./searchTypes.ts";
 import { pickLargest } from "./wrongAnswers.ts";
 

@@ -1,7 +1,7 @@
 /** Probes a scripted run from its fault on, and continues the run until its searches can be judged. */
 import { clientIds, nameOf } from "../../../base/ids.ts";
 import { after, later, type Micros, micros, seconds } from "../../../base/units.ts";
-import type { Probe } from "../../../model/protocol/searchRecords.ts";
+import type { Probe } from "../../../model/protocol/search/searchRecords.ts";
 import { SearchMeter } from "../../../model/report/searchMeter.ts";
 import { MAX_AWAITED_RECOVERY, PROBE_INTERVAL } from "../drillTiming.ts";
 import type { FailureTrial, TrialSearches } from "../drillTypes.ts";

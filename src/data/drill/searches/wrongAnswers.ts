@@ -7,7 +7,7 @@ import type {
   ReplicaProbe,
   Respondent,
   SearchRecords,
-} from "../../../model/protocol/searchRecords.ts";
+} from "../../../model/protocol/search/searchRecords.ts";
 import { doAnswersDiffer, isBeingWritten, isExpected, judgeItem } from "./judgeItems.ts";
 import type { AnswerFlaws, Flaw, WrongAnswerExample } from "./searchTypes.ts";
 

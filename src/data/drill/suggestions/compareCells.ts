@@ -1,7 +1,7 @@
 /** Decides in which respects a changed cluster does better or worse than the original in one failure. */
 
 import { between, toSeconds } from "../../../base/units.ts";
-import type { RunConfig } from "../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { harmsSearches, hasLoss } from "../cellResult.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import type { CellResult, ClusterSetup, DrillColumn } from "../drillTypes.ts";

@@ -2,9 +2,9 @@
 
 import { deepEqual } from "../../../base/equality.ts";
 import { toSeconds } from "../../../base/units.ts";
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../../model/protocol/config.ts";
-import { leaderlessConfigOf, metadataOf } from "../../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf, metadataOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { areSearchesOnlyLate } from "../cellResult.ts";
 import type { CellResult, Range } from "../drillTypes.ts";
 import {

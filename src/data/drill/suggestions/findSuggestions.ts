@@ -5,7 +5,7 @@
 import { assert } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
 import type { Micros } from "../../../base/units.ts";
-import { electionTimeoutOf } from "../../../model/protocol/effectiveConfig.ts";
+import { electionTimeoutOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import { planColumn } from "../drillPlan.ts";
 import { chooseGrace } from "../drillTiming.ts";

@@ -1,8 +1,8 @@
 /** Proposes more replicas, another zone, and other places for the controller. */
 import { isReplica, MAX_REPLICAS, nameOf, replicaIds } from "../../../base/ids.ts";
-import type { Region, RunConfig } from "../../../model/protocol/config.ts";
-import { listControllerMembers } from "../../../model/protocol/controllerMembers.ts";
-import { spreadOverZones } from "../../../model/protocol/shards.ts";
+import type { Region, RunConfig } from "../../../model/protocol/config/config.ts";
+import { listControllerMembers } from "../../../model/protocol/controller/controllerMembers.ts";
+import { spreadOverZones } from "../../../model/protocol/shards/shards.ts";
 import type { Preset } from "../../databases/presets.ts";
 import { findRow } from "../../databases/settings/settingTable.ts";
 import type { SweptSetting } from "../../scenarios/applySettings.ts";

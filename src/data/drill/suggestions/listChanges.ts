@@ -1,6 +1,6 @@
 /** The changes that are worth trying for a cluster: those that are valid, and make a difference. */
 import { deepEqual } from "../../../base/equality.ts";
-import type { RunConfig } from "../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { compileScenario } from "../../scenarios/scenario.ts";
 import { scenarioOfSetup } from "../clusterSetup.ts";
 import { planColumn } from "../drillPlan.ts";

@@ -1,8 +1,8 @@
 /** Proposes other ways for the application to send its searches. */
 import { ZERO } from "../../../base/units.ts";
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../../model/protocol/config.ts";
-import { anyMayAnswer, onlyLeaderAnswers } from "../../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { anyMayAnswer, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Preset } from "../../databases/presets.ts";
 import { SEARCH_TARGETS } from "../optionLabels.ts";
 import { listSearchTargets } from "../searchTargets.ts";

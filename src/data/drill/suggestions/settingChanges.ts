@@ -1,11 +1,11 @@
 /** Proposes other values for a database's settings or, without a database, for the ordinary options. */
 import { formatCount, formatList } from "../../../base/formatText.ts";
 import { type Micros, micros, toSeconds } from "../../../base/units.ts";
-import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../../model/protocol/config.ts";
-import type { ControllerConfig } from "../../../model/protocol/controller.ts";
-import { allowsUncleanElection } from "../../../model/protocol/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../../model/protocol/quorumRules.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { allowsUncleanElection } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
+import { defaultQuorumSize } from "../../../model/protocol/replication/quorumRules.ts";
 import type { Preset } from "../../databases/presets.ts";
 import {
   listRows,

@@ -1,6 +1,6 @@
 /** The only pair of changes that is tried: a stricter write setting, and the replica that lets writes survive a failure with it. */
-import type { RunConfig } from "../../../model/protocol/config.ts";
-import { countGuaranteedCopies } from "../../../model/protocol/quorumRules.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { countGuaranteedCopies } from "../../../model/protocol/replication/quorumRules.ts";
 import type { ClusterSetup } from "../drillTypes.ts";
 import { configWithoutVectors } from "../setupChanges.ts";
 import { applyChange } from "./applyChange.ts";

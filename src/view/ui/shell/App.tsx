@@ -2,7 +2,7 @@
 
 import { CSPProvider } from "@base-ui/react/csp-provider";
 import { useEffect, useLayoutEffect } from "react";
-import { isDiagramName } from "../../../model/protocol/diagrams.ts";
+import { isDiagramName } from "../../../model/protocol/lessons/diagrams.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isPreviewShown } from "../../store/searchPanel.ts";

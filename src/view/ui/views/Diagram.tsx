@@ -1,6 +1,6 @@
 /** Shows one of the diagrams that replace the stage. Each is loaded when it is first needed. */
 import type { ComponentType } from "react";
-import type { DiagramName } from "../../../model/protocol/diagrams.ts";
+import type { DiagramName } from "../../../model/protocol/lessons/diagrams.ts";
 import { lazyComponent } from "../shared/controls/lazyComponent.tsx";
 
 const DIAGRAMS: Readonly<Record<DiagramName, ComponentType>> = {

@@ -4,7 +4,11 @@ import { seconds } from "../../../../src/base/units.ts";
 import { judgeItem } from "../../../../src/data/drill/searches/judgeItems.ts";
 import { judgeSearches } from "../../../../src/data/drill/searches/judgeSearches.ts";
 import type { SearchConditions } from "../../../../src/data/drill/searches/searchTypes.ts";
-import { INITIAL_VERSION, type SearchRecords, type WriteRecord } from "../../../../src/model/protocol/searchRecords.ts";
+import {
+  INITIAL_VERSION,
+  type SearchRecords,
+  type WriteRecord,
+} from "../../../../src/model/protocol/search/searchRecords.ts";
 
 const CONDITIONS: SearchConditions = {
   repairAt: seconds(20),

@@ -6,12 +6,16 @@ import { describe, expect, it, vi } from "vitest";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
 import { runScenario } from "../../../../src/cli/headless.ts";
 import { whyPhonesCannotFollow } from "../../../../src/data/classroom/followedRun.ts";
-import { FEATURE_OF_COMMAND, featureOfCommand, featureOfKind } from "../../../../src/model/protocol/commandFeatures.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
-import { healingTime } from "../../../../src/model/protocol/effectiveConfig.ts";
-import { FAULTS } from "../../../../src/model/protocol/faultTable.ts";
-import { whyUnsupported } from "../../../../src/model/protocol/features.ts";
-import { FEATURES, type Feature } from "../../../../src/model/protocol/featureTable.ts";
+import {
+  FEATURE_OF_COMMAND,
+  featureOfCommand,
+  featureOfKind,
+} from "../../../../src/model/protocol/config/commandFeatures.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { healingTime } from "../../../../src/model/protocol/config/effectiveConfig.ts";
+import { whyUnsupported } from "../../../../src/model/protocol/config/features.ts";
+import { FEATURES, type Feature } from "../../../../src/model/protocol/config/featureTable.ts";
+import { FAULTS } from "../../../../src/model/protocol/faults/faultTable.ts";
 import { setReplicationMode } from "../../../../src/view/controllers/replicationMode.ts";
 import { getUnavailableReason } from "../../../../src/view/ui/shared/actions/actionAvailability.ts";
 import { actionById } from "../../../../src/view/ui/shared/actions/actions.ts";

@@ -5,7 +5,7 @@ import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { term } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
-import type { Receipt, UserSearch } from "../../../../src/model/protocol/receipt.ts";
+import type { Receipt, UserSearch } from "../../../../src/model/protocol/requests/receipt.ts";
 import { isKeyHandledByTarget } from "../../../../src/view/ui/shared/actions/keyboard.ts";
 import { filterAnnounceableEvents } from "../../../../src/view/ui/shell/notices/LiveRegion.tsx";
 import { describeFinishedRequests } from "../../../../src/view/ui/shell/notices/requestAnnouncements.ts";

@@ -1,7 +1,7 @@
 /** Draws the controller with what it believes, the in-sync set and the countdowns. */
 
-import type { ControllerFrame } from "../../../../model/protocol/controller.ts";
-import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
+import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
+import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { CountdownBox } from "../../../layout/controllerOverlays.ts";
 import { placeController } from "../../../layout/controllerPlacement.ts";

@@ -1,7 +1,7 @@
 /** Draws the controller's members: a mark on each replica whose machine runs one, and a row in the controller's box. */
 
 import type { Address } from "../../../../base/ids.ts";
-import type { ControllerGroupView } from "../../../../model/protocol/controller.ts";
+import type { ControllerGroupView } from "../../../../model/protocol/controller/controller.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import { centreOf } from "../../../layout/geometry.ts";
 import type { ControllerBox } from "../../../layout/stageInput.ts";

@@ -2,9 +2,9 @@
 
 import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import { type Micros, micros, seconds, toMillis } from "../../../../base/units.ts";
-import type { ControllerFrame, Countdown } from "../../../../model/protocol/controller.ts";
-import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
-import { countUnitedMembers } from "../../../../model/protocol/controllerPrediction.ts";
+import type { ControllerFrame, Countdown } from "../../../../model/protocol/controller/controller.ts";
+import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
+import { countUnitedMembers } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
 import type { ControllerBox } from "../../../layout/stageInput.ts";
 import { shownName } from "../../../names/shownNames.ts";

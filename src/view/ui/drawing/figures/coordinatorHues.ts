@@ -3,7 +3,7 @@
  * colour, because more would be hard to tell apart.
  */
 import { type ReplicaId, slotOf } from "../../../../base/ids.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type { MessageFrame } from "../../../../model/protocol/frame.ts";
 import type { DisplayedClusterConfig } from "../../../store/membershipView.ts";
 import { defaultTermHue, HUE_COUNT, nextFreeHue, type TermHues } from "./termHues.ts";

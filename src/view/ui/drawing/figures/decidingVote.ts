@@ -2,7 +2,7 @@
 
 import { isReplica } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
-import { isMajorityOf, voterSetsOf } from "../../../../model/protocol/membership.ts";
+import { isMajorityOf, voterSetsOf } from "../../../../model/protocol/membership/membership.ts";
 import { isInFlight } from "../../../layout/messagePositions.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { membersKnownTo } from "../../../store/membershipView.ts";

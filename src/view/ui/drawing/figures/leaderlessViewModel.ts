@@ -2,8 +2,8 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../../../model/protocol/effectiveConfig.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../../../model/protocol/config/effectiveConfig.ts";
 import type {
   Frame,
   ItemStatus,
@@ -11,7 +11,7 @@ import type {
   ReplicaFrame,
   WrittenItem,
 } from "../../../../model/protocol/frame.ts";
-import { leaderlessThreshold } from "../../../../model/protocol/quorumRules.ts";
+import { leaderlessThreshold } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { findMemberRoleBeside } from "../../../store/controllerStatusText.ts";
 import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";

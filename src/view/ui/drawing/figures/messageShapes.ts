@@ -8,7 +8,7 @@
  * Without a leader, a square is an item's version, a square with a plus is a repair, and an envelope is a hinted
  * handoff.
  */
-import type { MessageShape } from "../../../../model/protocol/messages.ts";
+import type { MessageShape } from "../../../../model/protocol/network/messages.ts";
 import { envelopePaths } from "./hintIcon.ts";
 
 /**

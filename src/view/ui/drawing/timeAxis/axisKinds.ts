@@ -1,7 +1,7 @@
 /** The timeline's row names and values that differ between leader-based and leaderless clusters. */
 
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { ClusterKind } from "../../../../model/protocol/config.ts";
+import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
 import type { LaneName } from "../../../layout/timelineRows.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";

@@ -1,7 +1,7 @@
 /** Turns write outages into the bars of a timeline, with their labels and descriptions. */
 import { plural } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
 import { selectDrillResult } from "../../../store/drillResult.ts";
 import { formatList, formatNames } from "../../../store/format.ts";

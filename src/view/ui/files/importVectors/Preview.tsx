@@ -5,7 +5,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { formatFileSize } from "../../../../data/fileSize.ts";
 import { initialRowCount, type LoadedTable } from "../../../../data/loadedDatasets.ts";
 import { estimateMemoryBytes, MAX_REPLICAS_WITHOUT_WARNING, needsMuchMemory } from "../../../../data/memoryEstimate.ts";
-import type { SearchIndexConfig } from "../../../../model/protocol/config.ts";
+import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";

@@ -1,6 +1,6 @@
 /** A loaded scenario that is a puzzle. */
 
-import type { Puzzle } from "../../../../model/protocol/puzzle.ts";
+import type { Puzzle } from "../../../../model/protocol/lessons/puzzle.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 

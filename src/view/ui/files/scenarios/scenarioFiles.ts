@@ -11,7 +11,7 @@ import { parseScenarioText } from "../../../../data/scenarios/scenarioText.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
 import { loadWordTable } from "../../../../data/wordVectors/wordTable.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { ImportedDataset, RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shardConversion.ts";

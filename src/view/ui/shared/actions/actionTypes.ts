@@ -1,7 +1,7 @@
 /** The ids of the user actions, and the record that describes each action. */
 
-import type { ClusterKind } from "../../../../model/protocol/config.ts";
-import type { Feature } from "../../../../model/protocol/featureTable.ts";
+import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
+import type { Feature } from "../../../../model/protocol/config/featureTable.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { ViewName } from "../../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";

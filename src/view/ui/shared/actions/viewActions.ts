@@ -2,7 +2,7 @@
 
 import { present } from "../../../../base/assert.ts";
 import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
-import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
+import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
 import { openRanks, openSearch } from "../../../controllers/storefront.ts";
 import { getCompareBlockedReason } from "../../../store/lessonProgress.ts";

@@ -1,6 +1,6 @@
 /** The cluster form, filled in from the open run. */
 import { type ReactNode, useEffect, useState } from "react";
-import type { ShardedClusterSize } from "../../../../model/protocol/shardingCapacity.ts";
+import type { ShardedClusterSize } from "../../../../model/protocol/shards/shardingCapacity.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { describeConfig, readOpenConfig } from "../../../controllers/openCluster.ts";
 import { whyShardingIsLocked } from "../../../controllers/shardSettings.ts";

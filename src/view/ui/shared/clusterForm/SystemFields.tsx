@@ -1,7 +1,7 @@
 /** The choice of a database or a plain mode, and what the chosen one stands for. */
 import type { ReactNode } from "react";
 import { DATABASES_WITHOUT_PRESET, PRESETS, type Preset, presetLabel } from "../../../../data/databases/presets.ts";
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { Failover } from "../../../controllers/failoverSettings.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";

@@ -1,6 +1,6 @@
 /** Reads from the form where the controller runs. The field exists only in a cluster with a controller. */
 import { listZoneNames } from "../../../../data/drill/faultTargets.ts";
-import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import {
   findPlacement,
   listPlacements,

@@ -8,7 +8,7 @@ import { listSearchTargets } from "../../../../data/drill/searchTargets.ts";
 import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
 import { withoutOptions } from "../../../../data/scenarios/optionPaths.ts";
 import { CLIENT_OPTIONS, mergeWorkload } from "../../../../data/scenarios/presetOptions.ts";
-import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config.ts";
+import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config/config.ts";
 import type { FieldReader } from "./fieldReader.ts";
 
 /** Another database brings its own clients. A setup that cannot name its preset spells out their options. */

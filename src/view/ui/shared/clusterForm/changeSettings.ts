@@ -19,7 +19,7 @@ import { configOfSetup, scenarioOfSetup } from "../../../../data/drill/clusterSe
 import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
 import { expandSettings } from "../../../../data/scenarios/databaseSettings.ts";
 import { readOption, withOption, withoutOptions } from "../../../../data/scenarios/optionPaths.ts";
-import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { fieldOfSetting } from "./clusterDraft.ts";
 import type { FieldFormat, FieldReader } from "./fieldReader.ts";
 

@@ -2,15 +2,15 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import { MAX_REPLICAS, replicaIds } from "../../../../base/ids.ts";
-import { MAX_INTERFACE_REPLICAS, memberCount, type RunConfig } from "../../../../model/protocol/config.ts";
-import { withoutOverloadOptions } from "../../../../model/protocol/overload.ts";
+import { MAX_INTERFACE_REPLICAS, memberCount, type RunConfig } from "../../../../model/protocol/config/config.ts";
+import { withoutOverloadOptions } from "../../../../model/protocol/overload/overload.ts";
 import {
   DEFAULT_SHARDS,
   MAX_SHARDS,
   type MachineZone,
   type ShardsConfig,
   spreadOverZones,
-} from "../../../../model/protocol/shards.ts";
+} from "../../../../model/protocol/shards/shards.ts";
 import { fitController } from "../../../store/fitController.ts";
 import { createPatchedRun, restrictNetwork } from "../../../store/runInputs.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shardConversion.ts";

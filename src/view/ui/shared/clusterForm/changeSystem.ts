@@ -3,9 +3,9 @@
 import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import { pickHardware } from "../../../../data/scenarios/presetConfig.ts";
 import { mode as modeCodec } from "../../../../data/scenarios/valueCodecs.ts";
-import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config.ts";
-import { convertConfig, removeController } from "../../../../model/protocol/convertClusterType.ts";
+import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config/config.ts";
+import { convertConfig, removeController } from "../../../../model/protocol/config/convertClusterType.ts";
 import { moveController } from "../../../store/controllerPlacements.ts";
 import { addController } from "../../../store/failoverConversion.ts";
 import { type ClusterDraft, isPlainMode, isSameDatabase } from "./clusterDraft.ts";

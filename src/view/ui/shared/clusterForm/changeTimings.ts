@@ -3,12 +3,12 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { Preset } from "../../../../data/databases/presets.ts";
 import { chooseRestartTime } from "../../../../data/drill/drillTiming.ts";
-import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../model/protocol/config.ts";
-import type { ControllerConfig } from "../../../../model/protocol/controller.ts";
-import { supports } from "../../../../model/protocol/features.ts";
-import type { LatencyModel } from "../../../../model/protocol/latency.ts";
-import { LIMITS, type Limit } from "../../../../model/protocol/limits.ts";
+import { electsLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../model/protocol/config/config.ts";
+import { supports } from "../../../../model/protocol/config/features.ts";
+import { LIMITS, type Limit } from "../../../../model/protocol/config/limits.ts";
+import type { ControllerConfig } from "../../../../model/protocol/controller/controller.ts";
+import type { LatencyModel } from "../../../../model/protocol/network/latency.ts";
 import { type FieldReader, formatExactDuration, optionalFormat, rangeFormat, timeFormat } from "./fieldReader.ts";
 
 const TIMING = timeFormat(LIMITS.timing);

@@ -5,8 +5,8 @@ import type { OptionPath } from "../../../../data/databases/settings/settingTabl
 import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
 import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
-import { hasController } from "../../../../model/protocol/clusterTraits.ts";
-import type { ReplicationMode } from "../../../../model/protocol/config.ts";
+import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { Failover } from "../../../controllers/failoverSettings.ts";
 
 export const SIZE_FIELDS = ["shards", "replicas", "zones", "machines", "writeQuorum"] as const;

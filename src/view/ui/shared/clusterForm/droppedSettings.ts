@@ -2,7 +2,7 @@
 import { deepEqual } from "../../../../base/equality.ts";
 import { controllerShape } from "../../../../data/scenarios/controllerOptions.ts";
 import { readOption } from "../../../../data/scenarios/optionPaths.ts";
-import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 
 type HiddenSetting = readonly [name: string, read: (config: RunConfig) => unknown];
 

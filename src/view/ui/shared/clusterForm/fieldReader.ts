@@ -1,7 +1,7 @@
 /** Parses the texts of the cluster form, and collects what each field shows and what is wrong with it. */
 import { type Micros, toMillis, toSeconds } from "../../../../base/units.ts";
 import { durationTextProblem, parseDuration } from "../../../../data/scenarios/duration.ts";
-import type { Limit } from "../../../../model/protocol/limits.ts";
+import type { Limit } from "../../../../model/protocol/config/limits.ts";
 import { type DraftField, type FieldTexts, OPTION_OF_FIELD } from "./clusterDraft.ts";
 
 export type Parsed<Value> = { readonly value: Value } | { readonly problem: string };

@@ -1,5 +1,5 @@
 /** In a cluster with a controller, no zone may be named "controller". The form has no field for names, so it picks one. */
-import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 
 const RESERVED_NAME = "controller";
 

@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from "react";
-import type { Feature } from "../../../../model/protocol/featureTable.ts";
+import type { Feature } from "../../../../model/protocol/config/featureTable.ts";
 import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 
 /** Controls that need a feature. If the open run lacks the feature, they are disabled and a note says why. */

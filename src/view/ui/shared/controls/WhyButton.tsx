@@ -1,6 +1,6 @@
 import { CircleHelp } from "lucide-react";
 import type { ReactNode } from "react";
-import type { WhyQuestion } from "../../../../model/protocol/chronicle.ts";
+import type { WhyQuestion } from "../../../../model/protocol/events/chronicle.ts";
 import { useView } from "../hooks/appContext.ts";
 
 interface WhyButtonProps {

@@ -1,4 +1,4 @@
-import type { ModeResult } from "../../../../model/protocol/modeCounts.ts";
+import type { ModeResult } from "../../../../model/protocol/writes/modeCounts.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
 import { selectComparedModes } from "../../../store/modeResults.ts";
 import { useEqualView } from "./appContext.ts";

@@ -2,9 +2,9 @@
 
 import { useMemo } from "react";
 import { clientId, type ReplicaId } from "../../../../base/ids.ts";
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../../../model/protocol/config.ts";
-import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
+import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
+import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import { isResponsive } from "../../../narration/clusterHealth.ts";
 import type { StorefrontContext } from "../../../narration/storefrontStories.ts";
 import { getAnswerViaReplica } from "../../../store/clientResults.ts";

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from "react";
 import { lazyModule } from "../../../../base/lazyModules.ts";
 import type { Preset } from "../../../../data/databases/presets.ts";
-import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import { retryWithBackoff } from "../browser/retry.ts";
 import { useView } from "./appContext.ts";
 

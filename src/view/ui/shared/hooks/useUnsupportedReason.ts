@@ -1,4 +1,4 @@
-import type { Feature } from "../../../../model/protocol/featureTable.ts";
+import type { Feature } from "../../../../model/protocol/config/featureTable.ts";
 import { selectUnsupportedReason } from "../../../store/featureSupport.ts";
 import { useView } from "./appContext.ts";
 

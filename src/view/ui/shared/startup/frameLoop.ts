@@ -13,7 +13,7 @@
 
 import { errorMessage } from "../../../../base/formatText.ts";
 import { type Micros, micros } from "../../../../base/units.ts";
-import type { ClusterEvent } from "../../../../model/protocol/events.ts";
+import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ClusterSession, SessionActivity } from "../../../../model/protocol/session.ts";
 import { controllerStories } from "../../../narration/lazyStories.ts";

@@ -10,15 +10,15 @@ import {
 } from "../../../../data/databases/equivalentSettings.ts";
 import { type Preset, presetLabel } from "../../../../data/databases/presets.ts";
 import { findMatchingPreset } from "../../../../data/scenarios/presetConfig.ts";
-import { hasController } from "../../../../model/protocol/clusterTraits.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config.ts";
+import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import {
   effectiveReadPolicy,
   minimumInSync,
   replicasToAcknowledge,
   usesRegionalQuorums,
-} from "../../../../model/protocol/effectiveConfig.ts";
-import { mayDegrade, mayDropFollowers } from "../../../../model/protocol/quorumRules.ts";
+} from "../../../../model/protocol/config/effectiveConfig.ts";
+import { mayDegrade, mayDropFollowers } from "../../../../model/protocol/replication/quorumRules.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";

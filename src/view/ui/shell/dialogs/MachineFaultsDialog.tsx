@@ -2,7 +2,7 @@ import { useState } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { millis, toMillis } from "../../../../base/units.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
-import { inMillis, LIMITS } from "../../../../model/protocol/limits.ts";
+import { inMillis, LIMITS } from "../../../../model/protocol/config/limits.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { selectClusterKindText } from "../../../store/clusterKindText.ts";

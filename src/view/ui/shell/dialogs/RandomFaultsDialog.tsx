@@ -2,7 +2,7 @@ import { useState } from "react";
 import { capitalize, plural } from "../../../../base/formatText.ts";
 import { seconds, toSeconds } from "../../../../base/units.ts";
 import type { RandomFault, RandomFaultPlan } from "../../../../model/protocol/commands.ts";
-import { inSeconds, LIMITS } from "../../../../model/protocol/limits.ts";
+import { inSeconds, LIMITS } from "../../../../model/protocol/config/limits.ts";
 import { describeRandomFault } from "../../../narration/commandText.ts";
 import { describeDuration } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";

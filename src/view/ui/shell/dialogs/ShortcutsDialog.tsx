@@ -1,5 +1,5 @@
 import { Fragment } from "react";
-import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
+import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
 import { isShardOverview } from "../../../store/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

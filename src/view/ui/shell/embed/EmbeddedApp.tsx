@@ -5,7 +5,7 @@
 
 import { ExternalLink, Pause, Play } from "lucide-react";
 import { useEffect, useState } from "react";
-import { isDiagramName } from "../../../../model/protocol/diagrams.ts";
+import { isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
 import { isComputingRun } from "../../../narration/selectStory.ts";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { withViews } from "../../../store/openViews.ts";

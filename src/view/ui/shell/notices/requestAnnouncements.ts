@@ -1,7 +1,7 @@
 /** Screen reader announcements for the results of the user's own writes and searches. */
 
-import type { ClusterEvent } from "../../../../model/protocol/events.ts";
-import type { Receipt, UserSearch } from "../../../../model/protocol/receipt.ts";
+import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
+import type { Receipt, UserSearch } from "../../../../model/protocol/requests/receipt.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../narration/clientSearchText.ts";
 import {
   describeReceiptOutcome,

@@ -1,8 +1,8 @@
 /** Turns the action registry and the replica, machine, zone and controller menus into palette items. */
 
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
-import { machineName } from "../../../../model/protocol/shards.ts";
+import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
+import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { buildClusterMembershipItems } from "../../../controllers/membershipMenu.ts";
 import { showSearchPair } from "../../../controllers/viewNavigation.ts";
 import { shownName } from "../../../names/shownNames.ts";

@@ -1,9 +1,9 @@
 /** The settings that the command palette can focus. */
 
 import { capitalize } from "../../../../base/formatText.ts";
-import { featureOfRule } from "../../../../model/protocol/commandFeatures.ts";
-import type { Rules } from "../../../../model/protocol/config.ts";
-import type { Feature } from "../../../../model/protocol/featureTable.ts";
+import { featureOfRule } from "../../../../model/protocol/config/commandFeatures.ts";
+import type { Rules } from "../../../../model/protocol/config/config.ts";
+import type { Feature } from "../../../../model/protocol/config/featureTable.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import { selectSupports, selectUnsupportedReason } from "../../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../../store/puzzle.ts";

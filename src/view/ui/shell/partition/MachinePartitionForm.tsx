@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from "react";
 import { type Address, CONTROLLER, isClient, nameOf } from "../../../../base/ids.ts";
-import { type MachineId, machineName, shardName, sideToJoin } from "../../../../model/protocol/shards.ts";
+import { type MachineId, machineName, shardName, sideToJoin } from "../../../../model/protocol/shards/shards.ts";
 import { isOrAre } from "../../../narration/storyPhrases.ts";
 import { formatList } from "../../../store/format.ts";
 import { isPuzzleOpen } from "../../../store/puzzle.ts";

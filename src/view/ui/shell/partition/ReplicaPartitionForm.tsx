@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { type Address, CONTROLLER, isReplica } from "../../../../base/ids.ts";
-import { listOwnMembers } from "../../../../model/protocol/controllerMembers.ts";
+import { listOwnMembers } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { findMemberRole } from "../../../store/controllerStatusText.ts";

@@ -2,12 +2,16 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import { type Address, isClient, replicaIds } from "../../../../base/ids.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import type { ControllerFrame } from "../../../../model/protocol/controller.ts";
-import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
-import { supposeController } from "../../../../model/protocol/controllerPrediction.ts";
-import { minFollowersOf } from "../../../../model/protocol/effectiveConfig.ts";
-import { countGuaranteedCopies, mayDropFollowers, quorumRulesAmong } from "../../../../model/protocol/quorumRules.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import { minFollowersOf } from "../../../../model/protocol/config/effectiveConfig.ts";
+import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
+import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
+import { supposeController } from "../../../../model/protocol/controller/controllerPrediction.ts";
+import {
+  countGuaranteedCopies,
+  mayDropFollowers,
+  quorumRulesAmong,
+} from "../../../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { findLeaders } from "../../../store/clusterSelectors.ts";

@@ -2,9 +2,9 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import { type Address, isClient, type ReplicaId, replicaId } from "../../../../base/ids.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config.ts";
-import { supposeController, supposeMetadata } from "../../../../model/protocol/controllerPrediction.ts";
-import { usesRegionalQuorums } from "../../../../model/protocol/effectiveConfig.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config/config.ts";
+import { usesRegionalQuorums } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { supposeController, supposeMetadata } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import type { ShardFrame } from "../../../../model/protocol/frame.ts";
 import {
   canSustainWrites,
@@ -14,8 +14,8 @@ import {
   meetsQuorum,
   type QuorumRules,
   quorumRulesAmong,
-} from "../../../../model/protocol/quorumRules.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+} from "../../../../model/protocol/replication/quorumRules.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatReplicaNames, formatStageNames } from "../../../narration/storyPhrases.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membershipView.ts";

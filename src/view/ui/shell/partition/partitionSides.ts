@@ -1,10 +1,10 @@
 /** The logic of the partition form: assignments to sides, and presets. */
 
 import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../../../base/ids.ts";
-import type { Region } from "../../../../model/protocol/config.ts";
-import type { ControllerFrame } from "../../../../model/protocol/controller.ts";
-import { listOwnMembers } from "../../../../model/protocol/controllerMembers.ts";
-import { countVotesToElect } from "../../../../model/protocol/quorumRules.ts";
+import type { Region } from "../../../../model/protocol/config/config.ts";
+import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
+import { listOwnMembers } from "../../../../model/protocol/controller/controllerMembers.ts";
+import { countVotesToElect } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { currentLeader } from "../../../store/clusterSelectors.ts";
 import { filterVoters } from "../../../store/membershipView.ts";

@@ -1,6 +1,6 @@
 /** Preset region layouts, each with its write latency and what the loss of the first region does to writes. */
 import { deepEqual } from "../../../../base/equality.ts";
-import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { formatLatency } from "../../../store/format.ts";
 import { applyRegionDraft, createRegionDraft, type RegionDraft, type RegionRow } from "./regionDraft.ts";
 import { describeFailoverTime, estimateWriteLatency, isRiskyRegion, survivesRegionOutage } from "./regionTradeOffs.ts";

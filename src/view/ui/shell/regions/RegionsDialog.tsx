@@ -3,8 +3,8 @@
  */
 import { useRef, useState } from "react";
 import { nameOf } from "../../../../base/ids.ts";
-import { hasController } from "../../../../model/protocol/clusterTraits.ts";
-import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../../model/protocol/config.ts";
+import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
+import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../../model/protocol/config/config.ts";
 import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
 import { CLUSTER_KIND_TEXT } from "../../../store/clusterKindText.ts";
 import { formatLatency, formatList } from "../../../store/format.ts";

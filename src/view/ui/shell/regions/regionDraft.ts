@@ -12,10 +12,10 @@ import {
   type LinkQuality,
   type Region,
   type RunConfig,
-} from "../../../../model/protocol/config.ts";
-import { meanLatency } from "../../../../model/protocol/latency.ts";
-import { regionRoundTrips } from "../../../../model/protocol/roundTrips.ts";
-import { suggestTimings } from "../../../../model/protocol/timeouts.ts";
+} from "../../../../model/protocol/config/config.ts";
+import { suggestTimings } from "../../../../model/protocol/config/timeouts.ts";
+import { meanLatency } from "../../../../model/protocol/network/latency.ts";
+import { regionRoundTrips } from "../../../../model/protocol/network/roundTrips.ts";
 import { fitController } from "../../../store/fitController.ts";
 import { createPatchedRun } from "../../../store/runInputs.ts";
 import { INTRA_REGION_ROUND_TRIP_MS, pingBetween } from "./awsRoundTrips.ts";

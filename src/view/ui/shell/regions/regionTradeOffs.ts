@@ -3,19 +3,19 @@
 import { type ReplicaId, replicaId, replicaIds } from "../../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../../base/units.ts";
 import { mayLoseWrites } from "../../../../data/dataLossRisk.ts";
-import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { Region, RunConfig } from "../../../../model/protocol/config.ts";
-import { listSinglePointsOfFailure } from "../../../../model/protocol/controllerMembers.ts";
+import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { Region, RunConfig } from "../../../../model/protocol/config/config.ts";
 import {
   allowsUncleanElection,
   electionTimeoutOf,
   firstAssignmentOf,
   replicasToAcknowledge,
   silenceLimitOf,
-} from "../../../../model/protocol/effectiveConfig.ts";
-import { findFailoverTime } from "../../../../model/protocol/failoverTime.ts";
-import { canSustainWrites, quorumRulesOf } from "../../../../model/protocol/quorumRules.ts";
-import { replicationDelays } from "../../../../model/protocol/roundTrips.ts";
+} from "../../../../model/protocol/config/effectiveConfig.ts";
+import { listSinglePointsOfFailure } from "../../../../model/protocol/controller/controllerMembers.ts";
+import { replicationDelays } from "../../../../model/protocol/network/roundTrips.ts";
+import { findFailoverTime } from "../../../../model/protocol/replication/failoverTime.ts";
+import { canSustainWrites, quorumRulesOf } from "../../../../model/protocol/replication/quorumRules.ts";
 import { describeDuration, formatList, formatShortDuration } from "../../../store/format.ts";
 
 /** The write latency (`waits`) for W = `copies`. `isNow` marks the run's current W. */

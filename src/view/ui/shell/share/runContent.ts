@@ -3,7 +3,7 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import {
   type RunMoment,

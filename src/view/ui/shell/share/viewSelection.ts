@@ -2,8 +2,8 @@
 
 import { micros } from "../../../../base/units.ts";
 import type { SavedSelection } from "../../../../data/link/savedSelection.ts";
-import { hasController } from "../../../../model/protocol/clusterTraits.ts";
-import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { createSimilarItemsQuery, setTextQuery } from "../../../controllers/searchQueries.ts";
 import type { CompareChoices } from "../../../store/openViews.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

@@ -1,5 +1,5 @@
 /** The buttons that kill the leader and partition the network. */
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
+import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { isShardOverview } from "../../../store/shardSelection.ts";
 import type { ActionId } from "../../shared/actions/actionTypes.ts";

@@ -2,7 +2,7 @@
 
 import { useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { describeDuration } from "../../../store/format.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { formatLaneValues, formatValueWithReplica } from "../../drawing/timeAxis/laneValues.ts";

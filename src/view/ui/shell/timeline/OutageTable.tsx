@@ -1,6 +1,6 @@
 /** The timeline's write outages as a table for screen readers. */
 import { formatClock } from "../../../../base/formatTime.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { formatNames } from "../../../store/format.ts";
 import { describeOmittedOutages, selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
 import { useView } from "../../shared/hooks/appContext.ts";

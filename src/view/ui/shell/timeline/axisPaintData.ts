@@ -1,6 +1,6 @@
 /** The input shared by all of the timeline's paint functions. */
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type { LeaderInterval } from "../../../layout/leaderIntervals.ts";
 import type { AxisRows } from "../../../layout/timelineRows.ts";
 import type { TimeWindow } from "../../../layout/timeWindow.ts";

@@ -4,7 +4,7 @@
  * the end of the run.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { ClusterKind } from "../../../../model/protocol/config.ts";
+import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
 import {
   AVAILABLE_LANES,
   DEFAULT_LANES,

@@ -3,7 +3,7 @@ import { present } from "../../../../base/assert.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { ZERO } from "../../../../base/units.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import { seekTo } from "../../../controllers/seek.ts";
 import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/leaderIntervals.ts";

@@ -3,7 +3,7 @@
 import { type Selection as D3Selection, select } from "d3";
 import { formatList } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { machineName } from "../../../../model/protocol/shards.ts";
+import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { clusterMarks, type MarkCluster } from "../../../layout/markerClusters.ts";
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { type TimeWindow, timeToX } from "../../../layout/timeWindow.ts";

@@ -1,5 +1,5 @@
 /** Replaces the leader band in a leaderless cluster: a mark where each write finished, in its coordinator's colour. */
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { indicesBetween } from "../../../layout/laneScales.ts";
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { coordinatorHue } from "../../drawing/figures/coordinatorHues.ts";

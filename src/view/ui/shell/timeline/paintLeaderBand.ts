@@ -4,7 +4,7 @@
  */
 
 import type { Leadership } from "../../../../model/protocol/frame.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { assignLeaderRows, type LeaderInterval, leaderIntervalsBetween } from "../../../layout/leaderIntervals.ts";
 import type { AxisRow } from "../../../layout/timelineRows.ts";
 import { nameAsOf, shownName } from "../../../names/shownNames.ts";

@@ -1,9 +1,9 @@
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import { waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../../../model/protocol/quorumRules.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import { waitsForR, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumRules.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

@@ -3,10 +3,10 @@
 import { Popover } from "@base-ui/react/popover";
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import { hasController, hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { ReplicationMode } from "../../../../model/protocol/config.ts";
+import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards.ts";
+import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { resetWhatIfValues } from "../../../controllers/closePreview.ts";
 import { type Failover, setFailover } from "../../../controllers/failoverSettings.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";

@@ -1,8 +1,8 @@
 /** Illustrates a replication mode with one dot per replica. */
 
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../../../model/protocol/effectiveConfig.ts";
+import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import { replicasToAcknowledge } from "../../../../model/protocol/config/effectiveConfig.ts";
 
 /**
  * A replica in the diagram: the leader, one that has the write before it is acknowledged (`copy`), or one that gets it

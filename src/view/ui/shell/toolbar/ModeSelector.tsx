@@ -1,4 +1,4 @@
-import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import { setReplicationMode } from "../../../controllers/replicationMode.ts";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";

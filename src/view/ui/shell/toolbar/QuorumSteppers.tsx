@@ -1,8 +1,13 @@
 /** Controls for the replica count (N), write quorum (W) and read quorum (R), with their warnings. */
 
 import { Minus, Plus, TriangleAlert } from "lucide-react";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config.ts";
-import { metadataOf, replicasToAcknowledge, waitsForR, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
+import {
+  metadataOf,
+  replicasToAcknowledge,
+  waitsForR,
+  waitsForW,
+} from "../../../../model/protocol/config/effectiveConfig.ts";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";

@@ -3,7 +3,7 @@ import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { diagnoseShards } from "../../../narration/shardProblemLabels.ts";
 import { countFailedWrites } from "../../../store/failedRequests.ts";
 import { classifyLosses } from "../../../store/lostWrites.ts";

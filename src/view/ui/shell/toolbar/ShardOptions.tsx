@@ -1,6 +1,6 @@
 /** The controls for a sharded cluster's placement and self-healing. Both apply from the start, so a change replays the run. */
 
-import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards.ts";
+import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shardSettings.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";

@@ -1,6 +1,6 @@
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 

@@ -2,7 +2,7 @@
 
 import { Check, type LucideIcon, Minus, TriangleAlert, X } from "lucide-react";
 import { type ReactNode, useRef } from "react";
-import type { ModeResult } from "../../../../model/protocol/modeCounts.ts";
+import type { ModeResult } from "../../../../model/protocol/writes/modeCounts.ts";
 import { type RunVerdict, selectVerdict } from "../../../narration/verdictText.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { hasHarmedWrites, rankOtherModes } from "../../../store/modeResults.ts";

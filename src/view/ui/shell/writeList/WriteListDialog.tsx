@@ -1,7 +1,7 @@
 /** The writes behind the counters of lost, at-risk and failed writes, as of the playhead. */
 
 import { useShallow } from "zustand/react/shallow";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { describeFailedQueries, describeFailedWrites } from "../../../narration/counterText.ts";
 import { selectDrillResult } from "../../../store/drillResult.ts";
 import { hasOpenQuestion } from "../../../store/lessonProgress.ts";

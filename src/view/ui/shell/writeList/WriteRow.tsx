@@ -1,7 +1,7 @@
 /** One write in the list: which write it was, what happened to it, and the ways to its moments and its explanation. */
 
 import { formatClock } from "../../../../base/formatTime.ts";
-import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../../model/protocol/writeList.ts";
+import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../../model/protocol/writes/writeList.ts";
 import { seekTo } from "../../../controllers/seek.ts";
 import { classifyLosses } from "../../../store/lostWrites.ts";
 import { getShownShard } from "../../../store/shardSelection.ts";

@@ -1,4 +1,4 @@
-import { countFailures } from "../../../../model/protocol/requests.ts";
+import { countFailures } from "../../../../model/protocol/requests/requests.ts";
 import { selectWriteFailures } from "../../../store/failedRequests.ts";
 import { selectLossFigures } from "../../../store/lostWrites.ts";
 import type { WriteListName } from "../../../store/uiState.ts";

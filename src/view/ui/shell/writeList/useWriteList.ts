@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Micros } from "../../../../base/units.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import type { WriteList, WriteListQuestion } from "../../../../model/protocol/writeList.ts";
+import type { WriteList, WriteListQuestion } from "../../../../model/protocol/writes/writeList.ts";
 import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 
 /** The session replays for this long at a time, so a long replay shows its progress and ends when the list closes. */

@@ -3,15 +3,15 @@
 import { capitalize, plural } from "../../../../base/formatText.ts";
 import { groupBy } from "../../../../base/groupBy.ts";
 import { LOSS_WORDING, PHASE_WORDING } from "../../../../data/drill/causeWording.ts";
-import type { PhaseKind } from "../../../../model/protocol/causes.ts";
-import type { FailureStep } from "../../../../model/protocol/requests.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import type { PhaseKind } from "../../../../model/protocol/requests/causes.ts";
+import type { FailureStep } from "../../../../model/protocol/requests/requests.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import {
   type FailedWrite,
   type ListedWrite,
   type LostWrite,
   MAX_LISTED_WRITES,
-} from "../../../../model/protocol/writeList.ts";
+} from "../../../../model/protocol/writes/writeList.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatItem, type ItemNameContext } from "../../../narration/itemNames.ts";
 import { formatProductValue } from "../../../narration/productNotes.ts";

@@ -1,7 +1,7 @@
 /** The three remedies that the user can try against a retry storm. */
 import { micros, seconds, ZERO } from "../../../../base/units.ts";
-import type { RunConfig } from "../../../../model/protocol/config.ts";
-import { listRemedies, type OverloadCommand } from "../../../../model/protocol/overload.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
+import { listRemedies, type OverloadCommand } from "../../../../model/protocol/overload/overload.ts";
 import { changeRetries } from "../../../controllers/changeRetries.ts";
 
 const BACKOFF = seconds(2);

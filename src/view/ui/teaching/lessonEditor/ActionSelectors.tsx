@@ -1,7 +1,7 @@
 import { nameOf, replicaIds } from "../../../../base/ids.ts";
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import type { FileActions } from "../../../../model/protocol/lessonScenes.ts";
+import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import type { FileActions } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
 
 type FileAction = FileActions[number];

@@ -1,8 +1,8 @@
 /** Edits a question's possible answers and its "tempting" answer, which is the most common wrong one. */
 import { Plus } from "lucide-react";
 import { useId } from "react";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import type { Choice, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import type { Choice, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
 import { NumberField } from "../../shared/controls/NumberField.tsx";

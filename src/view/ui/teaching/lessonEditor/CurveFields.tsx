@@ -1,4 +1,4 @@
-import type { PlannedScene, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { PlannedScene, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
 import { CurveField, type DrawQuestion } from "../lessons/CurveField.tsx";
 import { curveUnit, resampleCurve } from "../lessons/drawnCurve.ts";

@@ -3,7 +3,7 @@ import { Download, Link, Play } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import { MAX_LINK_LENGTH } from "../../../../data/link/fragment.ts";
 import { linkFragment } from "../../../../data/link/link.ts";
-import type { LessonMetadata } from "../../../../model/protocol/lessonScenes.ts";
+import type { LessonMetadata } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { type LessonDraft, listMissingTexts, withScene } from "../../../store/lessonDraft.ts";

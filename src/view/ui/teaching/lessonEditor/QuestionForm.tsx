@@ -14,14 +14,14 @@ import {
   suggestedAnswerKind,
   suggestedQuestion,
 } from "../../../../data/scenarios/questionTemplates.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type {
   Measure,
   PlannedScene,
   Scene,
   SceneQuestion,
   SceneTime,
-} from "../../../../model/protocol/lessonScenes.ts";
+} from "../../../../model/protocol/lessons/lessonScenes.ts";
 import type { LessonDraft } from "../../../store/lessonDraft.ts";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";

@@ -1,8 +1,8 @@
 /** Edits the feedback for wrong answers: the fact that rules each one out, what it would cost, and how to try it. */
 import { Plus } from "lucide-react";
 import { nameOf, replicaIds } from "../../../../base/ids.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import type { GuessReason, NumberRange, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import type { GuessReason, NumberRange, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
 import { SelectField } from "../../shared/controls/SelectField.tsx";

@@ -8,8 +8,8 @@ import { commandsToActions } from "../../../../data/scenarios/commandsToActions.
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
 import { lessonStartTime, lessonToScenario } from "../../../../data/scenarios/lessonFile.ts";
 import { clearScriptMarks, markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import { whyUnsupported } from "../../../../model/protocol/config/features.ts";
 import type { ImportedDataset } from "../../../../model/protocol/dataset.ts";
-import { whyUnsupported } from "../../../../model/protocol/features.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { leaveLessons, startRun } from "../../../controllers/runLifecycle.ts";
 import {

@@ -13,7 +13,7 @@ import {
   type PlannedScene,
   type Scene,
   type SceneTime,
-} from "../../../../model/protocol/lessonScenes.ts";
+} from "../../../../model/protocol/lessons/lessonScenes.ts";
 import type { LessonDraft } from "../../../store/lessonDraft.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { nameOf } from "../../../../base/ids.ts";
 import { formatGuess } from "../../../../data/scenarios/lessonAnswers.ts";
-import type { SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { toSeconds } from "../../../../base/units.ts";
 import { widestGap } from "../../../../data/scenarios/lessonAnswers.ts";
-import type { SceneAnswer } from "../../../../model/protocol/lessonScenes.ts";
+import type { SceneAnswer } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { saveSketch, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { type SketchLane, selectSketchLane } from "../../../store/sketchLane.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

@@ -1,7 +1,7 @@
 /** An input for drawing a curve, either with the pointer or by moving handles with the keyboard. */
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import { type Micros, toSeconds } from "../../../../base/units.ts";
-import type { SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { CurvePlot } from "./CurvePlot.tsx";
 import {
   applyCurveStroke,

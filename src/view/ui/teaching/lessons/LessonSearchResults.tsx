@@ -3,9 +3,9 @@
 import { useEffect, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { homeReplicaOf, nameOf, type ReplicaId } from "../../../../base/ids.ts";
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
-import type { UserSearchHit } from "../../../../model/protocol/receipt.ts";
-import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
+import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { UserSearchHit } from "../../../../model/protocol/requests/receipt.ts";
+import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import { describeHitFault, formatProductValue, getProductNote } from "../../../narration/productNotes.ts";
 import { getAnswerViaReplica } from "../../../store/clientResults.ts";
 import {

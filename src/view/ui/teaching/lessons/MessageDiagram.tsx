@@ -7,8 +7,8 @@ import { ticks } from "d3";
 import { useEffect, useState } from "react";
 import { type Address, CONTROLLER, homeReplicaOf, isClient, nameOf } from "../../../../base/ids.ts";
 import { type Micros, micros, toMillis } from "../../../../base/units.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import type { MessageShape } from "../../../../model/protocol/messages.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import type { MessageShape } from "../../../../model/protocol/network/messages.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import {
   extractMessageSequence,

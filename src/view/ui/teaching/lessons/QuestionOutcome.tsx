@@ -8,7 +8,7 @@ import {
   isCorrectGuess,
   trueChoices,
 } from "../../../../data/scenarios/lessonAnswers.ts";
-import type { Guess, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { Guess, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -2,9 +2,9 @@
 
 import { Minus, Pause, Play, Plus } from "lucide-react";
 import { useEffect } from "react";
-import { hasController } from "../../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import { replicasToAcknowledge, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
+import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import { replicasToAcknowledge, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shardedStories.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";

@@ -1,7 +1,7 @@
 /** Shows a scene's key metric, large enough to read from the back of a lecture hall. */
 import { micros, toMillis, toSeconds } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { SceneMetric } from "../../../../model/protocol/lessonScenes.ts";
+import type { SceneMetric } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { formatCount } from "../../../store/format.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { countLostWrites } from "../../../store/lostWrites.ts";

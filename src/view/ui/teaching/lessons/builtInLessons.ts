@@ -3,7 +3,7 @@ import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { findLessonFile } from "../../../../data/lessons/lessonIndex.ts";
 import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
 import { markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 
 /** A loaded scenario that has scenes and questions. */

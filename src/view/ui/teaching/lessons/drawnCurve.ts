@@ -2,7 +2,7 @@
 
 import { CURVE_VIEW_BOX } from "../../../../data/scenarios/curveViewBox.ts";
 import { curveAt } from "../../../../data/scenarios/lessonAnswers.ts";
-import type { SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 
 /** The unit of the curve that `question` asks for. */
 export function curveUnit({ measure }: SceneQuestion): string {

@@ -5,7 +5,7 @@ import type { Micros } from "../../../../base/units.ts";
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
 import type { NarratedRun } from "../../../../data/scenarios/guessTrial.ts";
 import { formatGuess } from "../../../../data/scenarios/lessonAnswers.ts";
-import type { Guess } from "../../../../model/protocol/lessonScenes.ts";
+import type { Guess } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startLesson } from "../../../controllers/runLifecycle.ts";
 import { saveCompletedLesson } from "../../../storage/completedLessons.ts";

@@ -3,8 +3,8 @@
 import { capitalize } from "../../../../base/formatText.ts";
 import { earlier } from "../../../../base/units.ts";
 import { formatSceneAnswer } from "../../../../data/scenarios/lessonAnswers.ts";
-import type { ReplicationMode } from "../../../../model/protocol/config.ts";
-import type { Measure, Scene } from "../../../../model/protocol/lessonScenes.ts";
+import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
+import type { Measure, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

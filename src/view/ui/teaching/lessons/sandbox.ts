@@ -8,10 +8,14 @@ import { type Micros, seconds, toSeconds } from "../../../../base/units.ts";
 import { buildGuessTrialRun } from "../../../../data/scenarios/guessTrial.ts";
 import { compileButtonActions, compileButtonPress } from "../../../../data/scenarios/lessonButtons.ts";
 import { createKillCommand, type TimedCommand, type UserCommand } from "../../../../model/protocol/commands.ts";
-import type { ReplicationMode } from "../../../../model/protocol/config.ts";
-import { electionTimeoutOf, replicasToAcknowledge, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
-import type { FileActions, GuessTrial } from "../../../../model/protocol/lessonScenes.ts";
-import { machineName } from "../../../../model/protocol/shards.ts";
+import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
+import {
+  electionTimeoutOf,
+  replicasToAcknowledge,
+  waitsForW,
+} from "../../../../model/protocol/config/effectiveConfig.ts";
+import type { FileActions, GuessTrial } from "../../../../model/protocol/lessons/lessonScenes.ts";
+import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { afterPreview, resetWhatIfValues } from "../../../controllers/closePreview.ts";
 import { queueConfigChange } from "../../../controllers/configQueue.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";

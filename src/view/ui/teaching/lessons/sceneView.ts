@@ -4,7 +4,7 @@
  */
 
 import { useEffect, useLayoutEffect, useRef } from "react";
-import { type DiagramName, isDiagramName } from "../../../../model/protocol/diagrams.ts";
+import { type DiagramName, isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import {

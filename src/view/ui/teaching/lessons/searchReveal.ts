@@ -6,7 +6,7 @@
 import { useEffect } from "react";
 import type { ClientId } from "../../../../base/ids.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { Measure } from "../../../../model/protocol/lessonScenes.ts";
+import type { Measure } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { isSceneOnMap, type LessonProgress, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { searchCommandToQuery } from "../../../store/lessonSearches.ts";
 import { hasLecturerMarkedResults } from "../../../store/staleMarks.ts";

@@ -2,7 +2,7 @@
  * Compares an exercise's actions with doing nothing. Every action is tried at the same times, because students act at
  * different times and their results would confuse the effect of an action with the effect of its timing.
  */
-import type { ExerciseMeasure } from "../../../../model/protocol/classExercise.ts";
+import type { ExerciseMeasure } from "../../../../model/protocol/lessons/classExercise.ts";
 import { type ClassExercise, getSampleSubmissions, getSubmissionKey } from "./classExercise.ts";
 
 const HIGHER_IS_BETTER: ReadonlySet<ExerciseMeasure["of"]> = new Set(["saved", "kept"]);

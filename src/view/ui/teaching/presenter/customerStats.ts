@@ -2,7 +2,7 @@
 
 import { clientForPhone, findPhoneOrders, phoneOrderId } from "../../../../data/classroom/phoneOrders.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import type { RunProgress } from "../../../../model/protocol/session.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/productNotes.ts";

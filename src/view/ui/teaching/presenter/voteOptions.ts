@@ -5,7 +5,7 @@
 import { deepEqual } from "../../../../base/equality.ts";
 import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
 import { formatGuess, isCorrectGuess, meanCurveDistance } from "../../../../data/scenarios/lessonAnswers.ts";
-import type { Guess, Measure, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessonScenes.ts";
+import type { Guess, Measure, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { curvePath, curveUnit } from "../lessons/drawnCurve.ts";
 
 /** One option in a vote. `isRight` checks it against the run's answer. */

@@ -1,7 +1,7 @@
 /** Shows a puzzle's goal metrics at the playhead. The final outcome is known in advance, but is never shown early. */
 import { Check, X } from "lucide-react";
 import { useState } from "react";
-import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/puzzle.ts";
+import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/lessons/puzzle.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { formatGoalMetric, type GoalMetric, getGoalReadingAt } from "./puzzleText.ts";
 

@@ -1,8 +1,8 @@
 /** Lists the moves made and remaining in a puzzle, with a button that takes back the last one. */
 
 import { Undo2 } from "lucide-react";
-import { isOverloadPuzzle } from "../../../../model/protocol/puzzle.ts";
-import type { PuzzleMove } from "../../../../model/protocol/puzzleMoves.ts";
+import { isOverloadPuzzle } from "../../../../model/protocol/lessons/puzzle.ts";
+import type { PuzzleMove } from "../../../../model/protocol/lessons/puzzleMoves.ts";
 import type { LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

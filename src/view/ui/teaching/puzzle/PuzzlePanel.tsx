@@ -4,7 +4,7 @@ import { X } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
 import { micros, toSeconds } from "../../../../base/units.ts";
 import { puzzleNames } from "../../../../data/puzzles/puzzles.ts";
-import { isOverloadPuzzle } from "../../../../model/protocol/puzzle.ts";
+import { isOverloadPuzzle } from "../../../../model/protocol/lessons/puzzle.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { leaveLessons, startLesson } from "../../../controllers/runLifecycle.ts";
 import { seekTo } from "../../../controllers/seek.ts";

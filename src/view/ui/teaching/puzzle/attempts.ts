@@ -6,8 +6,8 @@
 import { errorMessage } from "../../../../base/formatText.ts";
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
 import { withoutMoves } from "../../../../data/scenarios/puzzleFile.ts";
-import type { PuzzleOutcome } from "../../../../model/protocol/puzzle.ts";
-import { movesIn, type PuzzleMove } from "../../../../model/protocol/puzzleMoves.ts";
+import type { PuzzleOutcome } from "../../../../model/protocol/lessons/puzzle.ts";
+import { movesIn, type PuzzleMove } from "../../../../model/protocol/lessons/puzzleMoves.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startLesson } from "../../../controllers/runLifecycle.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

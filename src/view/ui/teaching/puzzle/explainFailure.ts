@@ -3,11 +3,11 @@
 import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import { toSeconds } from "../../../../base/units.ts";
-import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
-import { onlyLeaderAnswers, replicasToAcknowledge } from "../../../../model/protocol/effectiveConfig.ts";
-import type { Puzzle } from "../../../../model/protocol/puzzle.ts";
-import { keepsWritesOnFailover } from "../../../../model/protocol/quorumRules.ts";
-import { meetsRequirement, type Requirement } from "../../../../model/protocol/requirement.ts";
+import { electsLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import { onlyLeaderAnswers, replicasToAcknowledge } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { meetsRequirement, type Requirement } from "../../../../model/protocol/guarantees/requirement.ts";
+import type { Puzzle } from "../../../../model/protocol/lessons/puzzle.ts";
+import { keepsWritesOnFailover } from "../../../../model/protocol/replication/quorumRules.ts";
 import {
   assessClusterHealth,
   type ClusterHealth,

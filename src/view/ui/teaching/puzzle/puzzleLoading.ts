@@ -7,7 +7,7 @@ import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
 import { withoutSolution } from "../../../../data/scenarios/puzzleFile.ts";
 import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
 import { keepOnlyScripted } from "../../../../data/scenarios/scriptedCommands.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import { createLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { toInitialRunContent } from "../lessons/lessonSerialization.ts";
 

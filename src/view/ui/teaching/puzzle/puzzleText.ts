@@ -3,16 +3,16 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { Address } from "../../../../base/ids.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/puzzle.ts";
-import { type PuzzleMove, toOriginalCommand } from "../../../../model/protocol/puzzleMoves.ts";
 import {
   type MetricUnit,
   meetsRequirement,
   type Requirement,
   subjectOf,
-} from "../../../../model/protocol/requirement.ts";
-import { machineName } from "../../../../model/protocol/shards.ts";
-import { GUARANTEE_DESCRIPTIONS } from "../../../../model/protocol/verdict.ts";
+} from "../../../../model/protocol/guarantees/requirement.ts";
+import { GUARANTEE_DESCRIPTIONS } from "../../../../model/protocol/guarantees/verdict.ts";
+import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/lessons/puzzle.ts";
+import { type PuzzleMove, toOriginalCommand } from "../../../../model/protocol/lessons/puzzleMoves.ts";
+import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { formatRoutedCommandName } from "../../../narration/shardedEventText.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { formatCount, formatList, formatPercent, spellCount } from "../../../store/format.ts";

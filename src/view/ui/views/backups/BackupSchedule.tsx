@@ -1,7 +1,7 @@
 /** Says whether backups continue, and lets the user start them in a run that has none to come. */
 import { type ReactElement, useEffect, useState } from "react";
 import { type Micros, seconds, toSeconds, ZERO } from "../../../../base/units.ts";
-import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { canStartBackups, describeBackupSchedule } from "../../../narration/backupStories.ts";

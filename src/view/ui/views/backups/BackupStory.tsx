@@ -1,6 +1,6 @@
 /** The story beside the backup diagram: delete a category by mistake, and try to get it back. */
 import { clientId } from "../../../../base/ids.ts";
-import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { startBadImport } from "../../../controllers/badImport.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { DEFAULT_CATEGORY, formatItems } from "../../../narration/restoreText.ts";
 
 const ROWS = 3;

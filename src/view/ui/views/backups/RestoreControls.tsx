@@ -1,7 +1,7 @@
 /** Lets the user choose a restore point and see its cost. Choosing pauses the run, so that the cost holds still. */
 import { type ReactNode, useState } from "react";
 import { type Micros, NEVER } from "../../../../base/units.ts";
-import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { restoreCluster } from "../../../controllers/restoreCluster.ts";
 import { describeCost } from "../../../narration/restoreText.ts";

@@ -1,6 +1,6 @@
 /** Restores one follower from the newest backup that has the deleted products. */
 import { nameOf } from "../../../../base/ids.ts";
-import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { findGoodBackup } from "../../../narration/backupStories.ts";

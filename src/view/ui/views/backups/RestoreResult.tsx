@@ -2,7 +2,7 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
-import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { describeSource, formatMoment } from "../../../narration/restoreText.ts";
 
 export function RestoreResult({ overview }: { readonly overview: BackupOverview }) {

@@ -1,7 +1,7 @@
 /** The writes, the backups and the bulk delete. It is separate from the time axis, because a restore does not rewind. */
 import type { ReactNode } from "react";
 import type { Micros } from "../../../../base/units.ts";
-import type { BackupOverview, RestorePoint } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview, RestorePoint } from "../../../../model/protocol/backups/backups.ts";
 import { describeStrip, formatItems, formatMoment } from "../../../narration/restoreText.ts";
 import { chooseLabelledBackups, containsWrite, createStripScale } from "./stripLayout.ts";
 

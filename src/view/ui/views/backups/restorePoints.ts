@@ -1,5 +1,5 @@
 /** The points that the restore slider offers, and how keys and the pointer choose between them. */
-import type { BackupOverview, RestorePoint } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview, RestorePoint } from "../../../../model/protocol/backups/backups.ts";
 
 /** Oldest first. Points in the middle of a bulk delete are left out, because they are too close to tell apart. */
 export function listOfferedPoints(

@@ -1,6 +1,6 @@
 /** Decides where the strip of writes shows each time, which backups it labels, and how it marks each write. */
 import type { Micros } from "../../../../base/units.ts";
-import type { BackupOverview, ClusterRestore, RestorePoint } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview, ClusterRestore, RestorePoint } from "../../../../model/protocol/backups/backups.ts";
 
 const MAX_LABELLED_BACKUPS = 4;
 

@@ -1,7 +1,7 @@
 /** Pauses the run shortly after a delete or a restore. Otherwise the good backups would expire while the user reads. */
 import { useEffect, useRef } from "react";
 import { seconds } from "../../../../base/units.ts";
-import type { BackupOverview } from "../../../../model/protocol/backups.ts";
+import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 

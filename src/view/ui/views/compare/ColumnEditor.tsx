@@ -1,9 +1,9 @@
 /** Controls for adding and removing comparison columns and choosing their write and read settings. */
 import { Plus, X } from "lucide-react";
-import { hasController, hasLeader, protocolOf } from "../../../../model/protocol/clusterTraits.ts";
 import type { ComparedSettings } from "../../../../model/protocol/comparison.ts";
 import { MAX_COMPARISON_COLUMNS } from "../../../../model/protocol/comparison.ts";
-import { type ClusterConfig, kindOfCluster } from "../../../../model/protocol/config.ts";
+import { hasController, hasLeader, protocolOf } from "../../../../model/protocol/config/clusterTraits.ts";
+import { type ClusterConfig, kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import {

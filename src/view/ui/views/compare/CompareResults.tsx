@@ -1,6 +1,6 @@
 /** The results of a comparison: first the verdict and the table, and then the runs themselves with their charts. */
 import { useMemo, useState } from "react";
-import { kindOfCluster } from "../../../../model/protocol/config.ts";
+import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { CompareCharts } from "./CompareCharts.tsx";
 import { CompareStages } from "./CompareStages.tsx";

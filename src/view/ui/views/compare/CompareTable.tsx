@@ -3,7 +3,7 @@ import { Check, Copy, Download, X } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
-import { kindOfCluster } from "../../../../model/protocol/config.ts";
+import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import { getPageUrl } from "../../shared/browser/pageUrl.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";

@@ -5,14 +5,14 @@
 import "./compare.css";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { hasController, protocolOf } from "../../../../model/protocol/clusterTraits.ts";
 import {
   type ComparedSettings,
   type ComparisonBasis,
   type ComparisonRequest,
   inEveryMode,
 } from "../../../../model/protocol/comparison.ts";
-import { kindOfCluster } from "../../../../model/protocol/config.ts";
+import { hasController, protocolOf } from "../../../../model/protocol/config/clusterTraits.ts";
+import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { describeDroppedOptions } from "../../../store/droppedOptions.ts";

@@ -2,9 +2,9 @@
 
 import { formatClock } from "../../../../base/formatTime.ts";
 import { nameOf } from "../../../../base/ids.ts";
-import { hasLeader } from "../../../../model/protocol/clusterTraits.ts";
 import type { ResolvedTarget } from "../../../../model/protocol/comparison.ts";
-import type { ClusterKind } from "../../../../model/protocol/config.ts";
+import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
 import { formatList } from "../../../store/format.ts";
 import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
 import type { NamedRun } from "./runNames.ts";

@@ -1,10 +1,10 @@
 /** The columns of a comparison: their titles, the possible settings, and the next column to add. */
 
-import { electsLeader, hasController, protocolOf } from "../../../../model/protocol/clusterTraits.ts";
 import { type ComparedSettings, comparedSettingsOf } from "../../../../model/protocol/comparison.ts";
-import { type ClusterConfig, kindOfCluster, type ReadPolicy } from "../../../../model/protocol/config.ts";
-import { effectiveReadPolicy, waitsForW } from "../../../../model/protocol/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../../../model/protocol/quorumRules.ts";
+import { electsLeader, hasController, protocolOf } from "../../../../model/protocol/config/clusterTraits.ts";
+import { type ClusterConfig, kindOfCluster, type ReadPolicy } from "../../../../model/protocol/config/config.ts";
+import { effectiveReadPolicy, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumRules.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { type ColumnChoice, rangeFromOne } from "./optionsByClusterKind.ts";
 

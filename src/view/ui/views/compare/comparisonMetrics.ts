@@ -3,8 +3,8 @@ import { toSeconds } from "../../../../base/units.ts";
 import type { Figures } from "../../../../data/comparisonConcerns.ts";
 import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "../../../../data/metricText.ts";
 import type { ComparedSettings, RunMeasures } from "../../../../model/protocol/comparison.ts";
-import { kindOfCluster } from "../../../../model/protocol/config.ts";
-import { countUnsuccessful } from "../../../../model/protocol/requests.ts";
+import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
+import { countUnsuccessful } from "../../../../model/protocol/requests/requests.ts";
 import { formatCount } from "../../../store/format.ts";
 import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
 

@@ -12,8 +12,8 @@ import {
   ZERO,
 } from "../../../../base/units.ts";
 import type { ComparedSettings, ComparisonBasis, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
-import type { ClusterConfig } from "../../../../model/protocol/config.ts";
-import { findControllerFailoverTime } from "../../../../model/protocol/failoverTime.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
+import { findControllerFailoverTime } from "../../../../model/protocol/replication/failoverTime.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import type { Branch, BranchName } from "../../../store/viewStore.ts";
 import { findFaultPeriod } from "./ownFaults.ts";

@@ -13,9 +13,9 @@ import { type Conclusion, concludeComparison } from "../../../../data/comparison
 import { dataLossRisk } from "../../../../data/dataLossRisk.ts";
 import { findTradeOffs } from "../../../../data/tradeOffs.ts";
 import type { ComparedRun, ComparisonRequest, PerColumn } from "../../../../model/protocol/comparison.ts";
-import { conditionOf } from "../../../../model/protocol/controllerMembers.ts";
+import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import { countUnsuccessful } from "../../../../model/protocol/requests.ts";
+import { countUnsuccessful } from "../../../../model/protocol/requests/requests.ts";
 import { formatReplicaCount, formatWriteCount, isOrAre } from "../../../narration/storyPhrases.ts";
 import { describeControllerFault } from "../../../store/controllerStatusText.ts";
 import { formatCount, formatList, formatNames } from "../../../store/format.ts";

@@ -1,6 +1,6 @@
 /** The comparison options and explanations that differ between leader-based and leaderless clusters. */
 import type { ComparedSettings } from "../../../../model/protocol/comparison.ts";
-import type { ClusterConfig, ClusterKind, ReadPolicy } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig, ClusterKind, ReadPolicy } from "../../../../model/protocol/config/config.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
 import { describeDuration } from "../../../store/format.ts";
 

@@ -5,7 +5,7 @@ import { groupBy } from "../../../../base/groupBy.ts";
 import { later, type Micros } from "../../../../base/units.ts";
 import type { Command, SelectorCommand, TimedCommand } from "../../../../model/protocol/commands.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
-import { findFault } from "../../../../model/protocol/faultTable.ts";
+import { findFault } from "../../../../model/protocol/faults/faultTable.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { FAULT_DISPLAY } from "../../../store/faultDisplay.ts";
 

@@ -1,7 +1,7 @@
 /** One column of the conflict view: what each side's searches find under one conflict resolution rule. */
 import { Search, X } from "lucide-react";
-import type { WorkloadConfig } from "../../../../model/protocol/config.ts";
-import type { ItemConflict, RuleOutcome } from "../../../../model/protocol/conflict.ts";
+import type { WorkloadConfig } from "../../../../model/protocol/config/config.ts";
+import type { ItemConflict, RuleOutcome } from "../../../../model/protocol/leaderless/conflict.ts";
 import {
   decidesByModel,
   describeEmbeddingModel,

@@ -1,8 +1,9 @@
 /**
  * Selects the search results that the conflict view shows: the top few, and always the conflicting item, found or not.
  */
-import type { FoundItem, ItemConflict, RuleOutcome } from "../../../../model/protocol/conflict.ts";
+
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
+import type { FoundItem, ItemConflict, RuleOutcome } from "../../../../model/protocol/leaderless/conflict.ts";
 import { findConflictTextIndex, findRankInAnswer } from "../../../narration/conflictRuleText.ts";
 
 const MAX_VISIBLE_ROWS = 3;

@@ -1,7 +1,7 @@
 /** Loads the write conflicts as they were at the end of the last partition, or the current ones during a partition. */
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
-import type { Conflicts } from "../../../../model/protocol/conflict.ts";
+import type { Conflicts } from "../../../../model/protocol/leaderless/conflict.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
 

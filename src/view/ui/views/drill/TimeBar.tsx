@@ -1,6 +1,6 @@
 /** One titled bar whose parts lie on a time axis. It belongs in a `dl` of the class `drill-bars`. */
 import type { CSSProperties, ReactNode } from "react";
-import type { TimeSpan } from "../../../../model/protocol/causes.ts";
+import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 import { type BarPart, measureShare } from "./barParts.ts";
 
 interface TimeBarProps {

@@ -1,5 +1,5 @@
 /** The parts of the bars in a cell's details. */
-import type { TimeSpan } from "../../../../model/protocol/causes.ts";
+import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 
 export interface BarPart extends TimeSpan {
   readonly text: string;

@@ -3,7 +3,7 @@ import { after, earlier, type Micros, millis } from "../../../../base/units.ts";
 import type { ActionFile } from "../../../../data/scenarios/actionSchema.ts";
 import { parseDuration } from "../../../../data/scenarios/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
-import type { PhaseKind, TimeSpan } from "../../../../model/protocol/causes.ts";
+import type { PhaseKind, TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 import type { DrillMoment } from "../../../store/drillResult.ts";
 
 /** Moments that are closer than this become one. */

@@ -4,7 +4,7 @@ import { earlier, type Micros, micros, seconds, toSeconds } from "../../../../ba
 import type { TrialSearches } from "../../../../data/drill/drillTypes.ts";
 import { describeSpan } from "../../../../data/drill/searches/searchText.ts";
 import type { MemberSpan } from "../../../../data/drill/searches/searchTypes.ts";
-import type { TimeSpan } from "../../../../model/protocol/causes.ts";
+import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 import { type BarPart, measureShare } from "./barParts.ts";
 
 /** A larger cluster shows only the members that fared worst. */

@@ -15,8 +15,8 @@ import { formatSearchSeconds } from "../../../../data/drill/searches/searchText.
 import { listAgreementWarnings } from "../../../../data/drill/warnedResults.ts";
 import { parseDuration } from "../../../../data/scenarios/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
-import { mayDropFollowers } from "../../../../model/protocol/quorumRules.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { mayDropFollowers } from "../../../../model/protocol/replication/quorumRules.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
 import type { CellOutage, DrillResult, WrongAnswer } from "../../../store/drillResult.ts";
 import { listMoments, listPhaseEndings, type Milestone, withWrongAnswer } from "./drillMoments.ts";

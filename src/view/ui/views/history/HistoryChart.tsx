@@ -2,7 +2,7 @@
 
 import { Fragment } from "react";
 import { useShallow } from "zustand/react/shallow";
-import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
+import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import { type HistoryBar, type HistoryLayout, listLanes } from "../../../layout/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
 import { shownName } from "../../../names/shownNames.ts";

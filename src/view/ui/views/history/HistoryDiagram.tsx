@@ -1,8 +1,8 @@
 /** The history of one product, in a lesson or in the free run. It shows what linearizability means. */
 
 import { useCallback } from "react";
+import { canTakeEffect } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
-import { canTakeEffect } from "../../../../model/protocol/itemHistory.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { useView } from "../../shared/hooks/appContext.ts";

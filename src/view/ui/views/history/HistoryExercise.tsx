@@ -1,6 +1,6 @@
 /** Lets the user look for a sequence that explains every read, and shows the solution on request. */
 import { useMemo, useState } from "react";
-import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
+import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import { layOutHistory } from "../../../layout/historyBars.ts";
 import { applyDots, arrangeDots, centreDots, type HistoryDot, isUnexplained } from "../../../layout/historyDots.ts";
 import { getSceneQuestion, isLessonOpen, selectLessonProgress } from "../../../store/lessonProgress.ts";

@@ -1,6 +1,6 @@
 /** The chart and its time axis. A chart that is too wide starts at its newest operations, and gets scroll buttons. */
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
-import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
+import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { describeExcerpt } from "./historyText.ts";
 

@@ -1,5 +1,5 @@
 /** A history with only its bars, for a scene in which the dots would distract or suggest an answer. */
-import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
+import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import { layOutHistory } from "../../../layout/historyBars.ts";
 import { getCurrentScene, getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

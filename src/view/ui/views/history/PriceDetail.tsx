@@ -1,6 +1,6 @@
 /** One replica's price for the product, in the compact cluster. */
 import type { ReactNode } from "react";
-import type { ItemCopy, ItemHistory } from "../../../../model/protocol/itemHistory.ts";
+import type { ItemCopy, ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import { formatCopy } from "./historyText.ts";
 
 interface PriceDetailProps {

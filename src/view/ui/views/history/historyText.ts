@@ -2,14 +2,14 @@
 
 import { deepEqual } from "../../../../base/equality.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
-import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import {
   type ItemCopy,
   type ItemHistory,
   type ItemOperation,
   MAX_RECORDED_OPERATIONS,
   type WriteRetry,
-} from "../../../../model/protocol/itemHistory.ts";
+} from "../../../../model/protocol/guarantees/itemHistory.ts";
+import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import { getSlowDuration } from "../../../layout/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";

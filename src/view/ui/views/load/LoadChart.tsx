@@ -1,7 +1,7 @@
 /** Attempts, capacity and goodput for each second of the run, with outages and remedies marked. */
 import { scaleLinear } from "d3";
 import { toSeconds } from "../../../../base/units.ts";
-import type { LoadSample } from "../../../../model/protocol/overload.ts";
+import type { LoadSample } from "../../../../model/protocol/overload/overload.ts";
 import { formatCount } from "../../../store/format.ts";
 import { describeLoadChart, findOutages, findRemedySpans } from "./loadSeries.ts";
 import { LANE_HEIGHT_EM, RemedyLane } from "./RemedyLane.tsx";

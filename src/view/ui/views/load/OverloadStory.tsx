@@ -1,5 +1,5 @@
 /** The story beside the load diagram: kill a replica, restart it, and try the cures. */
-import type { LoadHistory } from "../../../../model/protocol/overload.ts";
+import type { LoadHistory } from "../../../../model/protocol/overload/overload.ts";
 import { restartUnderHeavyLoad } from "../../../controllers/heavyLoad.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRushHour } from "../../../controllers/rushHour.ts";

@@ -1,7 +1,7 @@
 /** The reads and searches that wait at one replica, in the compact cluster. */
 import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { ReadQueue } from "../../../../model/protocol/overload.ts";
+import type { ReadQueue } from "../../../../model/protocol/overload/overload.ts";
 import { formatCount } from "../../../store/format.ts";
 
 /** Holds the longest queue of the lesson, because a change of scale makes a shrinking queue appear to grow. */

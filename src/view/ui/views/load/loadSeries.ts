@@ -1,6 +1,6 @@
 /** Derives the load chart's outages, its remedies and its text alternative from the samples. */
 import { toSeconds } from "../../../../base/units.ts";
-import type { LoadSample, Remedy } from "../../../../model/protocol/overload.ts";
+import type { LoadSample, Remedy } from "../../../../model/protocol/overload/overload.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
 
 /** Consecutive seconds in which the same replicas were down or paused. */

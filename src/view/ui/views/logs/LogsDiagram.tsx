@@ -2,7 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
-import { shardName } from "../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import { selectSceneDiagram } from "../../../store/lessonProgress.ts";

@@ -1,9 +1,9 @@
 /** Arranges the replicas' logs in a frame as a table, with a row for each replica and columns of log indices. */
 
 import type { ReplicaId } from "../../../../base/ids.ts";
+import { getInSyncStatus } from "../../../../model/protocol/controller/inSyncStatus.ts";
 import type { Frame, ReplicaFrame, TermRange } from "../../../../model/protocol/frame.ts";
-import { getInSyncStatus } from "../../../../model/protocol/inSyncStatus.ts";
-import type { FollowerStatus, Role } from "../../../../model/protocol/step.ts";
+import type { FollowerStatus, Role } from "../../../../model/protocol/replication/step.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
 

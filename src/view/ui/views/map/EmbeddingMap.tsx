@@ -3,7 +3,7 @@
  * React renders only the containers and text. {@link InteractiveMap} and the minimaps paint the canvases.
  */
 
-import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { findDisagreeingReplicas } from "../../../store/searchPair.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";

@@ -1,7 +1,7 @@
 /** The index indicator of one replica, for views that replace the stage. */
 import { type ReactNode, useEffect, useRef } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import { hasIndexOrRefresh } from "../../../../model/protocol/effectiveConfig.ts";
+import { hasIndexOrRefresh } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { describeIndexState, selectWithheld } from "../../../store/indexState.ts";
 import { createIndexFigure } from "../../drawing/figures/indexFigure.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -1,7 +1,7 @@
 /** The icon for an item's replication state, used in the map's legend and list. */
 import { useEffect, useRef } from "react";
 import { present } from "../../../../base/assert.ts";
-import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import { CanvasSurface, prepareCanvas } from "../../drawing/figures/canvasSurface.ts";
 import { paintStateIcon } from "./itemStateIcons.ts";
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import { formatCount, formatPercent } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

@@ -1,7 +1,7 @@
 /** The map as a list: the items that are wrong on some replica, or those in the visible part of the map. */
 
 import { useStore } from "zustand";
-import { REPLICA_ITEM_STATES } from "../../../../model/protocol/replicaContents.ts";
+import { REPLICA_ITEM_STATES } from "../../../../model/protocol/replication/replicaContents.ts";
 import { STATES_BY_SEVERITY } from "../../../layout/mapLayout.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import type { SearchIndexConfig } from "../../../../model/protocol/config.ts";
+import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
-import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { selectDataset } from "../../../controllers/searchQueries.ts";
 import { formatNames } from "../../../store/format.ts";

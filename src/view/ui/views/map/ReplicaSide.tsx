@@ -1,7 +1,7 @@
 /** One replica's half of the comparison: its name, its index, the picture of its search, and the result in words. */
 import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { PathNode } from "../../../../model/protocol/indexReports.ts";
+import type { PathNode } from "../../../../model/protocol/search/indexReports.ts";
 import type { SearchRoute, Target } from "../../../layout/searchTarget.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import type { ReplicaSearch } from "../../../store/searchPair.ts";

@@ -1,7 +1,7 @@
 /** The time that the settings give one replica's search, as a bar whose full length is a scan of every vector. */
 import type { ReactNode } from "react";
 import { toMillis } from "../../../../base/units.ts";
-import { searchTime } from "../../../../model/protocol/searchTime.ts";
+import { searchTime } from "../../../../model/protocol/search/searchTime.ts";
 import { selectWithheld } from "../../../store/indexState.ts";
 import type { ReplicaSearch } from "../../../store/searchPair.ts";
 import { useView } from "../../shared/hooks/appContext.ts";

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { formatCount } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { createTarget, findRoute, type Target } from "../../../layout/searchTarget.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";

@@ -1,7 +1,7 @@
 /** Draws one replica's search on a target: its items, its path, the links that it checked, and its results. */
 import { line, pairs } from "d3";
 import { type ReactNode, useMemo } from "react";
-import type { PathNode } from "../../../../model/protocol/indexReports.ts";
+import type { PathNode } from "../../../../model/protocol/search/indexReports.ts";
 import { type Box, boxCentredAt, centreOf, distance, type Point } from "../../../layout/geometry.ts";
 import {
   placeLabelBeside,

@@ -2,7 +2,7 @@
  * Icons for an item's replication states, which differ in shape as well as colour. Amber states are temporary; red ones
  * are permanent.
  */
-import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import { STATES_BY_SEVERITY } from "../../../layout/mapLayout.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 

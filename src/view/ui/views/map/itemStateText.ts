@@ -1,5 +1,5 @@
 /** Describes how items are replicated, for the map's labels. */
-import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import { formatNames } from "../../../store/format.ts";
 import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
 

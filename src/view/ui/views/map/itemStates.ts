@@ -1,5 +1,8 @@
 /** Works on the states of all items, which are one byte each. */
-import { ACKNOWLEDGED_ITEM_STATES, REPLICA_ITEM_STATES } from "../../../../model/protocol/replicaContents.ts";
+import {
+  ACKNOWLEDGED_ITEM_STATES,
+  REPLICA_ITEM_STATES,
+} from "../../../../model/protocol/replication/replicaContents.ts";
 
 const OUTDATED = REPLICA_ITEM_STATES.indexOf("outdated");
 const LOST = REPLICA_ITEM_STATES.indexOf("lost");

@@ -1,5 +1,5 @@
 /** Paints a map's points to an oversized offscreen canvas, so that panning only needs to copy it. */
-import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import type { MapTransform } from "../../../layout/mapLayout.ts";
 import { type CanvasSurface, fitCanvas } from "../../drawing/figures/canvasSurface.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";

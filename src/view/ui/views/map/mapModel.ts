@@ -12,7 +12,7 @@ import {
   REPLICA_ITEM_STATES,
   type ReplicaItemState,
   type ShardedItems,
-} from "../../../../model/protocol/replicaContents.ts";
+} from "../../../../model/protocol/replication/replicaContents.ts";
 import { type EmbeddingSpaces, extentOfSpaces, separateSpaces, toOtherSpace } from "../../../layout/embeddingSpaces.ts";
 import type { Point } from "../../../layout/geometry.ts";
 import { buildQuadtree, type Extent, extentOf, worstItemStates } from "../../../layout/mapLayout.ts";

@@ -1,5 +1,5 @@
 /** Highlights and labels the item that is hovered on the map or in the list, or that a lesson points to. */
-import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
 import { paintStateIcon } from "./itemStateIcons.ts";
 import { type MapPaintContext, measureTextWidth, NAME_SIZE, NOTE_SIZE, paintText } from "./paintQuery.ts";

@@ -1,5 +1,5 @@
 /** Draws the current search on the large map: the cross, its nearest items, and their names. */
-import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
 import { calloutEnd, placeItemLabels } from "../../../layout/mapLabels.ts";
 import { itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";

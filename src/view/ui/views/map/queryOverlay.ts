@@ -3,7 +3,7 @@
  * space. If the user has dragged the cross, the neighbours are instead the nearest items on the 2D map.
  */
 
-import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import { toOtherSpace } from "../../../layout/embeddingSpaces.ts";
 import type { Point } from "../../../layout/geometry.ts";
 import { findNearestOnMap } from "../../../layout/mapLayout.ts";

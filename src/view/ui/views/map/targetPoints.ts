@@ -1,7 +1,7 @@
 /** Chooses the items of the embedding map that the targets draw as points. */
 import { range } from "d3";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { ReplicaItemState } from "../../../../model/protocol/replicaContents.ts";
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import type { MappedItem } from "../../../layout/searchTarget.ts";
 import type { MapModel } from "./mapModel.ts";
 import { itemCoordinates } from "./queryOverlay.ts";

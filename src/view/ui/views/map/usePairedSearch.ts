@@ -2,7 +2,7 @@
 import { range } from "d3";
 import { useCallback, useEffect, useMemo } from "react";
 import { present } from "../../../../base/assert.ts";
-import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/searchComparison.ts";
+import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";

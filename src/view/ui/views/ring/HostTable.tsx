@@ -1,6 +1,6 @@
 /** Lists the shards on each machine, with one column for each placement strategy that is compared. */
-import { countMovedReplicas } from "../../../../model/protocol/placement.ts";
-import { type MachineId, machineName, shardName } from "../../../../model/protocol/shards.ts";
+import { countMovedReplicas } from "../../../../model/protocol/shards/placement.ts";
+import { type MachineId, machineName, shardName } from "../../../../model/protocol/shards/shards.ts";
 import type { HashRing, PlacementChange } from "./hashRing.ts";
 
 function HostedShards({ before, after, machine }: PlacementChange & { readonly machine: MachineId }) {

@@ -1,7 +1,7 @@
 /** Draws the ring: shards outside, machines inside, and each arc as an arrow that points at its owner. */
 import type { ReactNode } from "react";
-import { MAX_LABELLED_RING_POINTS } from "../../../../model/protocol/ringLimits.ts";
-import { machineName } from "../../../../model/protocol/shards.ts";
+import { MAX_LABELLED_RING_POINTS } from "../../../../model/protocol/shards/ringLimits.ts";
+import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import type { HashRing, RingArc, RingLayout } from "./hashRing.ts";
 import { spreadLabels } from "./spreadLabels.ts";
 

@@ -1,7 +1,7 @@
 /** The ring that the run's machines would have with another number of virtual nodes, and each machine's share. */
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import { type MachineId, machineName } from "../../../../model/protocol/shards.ts";
+import { type MachineId, machineName } from "../../../../model/protocol/shards/shards.ts";
 import type { RingLayout } from "./hashRing.ts";
 import { RingOutline } from "./RingFigure.tsx";
 

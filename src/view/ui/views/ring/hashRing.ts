@@ -1,7 +1,7 @@
 /** Derives the hash ring from a sharded run. Positions are fractions of a full circle, clockwise from the top. */
 import { present } from "../../../../base/assert.ts";
 import { replicaIds } from "../../../../base/ids.ts";
-import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../../../model/protocol/frame.ts";
 import {
   computeModuloPlacements,
@@ -10,8 +10,8 @@ import {
   hashShard,
   listRingPoints,
   type PlacementTable,
-} from "../../../../model/protocol/placement.ts";
-import { type MachineId, shardName } from "../../../../model/protocol/shards.ts";
+} from "../../../../model/protocol/shards/placement.ts";
+import { type MachineId, shardName } from "../../../../model/protocol/shards/shards.ts";
 import { getPlacementState } from "../../../narration/rebalancePlan.ts";
 
 const HASH_RANGE = 2 ** 32;

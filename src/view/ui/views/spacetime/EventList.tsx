@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { useStore } from "zustand";
 import { formatClock } from "../../../../base/formatTime.ts";
-import type { ChronicleEvent } from "../../../../model/protocol/chronicle.ts";
+import type { ChronicleEvent } from "../../../../model/protocol/events/chronicle.ts";
 import { eventsWithin } from "../../../layout/spacetimeLayout.ts";
 import type { NarrationContext } from "../../../narration/eventText.ts";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";

@@ -4,7 +4,12 @@ import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../../base/assert.ts";
 import { micros } from "../../../../base/units.ts";
-import type { ChronicleEvent, ChronicleMessage, Reason, WhyQuestion } from "../../../../model/protocol/chronicle.ts";
+import type {
+  ChronicleEvent,
+  ChronicleMessage,
+  Reason,
+  WhyQuestion,
+} from "../../../../model/protocol/events/chronicle.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { seekTo } from "../../../controllers/seek.ts";
 import type { RunSegment } from "../../../layout/spacetime.ts";

@@ -2,7 +2,7 @@
 
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { Explanation, Reason } from "../../../../model/protocol/chronicle.ts";
+import type { Explanation, Reason } from "../../../../model/protocol/events/chronicle.ts";
 import { nameAsOf } from "../../../names/shownNames.ts";
 import { formatExplanation } from "../../../narration/causalExplanation.ts";
 import { describeClaim } from "../../../narration/claimText.ts";

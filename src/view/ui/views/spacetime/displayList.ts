@@ -4,8 +4,8 @@
  */
 
 import { CONTROLLER } from "../../../../base/ids.ts";
-import type { EventId } from "../../../../model/protocol/chronicle.ts";
-import type { MessageShape } from "../../../../model/protocol/messages.ts";
+import type { EventId } from "../../../../model/protocol/events/chronicle.ts";
+import type { MessageShape } from "../../../../model/protocol/network/messages.ts";
 import { labelDecisions } from "../../../layout/decisionLabels.ts";
 import type { Point } from "../../../layout/geometry.ts";
 import type {

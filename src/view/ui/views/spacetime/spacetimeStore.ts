@@ -3,7 +3,7 @@
  * store instead, because links hold them.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { Explanation } from "../../../../model/protocol/chronicle.ts";
+import type { Explanation } from "../../../../model/protocol/events/chronicle.ts";
 import { EMPTY_SEGMENT, type EventSpacing, type RunSegment } from "../../../layout/spacetime.ts";
 import type { TimeDirection } from "../../../layout/spacetimeLayout.ts";
 

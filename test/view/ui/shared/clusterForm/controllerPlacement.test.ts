@@ -7,7 +7,7 @@ import { checkSetup, configOfSetup } from "../../../../../src/data/drill/cluster
 import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
 import { applyPreset } from "../../../../../src/data/scenarios/presetConfig.ts";
 import { setupOfConfig } from "../../../../../src/data/scenarios/setupOfConfig.ts";
-import type { RunConfig } from "../../../../../src/model/protocol/config.ts";
+import type { RunConfig } from "../../../../../src/model/protocol/config/config.ts";
 import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
 import { createPatchedRun, createRunInputs } from "../../../../../src/view/store/runInputs.ts";
 import { convertToSharded, convertToUnsharded } from "../../../../../src/view/store/shardConversion.ts";

@@ -2,7 +2,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import axe from "axe-core";
 import { describe, expect, it } from "vitest";
-import { DEFAULT_CONTROLLER } from "../../../../../src/model/protocol/controller.ts";
+import { DEFAULT_CONTROLLER } from "../../../../../src/model/protocol/controller/controller.ts";
 import { ACTIONS } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { buildActionItems, buildViewItems } from "../../../../../src/view/ui/shell/palette/actionItems.ts";
 import { buildPaletteGroups, searchPalette } from "../../../../../src/view/ui/shell/palette/paletteGroups.ts";

@@ -9,13 +9,13 @@ import {
   followPresetRouting,
 } from "../../../../../src/data/scenarios/presetConfig.ts";
 import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
-import { electsLeader, protocolOf } from "../../../../../src/model/protocol/clusterTraits.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
 import { inEveryMode } from "../../../../../src/model/protocol/comparison.ts";
-import { defaultRun, type RunConfig } from "../../../../../src/model/protocol/config.ts";
-import { DEFAULT_CONTROLLER } from "../../../../../src/model/protocol/controller.ts";
+import { electsLeader, protocolOf } from "../../../../../src/model/protocol/config/clusterTraits.ts";
+import { defaultRun, type RunConfig } from "../../../../../src/model/protocol/config/config.ts";
+import { timingWarnings } from "../../../../../src/model/protocol/config/timeouts.ts";
+import { DEFAULT_CONTROLLER } from "../../../../../src/model/protocol/controller/controller.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
-import { timingWarnings } from "../../../../../src/model/protocol/timeouts.ts";
 import { setControllerOptions, setFailover } from "../../../../../src/view/controllers/failoverSettings.ts";
 import { setReplicationMode } from "../../../../../src/view/controllers/replicationMode.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";

@@ -7,7 +7,7 @@ import { linkFragment, readLink } from "../../../../../src/data/link/link.ts";
 import { createPausedRunContent } from "../../../../../src/data/link/runContent.ts";
 import { roundTripsExactly } from "../../../../../src/data/link/runDocument.ts";
 import { checkScenario, compileScenario } from "../../../../../src/data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import { describeDroppedOptions } from "../../../../../src/view/store/droppedOptions.ts";

@@ -9,8 +9,8 @@ import {
   type Holdings,
   REPLICA_ITEM_STATES,
   type ReplicaItemState,
-} from "../../../../../src/model/protocol/replicaContents.ts";
-import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/searchComparison.ts";
+} from "../../../../../src/model/protocol/replication/replicaContents.ts";
+import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
 import { c1, cutsBetween, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { chooseView } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";

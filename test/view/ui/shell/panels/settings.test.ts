@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { millis } from "../../../../../src/base/units.ts";
 import { explainUnsupportedCommand } from "../../../../../src/model/cluster/unsupportedCommands.ts";
-import { MAX_DURATION } from "../../../../../src/model/protocol/limits.ts";
+import { MAX_DURATION } from "../../../../../src/model/protocol/config/limits.ts";
 import { parseNumber, parseSeed } from "../../../../../src/view/ui/shared/controls/parseNumber.ts";
 import {
   convertLatencyModel,

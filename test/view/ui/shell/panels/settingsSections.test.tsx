@@ -2,7 +2,7 @@
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { millis } from "../../../../../src/base/units.ts";
-import { DEFAULT_RULES, type LinkQuality } from "../../../../../src/model/protocol/config.ts";
+import { DEFAULT_RULES, type LinkQuality } from "../../../../../src/model/protocol/config/config.ts";
 import {
   summarizeLinks,
   summarizeNetwork,

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { clientId, clientIds, isClient, replicaId, replicaIds } from "../../../../../src/base/ids.ts";
-import { DEFAULT_LEADERLESS } from "../../../../../src/model/protocol/leaderless.ts";
+import { DEFAULT_LEADERLESS } from "../../../../../src/model/protocol/leaderless/leaderless.ts";
 import { extractFrameState } from "../../../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState } from "../../../../../src/view/store/runState.ts";
 import { describePartitionSide } from "../../../../../src/view/ui/shell/partition/partitionOutlook.ts";

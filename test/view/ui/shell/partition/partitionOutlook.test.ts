@@ -1,9 +1,13 @@
 // Checks the claims of the partition dialogs against the quorum rules, which are in turn tested against real runs.
 import { describe, expect, it } from "vitest";
 import { clientId, replicaIds } from "../../../../../src/base/ids.ts";
-import type { ClusterConfig } from "../../../../../src/model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../../src/model/protocol/config/config.ts";
 import type { ReplicaFrame } from "../../../../../src/model/protocol/frame.ts";
-import { canSustainWrites, meetsQuorum, quorumRulesOf } from "../../../../../src/model/protocol/quorumRules.ts";
+import {
+  canSustainWrites,
+  meetsQuorum,
+  quorumRulesOf,
+} from "../../../../../src/model/protocol/replication/quorumRules.ts";
 import { extractFrameState } from "../../../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState, type ReplicaSummary } from "../../../../../src/view/store/runState.ts";
 import {

@@ -7,7 +7,7 @@ import { micros, seconds } from "../../../../../src/base/units.ts";
 import { linkFragment, readLink } from "../../../../../src/data/link/link.ts";
 import type { RunContent } from "../../../../../src/data/link/runContent.ts";
 import { defaultInputs } from "../../../../../src/host/firstRun.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { parseScenarioRun, runToScenarioText } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
 import {
   describeSharedRun,

@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { loadBuiltInScenario } from "../../../../../src/data/scenarios/loadBuiltIn.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { builtInToLoadedScenario } from "../../../../../src/view/controllers/builtInScenario.ts";
 import { leaveLessons, startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";

@@ -3,7 +3,7 @@ import { act, fireEvent, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import type { ClusterEvent } from "../../../../../src/model/protocol/events.ts";
+import type { ClusterEvent } from "../../../../../src/model/protocol/events/events.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import { TimePanel } from "../../../../../src/view/ui/shell/timeline/TimePanel.tsx";
 import { aFrame, aLeadership, aReplica, leading, r1, r2, r3 } from "../../../../support/frames.ts";

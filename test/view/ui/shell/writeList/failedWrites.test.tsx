@@ -2,8 +2,8 @@
 import { act, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import { NO_FAILURES, type RequestStatus } from "../../../../../src/model/protocol/requests.ts";
-import { MAX_LISTED_WRITES } from "../../../../../src/model/protocol/writeList.ts";
+import { NO_FAILURES, type RequestStatus } from "../../../../../src/model/protocol/requests/requests.ts";
+import { MAX_LISTED_WRITES } from "../../../../../src/model/protocol/writes/writeList.ts";
 import { describeUnlisted } from "../../../../../src/view/ui/shell/writeList/writeListText.ts";
 import { layoutOutageSegments } from "../../../../../src/view/ui/teaching/presenter/LeaderTimeline.tsx";
 import { aRequestStatus, c1, calmCounters, calmRequests } from "../../../../support/frameBuilders.ts";

@@ -5,7 +5,7 @@ import { present } from "../../../../../src/base/assert.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import { decodeLesson } from "../../../../../src/data/scenarios/lessonFile.ts";
 import { parseScenarioText } from "../../../../../src/data/scenarios/scenarioText.ts";
-import type { PlanScenes } from "../../../../../src/model/protocol/lessonScenes.ts";
+import type { PlanScenes } from "../../../../../src/model/protocol/lessons/lessonScenes.ts";
 import { loadStoredLessons } from "../../../../../src/view/storage/lessonStorage.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import "../../../../../src/view/ui/teaching/lessonEditor/LessonEditorDialog.tsx";

@@ -7,7 +7,7 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { builtInNames } from "../../../../../src/data/scenarios/builtInScenarios.ts";
 import { loadBuiltInScenario } from "../../../../../src/data/scenarios/loadBuiltIn.ts";
-import type { Verdict } from "../../../../../src/model/protocol/verdict.ts";
+import type { Verdict } from "../../../../../src/model/protocol/guarantees/verdict.ts";
 import { builtInToLoadedScenario } from "../../../../../src/view/controllers/builtInScenario.ts";
 import { restartRun, startLesson, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { returnToLive, showViolation } from "../../../../../src/view/controllers/showViolation.ts";

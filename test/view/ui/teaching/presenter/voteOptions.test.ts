@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../../src/base/units.ts";
-import type { SceneAnswer, SceneQuestion } from "../../../../../src/model/protocol/lessonScenes.ts";
+import type { SceneAnswer, SceneQuestion } from "../../../../../src/model/protocol/lessons/lessonScenes.ts";
 import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { buildVoteOptions } from "../../../../../src/view/ui/teaching/presenter/voteOptions.ts";
 import { isLongSuite } from "../../../../support/cases.ts";

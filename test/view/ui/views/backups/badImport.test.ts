@@ -3,7 +3,7 @@ import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import type { RestorePoint } from "../../../../../src/model/protocol/backups.ts";
+import type { RestorePoint } from "../../../../../src/model/protocol/backups/backups.ts";
 import { startBadImport } from "../../../../../src/view/controllers/badImport.ts";
 import { dispatchCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
 import { restoreCluster } from "../../../../../src/view/controllers/restoreCluster.ts";

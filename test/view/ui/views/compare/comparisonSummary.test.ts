@@ -14,7 +14,12 @@ import {
   inEveryMode,
   type RunMeasures,
 } from "../../../../../src/model/protocol/comparison.ts";
-import { DEFAULT_CLUSTER, defaultRun, kindOfCluster, MODEL_VERSION } from "../../../../../src/model/protocol/config.ts";
+import {
+  DEFAULT_CLUSTER,
+  defaultRun,
+  kindOfCluster,
+  MODEL_VERSION,
+} from "../../../../../src/model/protocol/config/config.ts";
 import {
   concludeRuns,
   describeBacklogWrites,

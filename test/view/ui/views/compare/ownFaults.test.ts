@@ -9,7 +9,7 @@ import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import { replay } from "../../../../../src/model/history/replay.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
 import { inEveryMode } from "../../../../../src/model/protocol/comparison.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config.ts";
+import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import {
   buildSettingsComparison,
   defaultComparisonSpan,

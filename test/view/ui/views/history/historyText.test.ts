@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { clientId } from "../../../../../src/base/ids.ts";
 import { millis, ZERO } from "../../../../../src/base/units.ts";
 import { selectExcerpt } from "../../../../../src/model/checkers/historyExcerpt.ts";
-import { MAX_RECORDED_OPERATIONS } from "../../../../../src/model/protocol/itemHistory.ts";
+import { MAX_RECORDED_OPERATIONS } from "../../../../../src/model/protocol/guarantees/itemHistory.ts";
 import { layOutHistory } from "../../../../../src/view/layout/historyBars.ts";
 import { applyDots, centreDots } from "../../../../../src/view/layout/historyDots.ts";
 import { describeSequence, labelDetails } from "../../../../../src/view/ui/views/history/historyText.ts";

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
-import { type Holdings, REPLICA_ITEM_STATES } from "../../../../../src/model/protocol/replicaContents.ts";
+import { type Holdings, REPLICA_ITEM_STATES } from "../../../../../src/model/protocol/replication/replicaContents.ts";
 import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../../../../src/view/store/frameSource.ts";

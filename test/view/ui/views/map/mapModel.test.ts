@@ -8,7 +8,7 @@ import {
   type Holdings,
   REPLICA_ITEM_STATES,
   type ReplicaItemState,
-} from "../../../../../src/model/protocol/replicaContents.ts";
+} from "../../../../../src/model/protocol/replication/replicaContents.ts";
 import { describeItemState, describeReplicaGaps } from "../../../../../src/view/ui/views/map/itemStateText.ts";
 import { MapModel } from "../../../../../src/view/ui/views/map/mapModel.ts";
 import { sampledRows } from "../../../../../src/view/ui/views/map/runPca.ts";

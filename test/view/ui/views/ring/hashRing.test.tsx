@@ -5,7 +5,7 @@ import { present } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
-import type { Placement } from "../../../../../src/model/protocol/shards.ts";
+import type { Placement } from "../../../../../src/model/protocol/shards/shards.ts";
 import { shardedGauges } from "../../../../../src/model/shards/shardedGauges.ts";
 import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";

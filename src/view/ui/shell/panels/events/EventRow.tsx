@@ -2,7 +2,7 @@
 import { TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import type { ClusterEvent, WorldEvent } from "../../../../../model/protocol/events.ts";
+import type { ClusterEvent, WorldEvent } from "../../../../../model/protocol/events/events.ts";
 import {
   describeEvent,
   getEventImportance,

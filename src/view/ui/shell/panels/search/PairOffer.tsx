@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import type { ReplicaPair, SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import type { ReplicaPair, SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { showSearchPair } from "../../../../controllers/viewNavigation.ts";
 import { formatNames } from "../../../../store/format.ts";
 import { findDisagreeingReplicas } from "../../../../store/searchPair.ts";

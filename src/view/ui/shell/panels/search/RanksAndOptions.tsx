@@ -1,8 +1,8 @@
 /** The search panel's second page: every replica's ranks in one table, the client, and the path through an index. */
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import type { ClusterConfig } from "../../../../../model/protocol/config.ts";
-import type { UserSearch } from "../../../../../model/protocol/receipt.ts";
+import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
+import type { UserSearch } from "../../../../../model/protocol/requests/receipt.ts";
 import { describeSimilarityMetric } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/clientSearchText.ts";

@@ -2,7 +2,7 @@
 import { Check } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { type AnswerVerdict, judgeAnswer } from "../../../../narration/searchSourceText.ts";
 import { buildStorefrontResults } from "../../../../store/storefrontResults.ts";

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { buildSearchTable, summarizeSearchFaults } from "../../../../store/searchTable.ts";
 import type { SearchQuery } from "../../../../store/uiState.ts";

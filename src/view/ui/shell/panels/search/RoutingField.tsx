@@ -1,6 +1,6 @@
 /** A dropdown for how clients pick the replica to query in each shard. */
-import { effectiveReadPolicy, onlyLeaderAnswers } from "../../../../../model/protocol/effectiveConfig.ts";
-import type { Routing } from "../../../../../model/protocol/shards.ts";
+import { effectiveReadPolicy, onlyLeaderAnswers } from "../../../../../model/protocol/config/effectiveConfig.ts";
+import type { Routing } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { ROUTING_LABELS } from "../../../../narration/commandText.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";

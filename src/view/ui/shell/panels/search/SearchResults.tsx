@@ -3,10 +3,10 @@
  * a divider.
  */
 
-import type { WhyQuestion } from "../../../../../model/protocol/chronicle.ts";
-import type { ClusterEvent } from "../../../../../model/protocol/events.ts";
+import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../../../../../model/protocol/events/events.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
-import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import {

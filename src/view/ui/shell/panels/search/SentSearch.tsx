@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import { initialItemPayload } from "../../../../../data/itemNames.ts";
-import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/receipt.ts";
+import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/requests/receipt.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { selectAnsweringReplica } from "../../../../controllers/storefront.ts";
 import {

@@ -3,7 +3,7 @@
 import { Fragment, type ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import { initialItemPayload, itemNames } from "../../../../../data/itemNames.ts";
-import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards.ts";
+import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/commandText.ts";

@@ -1,8 +1,8 @@
 /** The controller's options. They hold for a whole run, so they are applied together, by replaying the run. */
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { deepEqual } from "../../../../../base/equality.ts";
-import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config.ts";
-import type { ControllerConfig } from "../../../../../model/protocol/controller.ts";
+import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
+import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
 import { setControllerOptions } from "../../../../controllers/failoverSettings.ts";
 import { findPlacement, listPlacements, moveController } from "../../../../store/controllerPlacements.ts";
 import { formatShortDuration } from "../../../../store/format.ts";

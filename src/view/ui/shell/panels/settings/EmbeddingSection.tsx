@@ -2,7 +2,7 @@
 
 import { plural } from "../../../../../base/formatText.ts";
 import { type ClientId, clientIds, nameOf } from "../../../../../base/ids.ts";
-import type { RunConfig } from "../../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { EmbeddingFrame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { replayWithLexicalEmbeddings } from "../../../../controllers/lexicalReplay.ts";

@@ -1,9 +1,13 @@
 /** Settings for exact or HNSW search, with a report of each replica's recall. */
 
 import { describeIndexMemory } from "../../../../../data/memoryEstimate.ts";
-import { DEFAULT_INDEX, type RunConfig, type SearchIndexConfig } from "../../../../../model/protocol/config.ts";
+import { DEFAULT_INDEX, type RunConfig, type SearchIndexConfig } from "../../../../../model/protocol/config/config.ts";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import type { DivergentQuery, IndexReport, ReplicaIndexReport } from "../../../../../model/protocol/indexReports.ts";
+import type {
+  DivergentQuery,
+  IndexReport,
+  ReplicaIndexReport,
+} from "../../../../../model/protocol/search/indexReports.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { createVectorQuery } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";

@@ -4,10 +4,14 @@
  */
 
 import { seconds, toSeconds, ZERO } from "../../../../../base/units.ts";
-import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config.ts";
-import { leaderlessConfigOf } from "../../../../../model/protocol/effectiveConfig.ts";
-import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../../../model/protocol/leaderless.ts";
-import { inSeconds, LIMITS } from "../../../../../model/protocol/limits.ts";
+import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../../../../model/protocol/config/effectiveConfig.ts";
+import { inSeconds, LIMITS } from "../../../../../model/protocol/config/limits.ts";
+import type {
+  ConflictRule,
+  LeaderlessConfig,
+  ReadRepair,
+} from "../../../../../model/protocol/leaderless/leaderless.ts";
 import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
 import { CONFLICT_RULE_TEXT } from "../../../../narration/leaderlessSettingsText.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

@@ -1,8 +1,8 @@
 /** Fields for the latency distribution, loss and bandwidth of one link or the whole network. */
 
 import { useEffect, useState } from "react";
-import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config.ts";
-import type { LatencyModel } from "../../../../../model/protocol/latency.ts";
+import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config/config.ts";
+import type { LatencyModel } from "../../../../../model/protocol/network/latency.ts";
 import { queueConfigChange } from "../../../../controllers/configQueue.ts";
 import { distanceBetween } from "../../../../store/linkDistance.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

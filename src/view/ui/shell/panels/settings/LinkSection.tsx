@@ -2,8 +2,12 @@
 
 import { type RefObject, useEffect, useRef, useState } from "react";
 import { type Address, CONTROLLER, clientIds } from "../../../../../base/ids.ts";
-import { hasController } from "../../../../../model/protocol/clusterTraits.ts";
-import { linkQualityOverride, type NetworkConfig, type RunConfig } from "../../../../../model/protocol/config.ts";
+import { hasController } from "../../../../../model/protocol/config/clusterTraits.ts";
+import {
+  linkQualityOverride,
+  type NetworkConfig,
+  type RunConfig,
+} from "../../../../../model/protocol/config/config.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";

@@ -1,8 +1,8 @@
 /** Settings for membership changes in a leader-based cluster without shards. */
 
 import { useShallow } from "zustand/react/shallow";
-import type { ClusterConfig } from "../../../../../model/protocol/config.ts";
-import type { ConfigTakesEffect, MembershipChange } from "../../../../../model/protocol/membership.ts";
+import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
+import type { ConfigTakesEffect, MembershipChange } from "../../../../../model/protocol/membership/membership.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";

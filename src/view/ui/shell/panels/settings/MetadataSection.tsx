@@ -3,10 +3,10 @@
 import { type FormEvent, Fragment, type ReactNode, useState } from "react";
 import { deepEqual } from "../../../../../base/equality.ts";
 import { seconds, toSeconds, ZERO } from "../../../../../base/units.ts";
-import { hasLeader } from "../../../../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../../../../model/protocol/config.ts";
-import { inSeconds, LIMITS } from "../../../../../model/protocol/limits.ts";
-import { DEFAULT_METADATA, type MetadataConfig } from "../../../../../model/protocol/metadata.ts";
+import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { inSeconds, LIMITS } from "../../../../../model/protocol/config/limits.ts";
+import { DEFAULT_METADATA, type MetadataConfig } from "../../../../../model/protocol/leaderless/metadata.ts";
 import { setMetadataOptions } from "../../../../controllers/failoverSettings.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { NumberField } from "../../../shared/controls/NumberField.tsx";

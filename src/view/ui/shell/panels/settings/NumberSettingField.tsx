@@ -1,6 +1,6 @@
 /** A field for a numeric setting, which is applied as the user types. */
 import type { Command } from "../../../../../model/protocol/commands.ts";
-import type { RunConfig } from "../../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { queueConfigChange } from "../../../../controllers/configQueue.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";

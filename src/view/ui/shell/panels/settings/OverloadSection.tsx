@@ -1,7 +1,7 @@
 /** Settings for how clients and replicas behave under overload. */
 
 import { plural } from "../../../../../base/formatText.ts";
-import type { RunConfig } from "../../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { changeRetries } from "../../../../controllers/changeRetries.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { describeDuration } from "../../../../store/format.ts";

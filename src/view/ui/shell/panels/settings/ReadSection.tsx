@@ -1,7 +1,7 @@
 /** Settings for the read policy, which decides which replicas may answer a read or search. */
 
-import { hasController } from "../../../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../../model/protocol/config.ts";
+import { hasController } from "../../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { READ_POLICY_LABELS } from "../../../../narration/commandText.ts";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";

@@ -1,7 +1,7 @@
 /** The time that a rebuild of the index takes, and what a rebuild does to searches in this run. */
 import { millis } from "../../../../../base/units.ts";
-import type { RunConfig } from "../../../../../model/protocol/config.ts";
-import { defaultVisitTime } from "../../../../../model/protocol/searchTime.ts";
+import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { defaultVisitTime } from "../../../../../model/protocol/search/searchTime.ts";
 import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

@@ -1,6 +1,6 @@
 /** The refresh interval. It cannot change during a run, so the same events are replayed with the new value. */
 import { type Micros, micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
-import type { RunConfig } from "../../../../../model/protocol/config.ts";
+import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";

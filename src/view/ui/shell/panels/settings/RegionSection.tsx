@@ -3,7 +3,7 @@
 import { Globe } from "lucide-react";
 import { plural } from "../../../../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../../../../base/ids.ts";
-import type { ClusterConfig } from "../../../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { formatList } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

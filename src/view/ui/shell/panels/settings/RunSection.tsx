@@ -2,7 +2,7 @@
 
 import { FileUp } from "lucide-react";
 import { type FormEvent, useEffect, useState } from "react";
-import { kindOfCluster, type RunConfig } from "../../../../../model/protocol/config.ts";
+import { kindOfCluster, type RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { type BuiltInDataset, type DatasetName, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { proposeNewRun, redoRun, undoRun } from "../../../../controllers/runLifecycle.ts";
 import { CLUSTER_KIND_TEXT } from "../../../../store/clusterKindText.ts";

@@ -2,8 +2,13 @@
 
 import { useShallow } from "zustand/react/shallow";
 import { plural } from "../../../../../base/formatText.ts";
-import { featureOfRule } from "../../../../../model/protocol/commandFeatures.ts";
-import { type ClusterConfig, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../../../model/protocol/config.ts";
+import { featureOfRule } from "../../../../../model/protocol/config/commandFeatures.ts";
+import {
+  type ClusterConfig,
+  DEFAULT_RULES,
+  type Rules,
+  TUTORIAL_RULES,
+} from "../../../../../model/protocol/config/config.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { labelRule } from "../../../../narration/commandText.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";

@@ -2,10 +2,10 @@
 
 import { plural } from "../../../../../base/formatText.ts";
 import { micros } from "../../../../../base/units.ts";
-import { electsLeader } from "../../../../../model/protocol/clusterTraits.ts";
-import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../../model/protocol/config.ts";
-import { longestLatency } from "../../../../../model/protocol/latency.ts";
-import { timingWarnings } from "../../../../../model/protocol/timeouts.ts";
+import { electsLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
+import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { timingWarnings } from "../../../../../model/protocol/config/timeouts.ts";
+import { longestLatency } from "../../../../../model/protocol/network/latency.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { isPuzzleOpen } from "../../../../store/puzzle.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";

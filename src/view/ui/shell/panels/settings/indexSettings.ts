@@ -3,8 +3,8 @@
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import { millis, toMillis, ZERO } from "../../../../../base/units.ts";
 import type { Command } from "../../../../../model/protocol/commands.ts";
-import { INDEX_LIMITS, type SearchIndexConfig } from "../../../../../model/protocol/config.ts";
-import { inMillis, LIMITS } from "../../../../../model/protocol/limits.ts";
+import { INDEX_LIMITS, type SearchIndexConfig } from "../../../../../model/protocol/config/config.ts";
+import { inMillis, LIMITS } from "../../../../../model/protocol/config/limits.ts";
 import type { NumberSetting } from "./numberSettings.ts";
 
 const NO_INDEX = "There is no index to configure.";

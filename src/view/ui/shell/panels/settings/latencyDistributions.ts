@@ -5,7 +5,7 @@ import {
   longestLatency,
   meanLatency,
   shortestLatency,
-} from "../../../../../model/protocol/latency.ts";
+} from "../../../../../model/protocol/network/latency.ts";
 import { describeDuration, formatPercent } from "../../../../store/format.ts";
 
 type LatencyKind = LatencyModel["kind"];

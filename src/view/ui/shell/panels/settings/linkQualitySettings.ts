@@ -7,9 +7,9 @@ import {
   type MessageClass,
   qualityBetween,
   type RunConfig,
-} from "../../../../../model/protocol/config.ts";
-import { type LatencyModel, longestLatency, shortestLatency } from "../../../../../model/protocol/latency.ts";
-import { inMillis, LIMITS } from "../../../../../model/protocol/limits.ts";
+} from "../../../../../model/protocol/config/config.ts";
+import { inMillis, LIMITS } from "../../../../../model/protocol/config/limits.ts";
+import { type LatencyModel, longestLatency, shortestLatency } from "../../../../../model/protocol/network/latency.ts";
 import type { NamedRange } from "../../../shared/controls/parseNumber.ts";
 import type { NumberSetting } from "./numberSettings.ts";
 

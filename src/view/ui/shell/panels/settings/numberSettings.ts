@@ -1,9 +1,9 @@
 /** Defines the numeric fields of the Settings panel: their limits, and how to read and change each value. */
 import { millis, toMillis } from "../../../../../base/units.ts";
 import type { Command } from "../../../../../model/protocol/commands.ts";
-import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config.ts";
-import { inMillis, LIMITS } from "../../../../../model/protocol/limits.ts";
-import { checkHeartbeatInterval } from "../../../../../model/protocol/timeouts.ts";
+import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { inMillis, LIMITS } from "../../../../../model/protocol/config/limits.ts";
+import { checkHeartbeatInterval } from "../../../../../model/protocol/config/timeouts.ts";
 import type { NamedRange } from "../../../shared/controls/parseNumber.ts";
 
 /** An editable number. `change` returns the command that applies a value, or an error message. */

@@ -1,6 +1,6 @@
 /** Defines the numeric fields for retries and queues. */
 import { millis, toMillis, ZERO } from "../../../../../base/units.ts";
-import { inMillis, LIMITS } from "../../../../../model/protocol/limits.ts";
+import { inMillis, LIMITS } from "../../../../../model/protocol/config/limits.ts";
 import { changeRetries } from "../../../../controllers/changeRetries.ts";
 import type { NumberSetting } from "./numberSettings.ts";
 

@@ -1,9 +1,9 @@
 /** The summaries of folded sections that depend on more than one value. */
 import { formatPercent, plural } from "../../../../../base/formatText.ts";
 import { micros, toMillis } from "../../../../../base/units.ts";
-import { electsLeader } from "../../../../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../../model/protocol/config.ts";
-import { meanLatency } from "../../../../../model/protocol/latency.ts";
+import { electsLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { meanLatency } from "../../../../../model/protocol/network/latency.ts";
 import { formatCount, formatShortDuration } from "../../../../store/format.ts";
 
 export function summarizeNetwork({ quality, minimumLatency }: NetworkConfig): string {

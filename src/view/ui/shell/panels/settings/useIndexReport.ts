@@ -1,6 +1,6 @@
 /** Polls the session for the report on index recall. */
 import { useEffect, useState } from "react";
-import type { IndexReport } from "../../../../../model/protocol/indexReports.ts";
+import type { IndexReport } from "../../../../../model/protocol/search/indexReports.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
-import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isLessonOpen } from "../../../../store/lessonProgress.ts";

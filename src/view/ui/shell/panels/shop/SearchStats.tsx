@@ -3,7 +3,7 @@
  * ran.
  */
 import { between } from "../../../../../base/units.ts";
-import { countUnsuccessful } from "../../../../../model/protocol/requests.ts";
+import { countUnsuccessful } from "../../../../../model/protocol/requests/requests.ts";
 import { describeDuration, formatCount } from "../../../../store/format.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 

@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../../../../base/formatText.ts";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { describeNprobe } from "../../../../narration/commandText.ts";
 import { describeMergedAnswerQuality } from "../../../../narration/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../../base/formatText.ts";
 import { type DatasetName, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
-import type { SearchComparison } from "../../../../../model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";

@@ -1,7 +1,7 @@
 /** Lists the user's writes, newest first, with each one's outcome and the replicas that have stored it. */
 import { ArchiveRestore, Check, CircleDashed, CircleHelp, CircleX, TriangleAlert, Undo2, X } from "lucide-react";
 import { type ReactElement, type Ref, useRef } from "react";
-import type { Receipt } from "../../../../../model/protocol/receipt.ts";
+import type { Receipt } from "../../../../../model/protocol/requests/receipt.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import {
   describeReceiptEntry,

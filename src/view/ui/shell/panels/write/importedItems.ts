@@ -3,7 +3,7 @@ import { logIndex, term } from "../../../../../base/ids.ts";
 import { getLoadedDataset, isDatasetInMemory } from "../../../../../data/loadedDatasets.ts";
 import type { DatasetItem, ImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
-import type { Receipt } from "../../../../../model/protocol/receipt.ts";
+import type { Receipt } from "../../../../../model/protocol/requests/receipt.ts";
 
 const INITIAL_VERSION = { term: term(0), logIndex: logIndex(0) };
 

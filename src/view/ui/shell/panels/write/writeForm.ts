@@ -5,7 +5,7 @@ import { tryNormalize } from "../../../../../data/embedding.ts";
 import { embedProduct, embedQuery } from "../../../../../data/embedQuery.ts";
 import { rowPayload } from "../../../../../data/loadedDatasets.ts";
 import type { WriteDraft } from "../../../../../model/protocol/commands.ts";
-import type { ShopEmbedding } from "../../../../../model/protocol/config.ts";
+import type { ShopEmbedding } from "../../../../../model/protocol/config/config.ts";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";
 
 export interface WriteFields {

@@ -1,9 +1,9 @@
 /** The controller's row in the shard grid: its state and menu, the running timeouts and whom it has declared down. */
 
 import { isReplica } from "../../../../../base/ids.ts";
-import type { ControllerGroupView } from "../../../../../model/protocol/controller.ts";
+import type { ControllerGroupView } from "../../../../../model/protocol/controller/controller.ts";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
-import { machineName } from "../../../../../model/protocol/shards.ts";
+import { machineName } from "../../../../../model/protocol/shards/shards.ts";
 import { nameAsMachines } from "../../../../names/shownNames.ts";
 import { labelMember, roleOfMember } from "../../../../store/controllerStatusText.ts";
 import { type ControllerSummary, listShardCountdowns } from "../../../../store/shardedController.ts";

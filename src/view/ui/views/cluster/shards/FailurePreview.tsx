@@ -1,7 +1,7 @@
 /**
  * The "What if one dies?" preview: how a machine failure would affect each shard, and what a second failure would stop.
  */
-import type { MachineId } from "../../../../../model/protocol/shards.ts";
+import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
 import type { OutageForecast, ShardImpact } from "../../../../narration/shardAvailability.ts";
 import { shardNames } from "../../../../store/shardedSelectors.ts";
 

@@ -2,7 +2,7 @@
 
 import type { Ref } from "react";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
-import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { canAddMachine } from "../../../../narration/rebalancePlan.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { findGroup, getRoleLabels, roleOfMember } from "../../../../store/controllerStatusText.ts";

@@ -1,7 +1,7 @@
 /** A column header in the shard grid: a machine's name, state and action menu. */
 
 import { Hourglass, Pause, Snail, TriangleAlert, Unplug, X } from "lucide-react";
-import { machineName, shardName } from "../../../../../model/protocol/shards.ts";
+import { machineName, shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { canRemoveMachine } from "../../../../narration/rebalancePlan.ts";
 import { secondsUntilRepair } from "../../../../narration/shardRepairText.ts";
 import { findGroup, findMemberRole, getRoleLabels } from "../../../../store/controllerStatusText.ts";

@@ -1,6 +1,6 @@
 /** Lets the user choose how many shards a search queries (nprobe), and plots the trade-off with recall. */
 import { useMemo } from "react";
-import { probeResults } from "../../../../../model/protocol/shards.ts";
+import { probeResults } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { toggleShardingStrategy } from "../../../../controllers/shardSettings.ts";
 import { describeProbeTradeoff } from "../../../../narration/shardedSearchText.ts";

@@ -1,6 +1,6 @@
 /** Shows under-replicated shards, and the progress of their replacement replicas. */
 import type { CSSProperties } from "react";
-import type { QuorumHealth } from "../../../../../model/protocol/healing.ts";
+import type { QuorumHealth } from "../../../../../model/protocol/shards/healing.ts";
 import { describeRepairStatus } from "../../../../narration/shardRepairText.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 

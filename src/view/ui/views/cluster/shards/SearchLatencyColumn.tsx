@@ -4,7 +4,7 @@ import { plural } from "../../../../../base/formatText.ts";
 import { slotOf } from "../../../../../base/ids.ts";
 import { between } from "../../../../../base/units.ts";
 import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
-import { type MergedAnswer, machineAt, machineName } from "../../../../../model/protocol/shards.ts";
+import { type MergedAnswer, machineAt, machineName } from "../../../../../model/protocol/shards/shards.ts";
 import { describeNprobe } from "../../../../narration/commandText.ts";
 import { describeShardResponses, omitsShards } from "../../../../narration/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";

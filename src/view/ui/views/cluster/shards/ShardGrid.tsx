@@ -4,13 +4,18 @@
  * Known limit: the header height is calculated in `shards.css`, not measured, so an extra header line pushes the footer
  * out of view.
  */
-import { healingTime } from "../../../../../model/protocol/effectiveConfig.ts";
+import { healingTime } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import { summarizeController } from "../../../../store/shardedController.ts";
 import { ControllerRow } from "./ControllerRow.tsx";
 import "./shards.css";
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef } from "react";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
-import { type MachineId, type MergedAnswer, machineName, shardName } from "../../../../../model/protocol/shards.ts";
+import {
+  type MachineId,
+  type MergedAnswer,
+  machineName,
+  shardName,
+} from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { planRebalance, type RebalancePlan } from "../../../../narration/rebalancePlan.ts";
 import { type OutageForecast, predictOutage } from "../../../../narration/shardAvailability.ts";

@@ -4,7 +4,7 @@ import { deepEqual } from "../../../../../base/equality.ts";
 import { plural } from "../../../../../base/formatText.ts";
 import { type ReplicaId, replicaId, slotOf } from "../../../../../base/ids.ts";
 import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
-import type { Rebuild } from "../../../../../model/protocol/healing.ts";
+import type { Rebuild } from "../../../../../model/protocol/shards/healing.ts";
 import {
   type MachineId,
   type MergedAnswer,
@@ -12,7 +12,7 @@ import {
   machineName,
   type ReplicaMove,
   shardName,
-} from "../../../../../model/protocol/shards.ts";
+} from "../../../../../model/protocol/shards/shards.ts";
 import { isSurvivorLabel, type ShardProblems } from "../../../../narration/shardProblemLabels.ts";
 import { getRebuildProgress } from "../../../../narration/shardRepairText.ts";
 import { getShardTerm } from "../../../../store/shardedSelectors.ts";

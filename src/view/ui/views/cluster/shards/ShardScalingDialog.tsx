@@ -9,7 +9,7 @@ import {
   type ClusterCapacity,
   type ShardedClusterSize,
   WORK_COSTS,
-} from "../../../../../model/protocol/shardingCapacity.ts";
+} from "../../../../../model/protocol/shards/shardingCapacity.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { describeShardingBenchmark } from "../../../../narration/shardedSearchText.ts";
 import { describeDuration } from "../../../../store/format.ts";

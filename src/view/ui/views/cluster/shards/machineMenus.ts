@@ -1,9 +1,9 @@
 /** Builds the action menus for machines and zones. A fault on a machine affects every replica that it hosts. */
 
 import { type Command, createKillCommand } from "../../../../../model/protocol/commands.ts";
-import { listOwnMembers } from "../../../../../model/protocol/controllerMembers.ts";
+import { listOwnMembers } from "../../../../../model/protocol/controller/controllerMembers.ts";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
-import type { MachineId } from "../../../../../model/protocol/shards.ts";
+import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
 import { createRollingRestart } from "../../../../controllers/membershipMenu.ts";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { describeControllerFault } from "../../../../store/controllerStatusText.ts";

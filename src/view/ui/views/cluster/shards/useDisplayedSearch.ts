@@ -1,7 +1,7 @@
 /** Chooses the search to show in the shard grid and map: the user's own, or else the latest by any client. */
 
 import { useEffect } from "react";
-import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
 import { isLessonOpen } from "../../../../store/lessonProgress.ts";
 import type { ShardedSearchState } from "../../../../store/uiState.ts";

@@ -1,7 +1,7 @@
 /** Works out what the current lesson step highlights or hides in the shard grid. */
 import { between, millis } from "../../../../../base/units.ts";
-import type { Scene } from "../../../../../model/protocol/lessonScenes.ts";
-import type { MachineId } from "../../../../../model/protocol/shards.ts";
+import type { Scene } from "../../../../../model/protocol/lessons/lessonScenes.ts";
+import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
 import {
   getCurrentScene,
   getStopTime,

@@ -13,7 +13,7 @@ import {
 } from "react";
 import { keepIfEqual } from "../../../../../base/equality.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import type { MessageShape } from "../../../../../model/protocol/messages.ts";
+import type { MessageShape } from "../../../../../model/protocol/network/messages.ts";
 import { MEMBER_ROLE_LABELS, type MemberRole } from "../../../../store/controllerStatusText.ts";
 import { ENVELOPE_SIZE, envelopePaths } from "../../../drawing/figures/hintIcon.ts";
 import { HOURGLASS_PATH } from "../../../drawing/figures/indexShapes.ts";

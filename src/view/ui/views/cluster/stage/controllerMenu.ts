@@ -1,9 +1,9 @@
 /** The controller's menu: kill, restart, pause, resume, isolate or disconnect it. */
 
 import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
-import type { ControllerFrame, ControllerStatus } from "../../../../../model/protocol/controller.ts";
-import { listOwnMembers } from "../../../../../model/protocol/controllerMembers.ts";
-import { type ControllerCommand, FAULTS } from "../../../../../model/protocol/faultTable.ts";
+import type { ControllerFrame, ControllerStatus } from "../../../../../model/protocol/controller/controller.ts";
+import { listOwnMembers } from "../../../../../model/protocol/controller/controllerMembers.ts";
+import { type ControllerCommand, FAULTS } from "../../../../../model/protocol/faults/faultTable.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import {
   commandMenuEntry,

@@ -4,7 +4,7 @@
  */
 
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import type { WhyQuestion } from "../../../../../model/protocol/chronicle.ts";
+import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";

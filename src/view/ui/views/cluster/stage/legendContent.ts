@@ -1,9 +1,9 @@
 /** Finds the shapes and marks in a frame, so that the legend explains only those. */
 
 import type { Micros } from "../../../../../base/units.ts";
-import { hasIndexOrRefresh } from "../../../../../model/protocol/effectiveConfig.ts";
+import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import type { MessageShape } from "../../../../../model/protocol/messages.ts";
+import type { MessageShape } from "../../../../../model/protocol/network/messages.ts";
 import { isInFlight } from "../../../../layout/messagePositions.ts";
 import { describeOmittedEntries } from "../../../../narration/logGapText.ts";
 import { findGroup, getRoleLabels, type MemberRole, roleOfMember } from "../../../../store/controllerStatusText.ts";

@@ -7,7 +7,7 @@ import {
   linkQualityOverride,
   type NetworkConfig,
   qualityBetween,
-} from "../../../../../model/protocol/config.ts";
+} from "../../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
 import { openStorefront } from "../../../../controllers/storefront.ts";

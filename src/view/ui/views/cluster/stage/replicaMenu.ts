@@ -3,9 +3,9 @@
 import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
 import { createKillCommand } from "../../../../../model/protocol/commands.ts";
-import type { ReplicaCommand } from "../../../../../model/protocol/faultTable.ts";
+import type { ReplicaCommand } from "../../../../../model/protocol/faults/faultTable.ts";
+import { chooseSlowFactor } from "../../../../../model/protocol/faults/slowdown.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import { chooseSlowFactor } from "../../../../../model/protocol/slowdown.ts";
 import { buildReplicaMembershipItems } from "../../../../controllers/membershipMenu.ts";
 import { replayWithLeader } from "../../../../controllers/runLifecycle.ts";
 import { searchOnReplica } from "../../../../controllers/storefront.ts";

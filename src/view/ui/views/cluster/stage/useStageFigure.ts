@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import { present } from "../../../../../base/assert.ts";
 import { lazyModule } from "../../../../../base/lazyModules.ts";
 import type { Preset } from "../../../../../data/databases/presets.ts";
-import { hasIndexOrRefresh } from "../../../../../model/protocol/effectiveConfig.ts";
+import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { closePartitionPanel } from "../../../../controllers/partitionForm.ts";

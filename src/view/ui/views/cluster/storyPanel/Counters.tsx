@@ -3,8 +3,8 @@
 import { Check, X } from "lucide-react";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
-import type { ModeResult } from "../../../../../model/protocol/modeCounts.ts";
-import { countFailures } from "../../../../../model/protocol/requests.ts";
+import { countFailures } from "../../../../../model/protocol/requests/requests.ts";
+import type { ModeResult } from "../../../../../model/protocol/writes/modeCounts.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeFailedWrites, summarizeFailedWrites } from "../../../../narration/counterText.ts";
 import { describeModeResult } from "../../../../narration/modeResultText.ts";

@@ -1,7 +1,7 @@
 import { Check, X } from "lucide-react";
 import type { ReactNode } from "react";
-import type { ModeResult } from "../../../../../model/protocol/modeCounts.ts";
-import { countFailures } from "../../../../../model/protocol/requests.ts";
+import { countFailures } from "../../../../../model/protocol/requests/requests.ts";
+import type { ModeResult } from "../../../../../model/protocol/writes/modeCounts.ts";
 import { formatCount } from "../../../../store/format.ts";
 import "./modeFigures.css";
 

@@ -2,7 +2,7 @@
  * The shard map's legend in a lesson: each shard's colour, its product categories and whether the search queries it.
  */
 import { useStore } from "zustand";
-import { shardName } from "../../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { describeShardProbe, type ShardMapSearch } from "../../../../narration/shardMapText.ts";
 import type { MapScene } from "../mapScene.ts";
 import { SHARD_TEXT_COLOUR, shardColour } from "./shardColours.ts";

@@ -5,7 +5,7 @@
 
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { MergedAnswer } from "../../../../../model/protocol/shards.ts";
+import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { analyzeShardedSearch, probesOnlyRelevantShards } from "../../../../narration/shardMapText.ts";
 import { hasOpenQuestion, isSceneOnMap, selectLessonProgress } from "../../../../store/lessonProgress.ts";

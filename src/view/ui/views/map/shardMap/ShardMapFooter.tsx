@@ -1,6 +1,6 @@
 /** The shard map's footer: its symbols, and notes on how to read the 2D projection. */
 import { useStore } from "zustand";
-import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replicaContents.ts";
+import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replication/replicaContents.ts";
 import type { ShardMapSearch } from "../../../../narration/shardMapText.ts";
 import { formatCount } from "../../../../store/format.ts";
 import { ItemStateIcon } from "../ItemStateIcon.tsx";

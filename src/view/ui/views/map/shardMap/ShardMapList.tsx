@@ -1,7 +1,7 @@
 /** A text alternative to the shard map: each shard with its search results and lost items. */
 import { plural } from "../../../../../base/formatText.ts";
-import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replicaContents.ts";
-import { shardName } from "../../../../../model/protocol/shards.ts";
+import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replication/replicaContents.ts";
+import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import {
   describeNeighbourResult,
   describeShardProbe,

@@ -1,6 +1,6 @@
 /** Paints the shard map's base layer: a coloured region per shard, or each item as its shard's letter. */
 import { interpolateRgb } from "d3";
-import { shardName } from "../../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { distance, type Point } from "../../../../layout/geometry.ts";
 import { computeVoronoiRegions, filterBorderPoints, type RegionPoint } from "../../../../layout/voronoiRegions.ts";
 import type { BasePointLayer } from "../mapModel.ts";

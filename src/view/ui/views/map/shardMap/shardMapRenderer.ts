@@ -1,5 +1,5 @@
 /** Renders a sharded cluster on the embedding map: regions, their labels and a search's neighbours. */
-import { shardName } from "../../../../../model/protocol/shards.ts";
+import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { distance, type Point } from "../../../../layout/geometry.ts";
 import { geometricMedian } from "../../../../layout/mapNeighbours.ts";
 import { computeVoronoiRegions, type RegionPoint } from "../../../../layout/voronoiRegions.ts";

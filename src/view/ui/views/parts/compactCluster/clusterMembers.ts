@@ -1,11 +1,11 @@
 /** What the compact cluster shows of each replica, machine and controller. Nothing here changes with every write. */
 
 import { type Address, CONTROLLER } from "../../../../../base/ids.ts";
-import type { ControllerFrame } from "../../../../../model/protocol/controller.ts";
-import { conditionOf } from "../../../../../model/protocol/controllerMembers.ts";
+import type { ControllerFrame } from "../../../../../model/protocol/controller/controller.ts";
+import { conditionOf } from "../../../../../model/protocol/controller/controllerMembers.ts";
+import { getInSyncStatus } from "../../../../../model/protocol/controller/inSyncStatus.ts";
 import type { Frame, ReplicaFrame, ShardedClusterFrame, ShardFrame } from "../../../../../model/protocol/frame.ts";
-import { getInSyncStatus } from "../../../../../model/protocol/inSyncStatus.ts";
-import { machineName, shardName } from "../../../../../model/protocol/shards.ts";
+import { machineName, shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import {
   CONDITION_LABELS,

@@ -1,7 +1,7 @@
 /** The path of a search through an index, in words. */
 import type { ReactNode } from "react";
 import { formatCount } from "../../../../../base/formatText.ts";
-import type { SearchPath } from "../../../../../model/protocol/indexReports.ts";
+import type { SearchPath } from "../../../../../model/protocol/search/indexReports.ts";
 
 const MAX_LISTED_STEPS = 24;
 

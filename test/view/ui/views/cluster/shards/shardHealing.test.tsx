@@ -3,7 +3,7 @@ import { screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it } from "vitest";
 import { replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../../src/base/units.ts";
-import type { ShardsConfig } from "../../../../../../src/model/protocol/shards.ts";
+import type { ShardsConfig } from "../../../../../../src/model/protocol/shards/shards.ts";
 import ShardGrid from "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
 import { renderPart } from "../../../../../support/renderPart.tsx";

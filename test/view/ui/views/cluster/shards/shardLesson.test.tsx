@@ -3,7 +3,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import { replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../../../src/base/units.ts";
-import type { ShardsConfig } from "../../../../../../src/model/protocol/shards.ts";
+import type { ShardsConfig } from "../../../../../../src/model/protocol/shards/shards.ts";
 import { createLessonProgress, type LessonPhase } from "../../../../../../src/view/store/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { describeSandbox } from "../../../../../../src/view/ui/teaching/lessons/SandboxPanel.tsx";

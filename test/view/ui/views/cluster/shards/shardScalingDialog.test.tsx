@@ -1,7 +1,7 @@
 // Tests the summary sentence in the shard scaling dialog.
 import { act, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
-import type { MeasureCapacities } from "../../../../../../src/model/protocol/shardingCapacity.ts";
+import type { MeasureCapacities } from "../../../../../../src/model/protocol/shards/shardingCapacity.ts";
 import { renderDialogs } from "../../../../../support/renderDialogs.tsx";
 
 /** Fake measurements whose throughput encodes the cluster's size. */

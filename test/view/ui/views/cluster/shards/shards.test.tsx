@@ -6,12 +6,12 @@ import { clientId, replicaId } from "../../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
 import { ItemLedger } from "../../../../../../src/model/observers/itemStates.ts";
 import { monitorOf } from "../../../../../../src/model/observers/monitor.ts";
-import { DEFAULT_CLUSTER } from "../../../../../../src/model/protocol/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../../../src/model/protocol/config/config.ts";
 import {
   ACKNOWLEDGED_ITEM_STATES,
   INITIAL_HOLDINGS_CURSOR,
-} from "../../../../../../src/model/protocol/replicaContents.ts";
-import { shardName } from "../../../../../../src/model/protocol/shards.ts";
+} from "../../../../../../src/model/protocol/replication/replicaContents.ts";
+import { shardName } from "../../../../../../src/model/protocol/shards/shards.ts";
 import { isLectureId } from "../../../../../../src/view/store/lectureState.ts";
 import { replayEarlyInput } from "../../../../../../src/view/ui/shared/actions/keyboard.ts";
 import { recordEarlyInput, takeEarlyInput } from "../../../../../../src/view/ui/shared/startup/earlyInput.ts";

@@ -2,7 +2,7 @@
 import { act, screen, within } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import { seconds } from "../../../../../../src/base/units.ts";
-import type { SearchComparison } from "../../../../../../src/model/protocol/searchComparison.ts";
+import type { SearchComparison } from "../../../../../../src/model/protocol/search/searchComparison.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../../support/renderApp.tsx";

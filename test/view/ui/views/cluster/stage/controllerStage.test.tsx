@@ -6,9 +6,12 @@ import { CONTROLLER, term } from "../../../../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../../../../src/base/units.ts";
 import { presetNamed } from "../../../../../../src/data/databases/presets.ts";
 import { applyPreset } from "../../../../../../src/data/scenarios/presetConfig.ts";
-import { type ControllerFrame, DEFAULT_CONTROLLER } from "../../../../../../src/model/protocol/controller.ts";
+import {
+  type ControllerFrame,
+  DEFAULT_CONTROLLER,
+} from "../../../../../../src/model/protocol/controller/controller.ts";
 import type { Frame } from "../../../../../../src/model/protocol/frame.ts";
-import { initialMembers } from "../../../../../../src/model/protocol/membership.ts";
+import { initialMembers } from "../../../../../../src/model/protocol/membership/membership.ts";
 import {
   describeCountdown,
   formatReplicaRanges,

@@ -3,7 +3,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
 import type { UserCommand } from "../../../../../../src/model/protocol/commands.ts";
-import { HEALTHY } from "../../../../../../src/model/protocol/step.ts";
+import { HEALTHY } from "../../../../../../src/model/protocol/replication/step.ts";
 import { findPartitionPanel } from "../../../../../support/partitionPanel.ts";
 import "../../../../../../src/view/ui/shell/dialogs/Dialogs.tsx";
 import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../../../../../support/frameBuilders.ts";

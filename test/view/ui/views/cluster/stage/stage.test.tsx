@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
 import { logIndex, type ReplicaId, term } from "../../../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../../../src/base/units.ts";
-import { HEALTHY } from "../../../../../../src/model/protocol/step.ts";
+import { HEALTHY } from "../../../../../../src/model/protocol/replication/step.ts";
 import type { ReplicaParts } from "../../../../../support/frameBuilders.ts";
 import {
   aClient,

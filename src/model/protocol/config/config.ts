@@ -1,0 +1,428 @@
+/** The configuration of a run. Together with the commands it determines the run completely. */
+
+import type { Address, ReplicaId } from "../../../base/ids.ts";
+import { type Micros, micros, millis, seconds, ZERO } from "../../../base/units.ts";
+import type { ControllerConfig } from "../controller/controller.ts";
+import type { DatasetName } from "../dataset.ts";
+import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../leaderless/leaderless.ts";
+import type { MetadataConfig } from "../leaderless/metadata.ts";
+import type { ConfigTakesEffect, Configuration, MembershipChange } from "../membership/membership.ts";
+import type { LatencyModel } from "../network/latency.ts";
+import type { ClientLoadOptions, QueueOptions } from "../overload/overload.ts";
+import type { ShardsConfig } from "../shards/shards.ts";
+
+/** Whether a leader acknowledges a write once it is on one replica, W replicas or all replicas. */
+type LeaderMode = "asynchronous" | "quorum" | "synchronous";
+
+/** The replication mode. Under `leaderless` any replica takes writes; a running cluster cannot change to or from it. */
+export type ReplicationMode = LeaderMode | "leaderless";
+
+/**
+ * The kind of a cluster. In a "led" cluster a leader takes all writes, and the other replicas copy its log; in a
+ * "leaderless" cluster any replica takes a write. The kind only selects an entry of a `Record<ClusterKind, …>`.
+ * For a condition, ask `clusterTraits.ts` or `features.ts`.
+ */
+export type ClusterKind = "led" | "leaderless";
+
+const KIND_OF_MODE: Readonly<Record<ReplicationMode, ClusterKind>> = {
+  asynchronous: "led",
+  quorum: "led",
+  synchronous: "led",
+  leaderless: "leaderless",
+};
+
+/** The read policy: the replicas that may answer a read or a search. */
+export type ReadPolicy = "any" | "session" | "monotonic" | "bounded" | "leader" | "linearizable" | "quorum";
+
+/** The safety rules by their names in the literature. Each can be turned off, to show what it prevents. */
+export interface Rules {
+  /** Raft section 5.4.1: a replica votes only for a candidate with a log at least as up to date as its own. */
+  readonly logUpToDateCheck: boolean;
+  /** Raft section 5.4.2: a leader commits only entries of its own term by counting replicas. */
+  readonly commitCurrentTermOnly: boolean;
+  /** Raft section 5.3: a follower accepts entries only if its log matches at the entry before them. */
+  readonly logConsistencyCheck: boolean;
+  /** Raft section 5.1: a replica refuses requests of an older term. */
+  readonly rejectStaleTerms: boolean;
+  /** A replica votes once in a term: it keeps its vote until the term changes. */
+  readonly keepVoteForTerm: boolean;
+  /** Raft section 8: a leader answers a linearizable read only after a round of heartbeats confirms that it leads. */
+  readonly readConfirmation: boolean;
+  /** A quorum read waits until one of the R replicas has applied the last log entry that any of them has. */
+  readonly quorumReadWaits: boolean;
+  /** Raft figure 2: term and vote are on disk before a replica answers. If this is off, a restart forgets them. */
+  readonly persistTermAndVote: boolean;
+  /** Raft figure 2: the log is on disk before a replica answers. If this is off, a restart forgets it. */
+  readonly persistLog: boolean;
+  /** Every record on disk has a checksum, so that a restart finds damaged records. */
+  readonly checksum: boolean;
+  /** Raft thesis section 9.6: a candidate asks whether it could win before it raises its term. */
+  readonly preVote: boolean;
+  /** Raft thesis section 6.2: a leader steps down if it hears from no majority for an election timeout. */
+  readonly checkQuorum: boolean;
+  /** Raft thesis section 4.1: a leader writes a configuration only when the one before is committed. */
+  readonly oneChangeAtATime: boolean;
+  /**
+   * The 2015 fix to the Raft thesis: a leader changes the membership only after committing an entry of its own term.
+   */
+  readonly commitBeforeChange: boolean;
+  /** Raft thesis section 4.2.1: a newcomer gets its vote once it has caught up. */
+  readonly learnersFirst: boolean;
+  /** As in etcd: a leader rejects a membership change that would leave no majority of responsive voters. */
+  readonly strictReconfigCheck: boolean;
+}
+
+/** Replicas in one data centre, drawn as an area. */
+export interface Region {
+  readonly name: string;
+  readonly replicas: readonly ReplicaId[];
+}
+
+/** Settings of an approximate search index (HNSW), and the replicas that have such an index. */
+export interface SearchIndexConfig {
+  readonly kind: "hnsw";
+  /** Number of links that a new node gets in each layer; the lowest layer has space for twice as many. */
+  readonly m: number;
+  /** Number of candidates that are kept while the links of a new node are searched. */
+  readonly efConstruction: number;
+  /** Number of candidates that a search keeps; more if the search asks for more items. */
+  readonly ef: number;
+  /** Virtual time per item that a replica needs to rebuild its index; absent or 0 if a rebuild takes no time. */
+  readonly insertTime?: Micros;
+  readonly replicas: "all" | readonly ReplicaId[];
+}
+
+export const INDEX_LIMITS = {
+  m: { min: 4, max: 48 },
+  efConstruction: { min: 16, max: 512 },
+  ef: { min: 1, max: 512 },
+} as const;
+
+/** The settings of an approximate search index that the page offers first. */
+export const DEFAULT_INDEX: SearchIndexConfig = { kind: "hnsw", m: 16, efConstruction: 128, ef: 64, replicas: "all" };
+
+/** Replication and election settings. A change reaches every replica at the same virtual time. */
+export interface ClusterConfig extends QueueOptions {
+  /** The shard's index, which keeps the search indexes of different shards apart; undefined without shards. */
+  readonly shard?: number;
+  /** The number of replicas at time 0. Later, the configuration in the log determines the voters. */
+  readonly replicaCount: number;
+  readonly mode: ReplicationMode;
+  /** W: how many replicas must store a write in quorum or leaderless mode. */
+  readonly writeQuorum: number;
+  /** R: number of replicas that have to answer a read under the quorum read policy. All replicas are asked. */
+  readonly readQuorum: number;
+  /** Number of voters when W and R were set, if that was after a membership change. */
+  readonly quorumsAmong?: number | undefined;
+  /**
+   * Synchronous mode only: if true, the leader falls back to asynchronous replication while a replica is unresponsive.
+   */
+  readonly synchronousDegrades: boolean;
+  readonly electionTimeout: { readonly min: Micros; readonly max: Micros };
+  readonly heartbeatInterval: Micros;
+  /** The most log entries in one AppendEntries message. Undefined: the maximum in `LIMITS`. */
+  readonly entriesPerMessage?: number | undefined;
+  readonly readPolicy: ReadPolicy;
+  /** The greatest age of an answer under the bounded read policy. */
+  readonly stalenessBound: Micros;
+  /** Time that a replica needs for a message, and again for each entry or item in it. It does one thing at a time. */
+  readonly processingCost: Micros;
+  /** Time that an exact search of the whole dataset adds; a shard needs its share of it. Undefined: no time. */
+  readonly scanTime?: Micros | undefined;
+  /** The cost of each candidate that an index search visits. Undefined (legacy): no cost. */
+  readonly visitTime?: Micros | undefined;
+  /** The duration of a disk sync. Messages that confirm data wait for the sync, and a crash loses unsynced data. */
+  readonly diskSync: Micros;
+  /** How long a process needs from its start until it serves. Only rolling restarts and the drill read it. */
+  readonly restartTime?: Micros | undefined;
+  /** A new leader refuses writes until its heartbeat to a silent predecessor has timed out, which takes this long. */
+  readonly predecessorTimeout?: Micros | undefined;
+  /**
+   * Followers keep fetching from a silent leader for half the shortest election timeout plus this time. Until then, a
+   * new leader refuses writes that need a follower.
+   */
+  readonly fetchGrace?: Micros | undefined;
+  readonly rules: Rules;
+  /**
+   * How `checkQuorum` works. "interval": once per minimum election timeout, the leader checks who has replied since the
+   * last check, as etcd does. Undefined (legacy): the leader steps down after a maximum election timeout without a
+   * majority.
+   */
+  readonly quorumCheck?: "interval" | undefined;
+  /**
+   * "pipelined": several snapshot chunks are in flight. Undefined (legacy): one chunk is resent with every heartbeat.
+   */
+  readonly copying?: "pipelined" | undefined;
+  /**
+   * "replay": a restarted replica replays its log up to the commit index on its disk, and an empty follower serves no
+   * reads until it has caught up. Undefined (legacy): both serve reads from their snapshot until a leader updates them.
+   */
+  readonly recovery?: "replay" | undefined;
+  /**
+   * "safe": a rolling restart never takes down a majority, and never revives a machine that crashed meanwhile.
+   * Undefined (legacy): only a sharded cluster protects its majorities.
+   */
+  readonly rollingRestart?: "safe" | undefined;
+  /**
+   * "complete": a rolling restart protects all that a leaderless write needs, including R replicas if it reads first,
+   * and the quorum of a region. Undefined (legacy): any W replicas are enough.
+   */
+  readonly restartQuorum?: "complete" | undefined;
+  /**
+   * "rejoins": a replica that was elected with an empty disk can follow a later leader. Undefined (legacy): it may ask
+   * for the same snapshot for ever.
+   */
+  readonly wipedLeader?: "rejoins" | undefined;
+  /** How membership changes are made; undefined means "single". */
+  readonly membershipChange?: MembershipChange | undefined;
+  /** When a new configuration takes effect; defaults to "written". */
+  readonly changeCounts?: ConfigTakesEffect | undefined;
+  /** The replica that leads term 1 from virtual time 0 on. Undefined: the run begins with an election. */
+  readonly initialLeader: ReplicaId | undefined;
+  /** Regions of the replicas; each replica is in at most one region. */
+  readonly regions: readonly Region[];
+  /** Time between two refreshes of what searches see. Undefined or 0: a write is searchable once it is applied. */
+  readonly refreshInterval?: Micros | undefined;
+  /** Settings of the approximate search index; undefined if every search is exact. */
+  readonly searchIndex?: SearchIndexConfig | undefined;
+  /** Replaces elections and majorities by a controller and an in-sync set. Undefined: the cluster uses Raft. */
+  readonly controller?: ControllerConfig | undefined;
+  /** Settings of a leaderless cluster; undefined: {@link DEFAULT_LEADERLESS}. */
+  readonly leaderless?: LeaderlessConfig | undefined;
+  /** Leaderless only, and fixed for the run. Undefined: writes need no metadata. */
+  readonly metadata?: MetadataConfig | undefined;
+  /** Leaderless only: the membership that the operator last announced, and the replicas that must stream data. */
+  readonly peers?: { readonly configuration: Configuration; readonly fetching: readonly ReplicaId[] } | undefined;
+}
+
+export function kindOfCluster({ mode }: Pick<ClusterConfig, "mode">): ClusterKind {
+  return KIND_OF_MODE[mode];
+}
+
+/** The class of a message: a request asks for something, a reply answers. A link may treat the two differently. */
+export type MessageClass = "request" | "reply";
+
+/** Latency and faults of one direction of a link. Probabilities are from 0 to 1. */
+export interface LinkQuality {
+  readonly latency: LatencyModel;
+  /** The latency of requests or replies alone, in place of `latency`. */
+  readonly latencyByClass?: Readonly<Partial<Record<MessageClass, LatencyModel>>> | undefined;
+  readonly loss: number;
+  readonly duplication: number;
+  /** Share of messages that later messages may overtake. All other requests arrive in the order of sending. */
+  readonly reordering: number;
+  /** Bytes per second; undefined: unlimited. */
+  readonly bandwidth?: number | undefined;
+}
+
+export interface LinkOverride {
+  readonly from: Address;
+  readonly to: Address;
+  readonly quality: LinkQuality;
+}
+
+/** The quality that was set for the link from `from` to `to` alone; undefined if it has the network's quality. */
+export function linkQualityOverride({ overrides }: NetworkConfig, from: Address, to: Address): LinkQuality | undefined {
+  return overrides.find((override) => override.from === from && override.to === to)?.quality;
+}
+
+/** The quality of the link from `from` to `to`: its override, or the network's default. */
+export function qualityBetween(network: NetworkConfig, from: Address, to: Address): LinkQuality {
+  return linkQualityOverride(network, from, to) ?? network.quality;
+}
+
+/** The configured network. Partitions and link faults belong to the run's state instead. */
+export interface NetworkConfig {
+  readonly quality: LinkQuality;
+  readonly overrides: readonly LinkOverride[];
+  /** The shortest latency that any message has. The event loop can plan at least this far ahead. */
+  readonly minimumLatency: Micros;
+}
+
+/** Distribution of the clients' operations in time: even, or random as from independent users (a Poisson process). */
+type Arrivals = "even" | "poisson";
+
+/** Whether clients rotate separately for writes, reads and searches, or across all operations. */
+type ClientRotation = "each" | "together";
+
+/** Time for which a client avoids a replica that did not answer: always 5 s, or twice as long each time. */
+export type BackoffPolicy = "doubling" | "constant";
+
+/**
+ * How product texts are embedded initially: lexically ("letters") or semantically ("meaning"). A lexical run can switch
+ * later.
+ */
+export type ShopEmbedding = "letters" | "meaning";
+
+/** The way in which new runs embed the shop's texts at first. */
+export const DEFAULT_EMBEDDING: ShopEmbedding = "meaning";
+
+/** The operations that clients ask for. Rates are for the whole cluster; the clients take turns. */
+export interface WorkloadConfig extends ClientLoadOptions {
+  readonly dataset: DatasetName;
+  /**
+   * How product texts are embedded. Undefined (legacy): lexically, and the second model only permutes the dimensions.
+   */
+  readonly embedding?: ShopEmbedding;
+  readonly clients: number;
+  readonly writesPerSecond: number;
+  readonly readsPerSecond: number;
+  readonly searchesPerSecond: number;
+  readonly arrivals: Arrivals;
+  readonly dealing: ClientRotation;
+  /** Maximum number of operations that one client may have open; further operations are skipped and counted. */
+  readonly maxOpen: number;
+  /** Number of nearest items that a search asks for. */
+  readonly k: number;
+  /** Time after which a client gives up; the outcome of its operation is then unknown. */
+  readonly clientTimeout: Micros;
+  /** The delay before a client hedges a read that any replica may answer. A value of 0 disables hedging. */
+  readonly askAgainAfter: Micros;
+  readonly silence: BackoffPolicy;
+  /**
+   * How long a client waits for a reply before it probes for the leader. Undefined (legacy): it tries the next replica
+   * after a timeout.
+   */
+  readonly findLeaderAfter?: Micros | undefined;
+  /**
+   * "whenSilent": a client does not keep probing for a new leader while its leader is slow but still answering.
+   * Undefined (legacy): every overdue request starts a probe.
+   */
+  readonly leaderProbes?: "whenSilent" | undefined;
+  /** "allReplicas": an unanswered read goes to each of the other replicas in sequence. Undefined (legacy): to one. */
+  readonly readFailover?: "allReplicas" | undefined;
+  /**
+   * "keepAvoiding": only a reply within the request's timeout makes a client use an avoided replica again. Undefined
+   * (legacy): a late reply does too.
+   */
+  readonly onLateReply?: "keepAvoiding" | undefined;
+}
+
+export interface RunConfig {
+  /** "narrow" for a run of an older version: commands beyond that version's narrower limits are still ignored. */
+  readonly reach?: "narrow";
+  /**
+   * "sinceZero" reproduces two bugs for legacy runs: clock drift accumulates from time 0 regardless of when it began,
+   * and a replica confirms tombstones that its skewed clock made it discard.
+   */
+  readonly clocks?: "sinceZero";
+  /**
+   * "together" reproduces two bugs for legacy runs. Isolating a replica healed other partitions. The end of a random
+   * fault did too, and also ended a longer fault of the same kind on that replica.
+   */
+  readonly faults?: "together";
+  readonly seed: number;
+  readonly cluster: ClusterConfig;
+  readonly network: NetworkConfig;
+  readonly workload: WorkloadConfig;
+  /** Settings of a sharded cluster, where `cluster` describes each shard; undefined if the run is a single cluster. */
+  readonly shards?: ShardsConfig | undefined;
+}
+
+/** Number of replicas that commands can name; in a sharded cluster, number of machines at the beginning of the run. */
+export function memberCount({ cluster, shards }: Pick<RunConfig, "cluster" | "shards">): number {
+  return shards?.machines ?? cluster.replicaCount;
+}
+
+/** Version of the model, in links, files and saved runs. It changes when the same inputs may give another history. */
+export const MODEL_VERSION = 10;
+
+/** The largest number of replicas that the page offers. */
+export const MAX_INTERFACE_REPLICAS = 9;
+
+/** The safety rules as databases have them by default. */
+export const DEFAULT_RULES: Rules = {
+  logUpToDateCheck: true,
+  commitCurrentTermOnly: true,
+  logConsistencyCheck: true,
+  rejectStaleTerms: true,
+  keepVoteForTerm: true,
+  readConfirmation: true,
+  quorumReadWaits: true,
+  persistTermAndVote: true,
+  persistLog: true,
+  checksum: true,
+  preVote: false,
+  checkQuorum: false,
+  oneChangeAtATime: true,
+  commitBeforeChange: true,
+  learnersFirst: true,
+  strictReconfigCheck: true,
+};
+
+/** Elections as tutorials show them: logs are not compared, votes can be repeated, and nothing is on disk. */
+export const TUTORIAL_RULES: Rules = {
+  ...DEFAULT_RULES,
+  logUpToDateCheck: false,
+  keepVoteForTerm: false,
+  persistTermAndVote: false,
+  persistLog: false,
+};
+
+/** The page's first cluster. The range of its election timeout is ten times the latency (Raft thesis, chapter 9). */
+export const DEFAULT_CLUSTER: ClusterConfig = {
+  replicaCount: 3,
+  mode: "quorum",
+  writeQuorum: 2,
+  readQuorum: 2,
+  synchronousDegrades: false,
+  electionTimeout: { min: millis(150), max: millis(300) },
+  heartbeatInterval: millis(50),
+  readPolicy: "any",
+  stalenessBound: millis(500),
+  processingCost: ZERO,
+  diskSync: ZERO,
+  rules: DEFAULT_RULES,
+  quorumCheck: "interval",
+  copying: "pipelined",
+  recovery: "replay",
+  rollingRestart: "safe",
+  restartQuorum: "complete",
+  wipedLeader: "rejoins",
+  initialLeader: undefined,
+  regions: [],
+};
+
+export const DEFAULT_NETWORK: NetworkConfig = {
+  quality: {
+    latency: { kind: "uniform", low: millis(10), high: millis(15) },
+    loss: 0,
+    duplication: 0,
+    reordering: 0,
+  },
+  overrides: [],
+  minimumLatency: micros(100),
+};
+
+export const DEFAULT_WORKLOAD: WorkloadConfig = {
+  dataset: "products",
+  clients: 3,
+  writesPerSecond: 5,
+  readsPerSecond: 0,
+  searchesPerSecond: 2,
+  arrivals: "even",
+  dealing: "each",
+  maxOpen: 16,
+  k: 5,
+  clientTimeout: seconds(2),
+  // Twice the longest round trip of {@link DEFAULT_NETWORK}.
+  askAgainAfter: millis(60),
+  silence: "doubling",
+  findLeaderAfter: millis(60),
+  leaderProbes: "whenSilent",
+  readFailover: "allReplicas",
+  onLateReply: "keepAvoiding",
+};
+
+/** The seed of the page's first run. Of the first sixty seeds, it splits votes least often after a leader's crash. */
+export const FIRST_SEED = 47;
+
+/** The default configuration for `seed`, with the lexical embeddings of legacy runs. */
+export function defaultRun(seed: number): RunConfig {
+  return { seed, cluster: DEFAULT_CLUSTER, network: DEFAULT_NETWORK, workload: DEFAULT_WORKLOAD };
+}
+
+/** Configuration of the page's first run with the seed `seed`. */
+export function firstPageRun(seed: number): RunConfig {
+  return { ...defaultRun(seed), workload: { ...DEFAULT_WORKLOAD, embedding: DEFAULT_EMBEDDING } };
+}

@@ -1,0 +1,89 @@
+/**
+ * Converts a run to another replication protocol. The run restarts, because a cluster cannot change its
+ * type.
+ */
+
+import { type Address, CONTROLLER, isControllerMember, type ReplicaId, replicaId } from "../../../base/ids.ts";
+import { millis, toMillis } from "../../../base/units.ts";
+import type { ReplicaSelectorCommand, TimedCommand } from "../commands.ts";
+import { withoutOverloadOptions } from "../overload/overload.ts";
+import { hasLeader } from "./clusterTraits.ts";
+import { featureOfCommand } from "./commandFeatures.ts";
+import { kindOfCluster, type ReplicationMode, type RunConfig } from "./config.ts";
+import { leaderlessConfigOf, tooSmallRegion } from "./effectiveConfig.ts";
+import { supports } from "./features.ts";
+
+/** True if one of the two modes has a leader and the other has none. */
+export function changesClusterType(before: ReplicationMode, mode: ReplicationMode): boolean {
+  return kindOfCluster({ mode: before }) !== kindOfCluster({ mode });
+}
+
+/** The same replica leads first, and heartbeats are frequent enough to prevent elections. */
+export function removeController(config: RunConfig): RunConfig {
+  const { controller, ...cluster } = config.cluster;
+  if (controller === undefined) return config;
+  const { min } = cluster.electionTimeout;
+  if (hasLeader(cluster)) cluster.initialLeader ??= replicaId(1);
+  if (cluster.heartbeatInterval >= min) cluster.heartbeatInterval = millis(Math.ceil(toMillis(min) / 3));
+  const overrides = config.network.overrides.filter(({ from, to }) => from !== CONTROLLER && to !== CONTROLLER);
+  return { ...config, cluster, network: { ...config.network, overrides } };
+}
+
+function isControllerPart(address: Address): boolean {
+  return address === CONTROLLER || isControllerMember(address);
+}
+
+/** True for a command that means nothing in a cluster without a controller. */
+export function concernsOnlyController({ command }: TimedCommand): boolean {
+  const step = command.kind === "leftOut" ? command.step : command;
+  if (step.kind === "partition") return step.groups.flat().length > 0 && step.groups.flat().every(isControllerPart);
+  return "from" in step ? step.from === CONTROLLER || step.to === CONTROLLER : featureOfCommand(step) === "controller";
+}
+
+/** The commands for a cluster without a controller, in their places. Those that are left out are undefined. */
+export function removeControllerFromCommands(commands: readonly TimedCommand[]): readonly (TimedCommand | undefined)[] {
+  const droppedFaults = commands.filter(concernsOnlyController).flatMap(({ starts }) => starts ?? []);
+  return commands.map((timed) => {
+    const { command, ends } = timed;
+    if (concernsOnlyController(timed) || droppedFaults.some((id) => id === ends)) return undefined;
+    if (command.kind !== "partition" || !command.groups.flat().some(isControllerPart)) return timed;
+    const groups = command.groups.map((group) => group.filter((member) => !isControllerPart(member)));
+    return { ...timed, command: { ...command, groups: groups.filter(({ length }) => length > 0) } };
+  });
+}
+
+/** The configuration `original` with `mode`. If a region is too small for W or R, the replicas of all regions count. */
+export function convertConfig(
+  mode: ReplicationMode,
+  original: RunConfig,
+  commands: readonly TimedCommand[],
+): RunConfig {
+  const inMode = { ...original, cluster: { ...original.cluster, mode } };
+  const kept = supports("controller", inMode) ? inMode : removeController(inMode);
+  const config = supports("overload", kept) ? kept : withoutOverloadOptions(kept);
+  const cluster = { ...config.cluster };
+  if (!supports("refresh", { cluster })) delete cluster.refreshInterval;
+  const quorums = [cluster, ...commands.flatMap(({ command }) => (command.kind === "setQuorum" ? [command] : []))];
+  const writeQuorum = Math.max(...quorums.map((quorum) => quorum.writeQuorum));
+  const readQuorum = Math.max(...quorums.map((quorum) => quorum.readQuorum));
+  if (tooSmallRegion({ ...cluster, writeQuorum, readQuorum }) === undefined) return { ...config, cluster };
+  return { ...config, cluster: { ...cluster, leaderless: { ...leaderlessConfigOf(cluster), quorumOf: "all" } } };
+}
+
+/**
+ * The form of a command when its run is repeated in another mode of replication. A command for "the leader" gets the
+ * replica that it hit in the first run.
+ */
+export function convertCommand(
+  timed: TimedCommand,
+  whoWasHit: (command: ReplicaSelectorCommand) => ReplicaId | undefined,
+): TimedCommand {
+  const { command } = timed;
+  // The chosen mode holds from the beginning, so a command that changes it is omitted.
+  if (command.kind === "setMode") {
+    return { ...timed, command: { kind: "leftOut", step: command } };
+  }
+  if (command.kind !== "aimed" || command.aim !== "leader" || command.was !== undefined) return timed;
+  const was = whoWasHit(command);
+  return was === undefined ? timed : { ...timed, command: { ...command, was } };
+}

@@ -1,0 +1,53 @@
+/** What chronicles and explanations say in addition about a cluster with a controller. */
+import type { ReplicaId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ControllerConfig, ControllerStatus } from "./controller.ts";
+
+export interface InitialControllerState {
+  readonly status: ControllerStatus;
+  readonly config: ControllerConfig;
+}
+
+/** Why a leader wants a follower out of the in-sync set. `surplus`: the mode asks for fewer replicas. */
+export type RemovalReason = "down" | "leaving" | "lagging" | "surplus";
+
+/** A leader's decision to ask for another in-sync set. */
+export interface InSyncRequest {
+  /** The version of the assignment that the leader wants to change. */
+  readonly version: number;
+  readonly inSync: readonly ReplicaId[];
+  readonly removals: readonly { readonly follower: ReplicaId; readonly reason: RemovalReason }[];
+}
+
+export type ControllerStatement =
+  | { readonly kind: "pings"; readonly who: ReplicaId }
+  | { readonly kind: "bestInSync"; readonly who: ReplicaId }
+  | { readonly kind: "noneInSync" }
+  | { readonly kind: "vacant"; readonly canElect: boolean }
+  | { readonly kind: "timeoutsRestarted" }
+  | { readonly kind: "newDisk"; readonly who: ReplicaId }
+  | { readonly kind: "askedToRemove"; readonly who: ReplicaId; readonly follower: ReplicaId }
+  | { readonly kind: "lagged"; readonly who: ReplicaId; readonly maxLag: Micros }
+  | { readonly kind: "leaving"; readonly who: ReplicaId }
+  | { readonly kind: "surplus" }
+  | { readonly kind: "caughtUp"; readonly who: ReplicaId }
+  | { readonly kind: "joining"; readonly who: ReplicaId }
+  | { readonly kind: "leaseNotRenewed"; readonly who: ReplicaId; readonly lease: Micros }
+  | { readonly kind: "notAwaited"; readonly who: ReplicaId; readonly followers: readonly ReplicaId[] }
+  | {
+      readonly kind: "waited";
+      readonly who: ReplicaId;
+      readonly follower: ReplicaId;
+      readonly lasted: Micros;
+      readonly outcome: "confirmed" | "gaveUp" | "waiting";
+    }
+  | { readonly kind: "requestUnanswered"; readonly who: ReplicaId }
+  | { readonly kind: "atMinimum" }
+  | {
+      readonly kind: "droppedFollower";
+      readonly who: ReplicaId;
+      readonly follower: ReplicaId;
+      readonly silence: Micros;
+    }
+  | { readonly kind: "stillListed"; readonly who: ReplicaId }
+  | { readonly kind: "removalNotDue"; readonly who: ReplicaId; readonly maxLag: Micros };

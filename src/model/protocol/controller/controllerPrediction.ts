@@ -1,0 +1,123 @@
+/** Predicts from a frame where the controller would run after a fault or repair, for previews and suggestions. */
+
+import { type Address, CONTROLLER, isReplica, type ReplicaId, replicaId } from "../../../base/ids.ts";
+import type { MetadataFrame } from "../leaderless/metadata.ts";
+import type { ControllerFrame, ControllerGroupView, MemberView } from "./controller.ts";
+
+/** A view lists only the links to data machines, so two members without one are together if they reach the same machines. */
+function areTogether(one: MemberView, other: MemberView): boolean {
+  if (isReplica(other.address)) return one.reaches.includes(other.address);
+  return isReplica(one.address) ? other.reaches.includes(one.address) : `${one.reaches}` === `${other.reaches}`;
+}
+
+function countVotes(members: readonly MemberView[], candidate: MemberView): number {
+  return candidate.status === "up"
+    ? members.filter((one) => one.status === "up" && areTogether(candidate, one)).length
+    : 0;
+}
+
+/** The most running members that any member reaches, counting itself. */
+export function countUnitedMembers({ members }: ControllerGroupView): number {
+  return Math.max(...members.map((member) => countVotes(members, member)));
+}
+
+/** A fault or repair that has not happened. */
+export interface SupposedChange {
+  readonly stopped?: readonly Address[];
+  /** The members that have their own machines in this zone stop too. */
+  readonly zone?: string | undefined;
+  /** A machine, a member or the whole controller, which runs again. */
+  readonly started?: Address;
+  /** The partition that replaces all cuts. Whoever it does not name is on a further side, so `[]` heals the network. */
+  readonly groups?: readonly (readonly Address[])[];
+}
+
+function supposeStatus(
+  { address, status, ownStatus, ...member }: MemberView,
+  { stopped, zone, started }: SupposedChange,
+  isUp: boolean,
+): MemberView["status"] {
+  if (stopped?.includes(address) || (zone !== undefined && zone === member.zone)) return "down";
+  return started === CONTROLLER ? ownStatus : started === address && isUp ? "up" : status;
+}
+
+type Placement = Pick<ControllerFrame, "status" | "group" | "connected" | "connectedAfterElection" | "majority">;
+
+/**
+ * The controller after a change, once any election has ended: it is on the side that has a majority of its members.
+ * `machines` has the machine of each replica, by slot. Without `groups`, a separate controller keeps its connections.
+ */
+export function supposeController<Placed extends Placement>(
+  controller: Placed,
+  machines: readonly (ReplicaId | undefined)[],
+  change: SupposedChange,
+): Placed {
+  const { group, connected, connectedAfterElection = connected } = controller;
+  const { groups } = change;
+  const status = change.started === CONTROLLER ? "up" : controller.status;
+  const findSide = (one: Address) => groups?.find((side) => side.includes(one));
+  const sideOf = (one: Address) => findSide(one) ?? (isReplica(one) ? undefined : findSide(CONTROLLER));
+  const listReplicasOn = (isReached: (machine: ReplicaId) => boolean): readonly ReplicaId[] =>
+    machines.flatMap((machine, slot) => (machine !== undefined && isReached(machine) ? replicaId(slot + 1) : []));
+  if (group === undefined) {
+    if (groups === undefined) return { ...controller, status };
+    return {
+      ...controller,
+      status,
+      connected: listReplicasOn((id) => status === "up" && sideOf(id) === sideOf(CONTROLLER)),
+    };
+  }
+  const all = [...machines, ...group.members.map(({ address }) => address)].flatMap((one) =>
+    one !== undefined && isReplica(one) ? one : [],
+  );
+  const members = group.members.map(
+    (member): MemberView => ({
+      ...member,
+      status: supposeStatus(member, change, status === "up"),
+      reaches: groups === undefined ? member.reaches : all.filter((id) => sideOf(id) === sideOf(member.address)),
+    }),
+  );
+  const candidates = members.filter((member) => countVotes(members, member) >= group.needed);
+  const kept = candidates.find(({ address }) => address === (group.leader ?? group.election?.successor));
+  const leader = kept ?? candidates[0];
+  return {
+    ...controller,
+    status,
+    group: { members, needed: group.needed, leader: leader?.address },
+    connected:
+      kept && groups === undefined
+        ? connectedAfterElection
+        : listReplicasOn((id) => leader?.reaches.includes(id) === true),
+    connectedAfterElection: undefined,
+    majority: undefined,
+  };
+}
+
+/**
+ * The metadata just after a change. If the change calls for an election, only `connectedAfterElection` has replicas.
+ * `unreachable` is filled even without `excludeAfter`.
+ */
+export function supposeMetadata(
+  metadata: MetadataFrame,
+  machines: readonly (ReplicaId | undefined)[],
+  change: SupposedChange,
+): MetadataFrame {
+  const { group, connected } = supposeController({ ...metadata, status: "up" }, machines, change);
+  const isUp = (machine: ReplicaId | undefined): boolean =>
+    group.members.some(
+      ({ address, ownStatus }) =>
+        address === machine && (ownStatus === "up" || address === change.started) && !change.stopped?.includes(address),
+    );
+  const absent = machines.flatMap((machine, slot) =>
+    isUp(machine) && connected.includes(replicaId(slot + 1)) ? [] : replicaId(slot + 1),
+  );
+  const keepsLeader = group.leader === metadata.group.leader;
+  return {
+    group,
+    connected: keepsLeader ? connected : [],
+    connectedAfterElection: keepsLeader ? undefined : connected,
+    excluded: metadata.excluded.filter((id) => absent.includes(id)),
+    unreachable: absent,
+    majority: { among: [], needed: 0 },
+  };
+}

@@ -1,0 +1,112 @@
+/** The part of a chronicle that exists only in a leaderless cluster, as data that the view puts into words. */
+import type { Address, ReplicaId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ClusterConfig } from "../config/config.ts";
+import type { Version } from "../item.ts";
+
+/** The versions of an item on one disk before and after a change, without the version of the initial data. */
+export interface VersionChange {
+  readonly id: string;
+  readonly before: readonly Version[];
+  readonly after: readonly Version[];
+}
+
+/** A write that a replica took from a client and stamped with the time. */
+export interface StampedWrite {
+  readonly id: string;
+  readonly requestId: number;
+  readonly version: Version;
+  /** Time by which the replica's clock was ahead of true time; below 0 it was behind. */
+  readonly clockAhead: Micros;
+}
+
+/** The embedding model of a search, and the number of the replica's `items` that the other model has embedded. */
+export interface EmbeddingModelMix {
+  readonly asked: 1 | 2;
+  readonly others: number;
+  readonly items: number;
+}
+
+/**
+ * What is recorded about one event to explain a lost write or a wrong answer later: the item versions that changed on
+ * the replica, the write that it accepted as coordinator (`took`), and the embedding models of a search (`models`).
+ */
+export interface LeaderlessEffects {
+  /** The cluster's settings at the time of the event. */
+  readonly cluster: ClusterConfig;
+  readonly changed: readonly VersionChange[];
+  readonly took?: StampedWrite | undefined;
+  readonly models?: EmbeddingModelMix | undefined;
+}
+
+/** A setting that would have prevented a loss or an old answer. */
+export type Remedy =
+  /** All clocks show the true time. */
+  | { readonly kind: "rightClocks" }
+  /** The setting `askBeforeWriting`; if `overlap` is true, it helps only if W + R is also above N. */
+  | { readonly kind: "askBeforeWriting"; readonly overlap: boolean }
+  /** W + R above the number of replicas that count: every read then reaches a replica that has the write. */
+  | { readonly kind: "overlap"; readonly replicas: number }
+  /** The setting `readRepair: "blocking"`. If `replicas` is given, it helps only if W + R is also above that number. */
+  | { readonly kind: "blockingRepair"; readonly replicas: number | undefined }
+  /** Raising W to `copies`. */
+  | { readonly kind: "moreCopies"; readonly copies: number }
+  /** A longer `tombstoneGrace`, so that deletes are remembered for longer than a replica is away. */
+  | { readonly kind: "longerMemory" };
+
+/** A statement in an explanation that exists only for a leaderless cluster. */
+export type LeaderlessClaim =
+  /** An older write replaced a newer write, because the older write has the later stamp. */
+  | {
+      readonly kind: "outstamped";
+      readonly id: string;
+      /** Replicas on which the older write replaced the newer write, or stayed in its place. */
+      readonly where: readonly ReplicaId[];
+    }
+  /** A replica took the older or the newer of two writes, and stamped it with the time of its clock. */
+  | {
+      readonly kind: "stamped";
+      readonly which: "older" | "newer";
+      readonly who: ReplicaId;
+      readonly takenAt: Micros;
+      readonly stamp: Micros;
+      readonly clockAhead: Micros;
+    }
+  /** The replicas `who` had the write on disk when it was acknowledged; W was `needed`. */
+  | { readonly kind: "copied"; readonly who: readonly ReplicaId[]; readonly needed: number }
+  /** The disk of the replica `who` had the write and has lost it. */
+  | { readonly kind: "diskLost"; readonly who: ReplicaId; readonly how: "wiped" | "crashed" | "damaged" }
+  /** The answers of the replicas `who` came first and so determined the result. */
+  | {
+      readonly kind: "counted";
+      readonly who: readonly ReplicaId[];
+      readonly question: "get" | "search";
+    }
+  /** None of the replicas that answered had the write that the answer should have included. */
+  | {
+      readonly kind: "missedBy";
+      readonly id: string;
+      readonly who: readonly ReplicaId[];
+      /** Replicas that had the write when the answer was sent. */
+      readonly holders: readonly ReplicaId[];
+      /** True if the client had read the write before. */
+      readonly wasRead: boolean;
+    }
+  /** No replica was asked whether the found items were still up to date. */
+  | { readonly kind: "unconfirmed" }
+  /** Embeddings of two models were compared, so some items are at a meaningless place in the answer. */
+  | { readonly kind: "modelsMixed"; readonly models: EmbeddingModelMix }
+  /** The replica `who` lacks a write that other replicas have. */
+  | { readonly kind: "lacked"; readonly who: ReplicaId; readonly id: string }
+  /** The replica `who` holds the write as an undelivered hint for `to`. */
+  | { readonly kind: "keptFor"; readonly who: ReplicaId; readonly to: ReplicaId }
+  /**
+   * A deleted item was resurrected: one replica still had it after the tombstones on the other replicas had expired.
+   */
+  | {
+      readonly kind: "cameBack";
+      readonly id: string;
+      readonly from: Address;
+      readonly remembered: Micros;
+    }
+  | { readonly kind: "remedies"; readonly remedies: readonly Remedy[] };

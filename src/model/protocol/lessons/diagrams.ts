@@ -1,0 +1,20 @@
+/** The diagrams that can replace the stage. Each explains one topic, and a lesson's scene selects it by name. */
+
+import type { Feature } from "../config/featureTable.ts";
+
+/** One item's reads and writes, the replicas' logs side by side, the hash ring, overload, and restore points. */
+export const DIAGRAM_NAMES = ["history", "logs", "ring", "load", "backups"] as const;
+export type DiagramName = (typeof DIAGRAM_NAMES)[number];
+
+/** The ring depends on the placement of the shards, which `validateRingPicture` checks. */
+export const FEATURE_OF_DIAGRAM: Readonly<Record<DiagramName, Feature | undefined>> = {
+  history: "history",
+  logs: "logs",
+  load: "overload",
+  backups: "backups",
+  ring: undefined,
+};
+
+export function isDiagramName(picture: string | undefined): picture is DiagramName {
+  return DIAGRAM_NAMES.some((name) => name === picture);
+}

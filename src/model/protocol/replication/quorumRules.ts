@@ -1,0 +1,395 @@
+/**
+ * Decides which sets of replicas can acknowledge a write, answer a read or replace a leader. Views, reports and the
+ * simulated operator ask this module instead of counting replicas themselves.
+ *
+ * The rules know nothing about faults. The caller passes `reachable`: the running replicas that exchange messages with
+ * the replica in question, including that replica. `storing` lists the replicas that would store its writes.
+ */
+
+import { majorityOf, type ReplicaId } from "../../../base/ids.ts";
+import { electsLeader, hasController, type Protocol, protocolOf } from "../config/clusterTraits.ts";
+import type { ClusterConfig, Region } from "../config/config.ts";
+import {
+  allowsUncleanElection,
+  asksBeforeWriting,
+  leaderlessConfigOf,
+  metadataOf,
+  minFollowersOf,
+  minimumInSync,
+  onlyLeaderAnswers,
+  replicasToAcknowledge,
+  resizeQuorum,
+  scaleQuorum,
+  usesRegionalQuorums,
+} from "../config/effectiveConfig.ts";
+import type { ControllerFacts } from "../controller/controller.ts";
+import type { MetadataFacts } from "../leaderless/metadata.ts";
+import { allMembersOf, initialMembers, type Members, voterSetsOf } from "../membership/membership.ts";
+
+type Replicas = readonly ReplicaId[];
+
+/** At least `needed` of the replicas in `among`. */
+export interface Threshold {
+  readonly among: Replicas;
+  readonly needed: number;
+}
+
+/** Thresholds that must all be met, such as a majority of the old voters and a majority of the new voters. */
+export type Quorum = readonly Threshold[];
+
+export interface QuorumTally extends Threshold {
+  readonly reached: number;
+}
+
+function countAmong(among: Replicas, replicas: Replicas): number {
+  let count = 0;
+  for (const id of among) if (replicas.includes(id)) count += 1;
+  return count;
+}
+
+export function meetsQuorum(quorum: Quorum, replicas: Replicas): boolean {
+  return quorum.every(({ among, needed }) => countAmong(among, replicas) >= needed);
+}
+
+/** The threshold for which `replicas` have the least to spare. It gives the numbers for a sentence such as "2 of 3". */
+export function tallyQuorum(quorum: Quorum, replicas: Replicas): QuorumTally {
+  const tallies = quorum.map((threshold) => ({ ...threshold, reached: countAmong(threshold.among, replicas) }));
+  const [weakest] = tallies.sort((a, b) => a.reached - a.needed - (b.reached - b.needed));
+  return weakest ?? { among: [], needed: 0, reached: 0 };
+}
+
+/** The parts of a leader's state that change what a write waits for. */
+export interface LeaderState {
+  /** If omitted, the rules predict it: a leader that may degrade does so once a voter stops storing its writes. */
+  readonly isDegraded?: boolean;
+  /** True while a configuration is uncommitted. Writes queue behind it, so they need a majority in every mode. */
+  readonly isChanging?: boolean;
+  /** The replicas that a leader with a controller waits for now. If omitted, the rules predict how the set adapts. */
+  readonly awaited?: Replicas | undefined;
+  /** If omitted, the rules assume that the controller reaches every replica and can appoint any that the mode allows. */
+  readonly controller?: ControllerFacts | undefined;
+  /** If omitted, the rules assume that the voters are the only machines. An election only delays what they predict. */
+  readonly metadata?: Omit<MetadataFacts, "excluded"> | undefined;
+  /** The replicas that a coordinator leaves out now. If omitted, the rules predict which ones it will leave out. */
+  readonly excluded?: Replicas | undefined;
+}
+
+/** The `coordinator` of a request is the leader or, in a leaderless cluster, the replica that the client asks. */
+export interface QuorumRules {
+  /** The replicas that must store a write. */
+  writeQuorum(coordinator: ReplicaId, storing: Replicas): Quorum;
+  /** The replicas that must respond before `coordinator` answers a read or a search. */
+  readQuorum(coordinator: ReplicaId): Quorum;
+  /** The votes that a candidate needs. Empty in a cluster without elections. */
+  electionQuorum(): Quorum;
+  /** The replicas that must respond for a membership change to proceed. */
+  membershipQuorum(): Quorum;
+  /** True if `coordinator` can acknowledge a write for as long as it keeps its role. */
+  canAcknowledge(coordinator: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
+  /**
+   * False if check quorum, a lease or the controller will make the leader step down. A follower that cannot store
+   * entries stops responding.
+   */
+  canKeepLeading(storing: Replicas, leader?: ReplicaId): boolean;
+  /** True if `successor` is elected by `reachable` or appointed, and can then acknowledge writes. */
+  canFailOver(successor: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
+  /**
+   * True if `replica` can keep answering reads and searches. `leader` is the leader that it follows, which may be
+   * itself. With blocking read repair, a read by id may also have to wait for the write quorum.
+   */
+  canRead(replica: ReplicaId, reachable: Replicas, leader?: ReplicaId): boolean;
+}
+
+/** True if a leader stops waiting for its followers when one of them is unresponsive. */
+export function mayDegrade(config: ClusterConfig): boolean {
+  return config.mode === "synchronous" && config.synchronousDegrades && electsLeader(config);
+}
+
+/**
+ * True if a leader may acknowledge writes without a follower that the controller can still appoint. A majority as the
+ * minimum does not make that safe, because an appointment needs no votes. Only a minimum of the whole set does.
+ */
+export function mayDropFollowers(config: ClusterConfig, voters = config.replicaCount): boolean {
+  return (
+    config.controller?.dropFollowerAfter !== undefined &&
+    minimumInSync(config, voters) < replicasToAcknowledge(config, voters)
+  );
+}
+
+/** True if even a leader that reaches nobody drops its followers and carries on. */
+export function mayDropAllFollowers(config: ClusterConfig): boolean {
+  return mayDropFollowers(config) && minimumInSync(config) === 1;
+}
+
+/** A majority of the voters and, during joint consensus, also of the previous voters. */
+export function majorityQuorumOf(members: Members): Quorum {
+  return voterSetsOf(members).map((among) => ({ among, needed: majorityOf(among.length) }));
+}
+
+/** False if the read policy needs the leader itself, or contact with the leader, and `replica` cannot provide that. */
+function mayAnswer(
+  { readPolicy }: ClusterConfig,
+  replica: ReplicaId,
+  reachable: Replicas,
+  leader?: ReplicaId,
+): boolean {
+  if (onlyLeaderAnswers(readPolicy)) return replica === leader;
+  return readPolicy !== "bounded" || (leader !== undefined && reachable.includes(leader));
+}
+
+function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChanging }: LeaderState): QuorumRules {
+  const voterSets = voterSetsOf(members);
+  const majority = majorityQuorumOf(members);
+  const writeQuorum = (_: ReplicaId, storing: Replicas): Quorum => {
+    const isAlone =
+      isDegraded ?? (mayDegrade(config) && voterSets.some((voters) => countAmong(voters, storing) < voters.length));
+    const quorum = voterSets.map((among) => ({
+      among,
+      needed: isAlone ? 1 : replicasToAcknowledge(config, among.length),
+    }));
+    return isChanging ? [...quorum, ...majority] : quorum;
+  };
+  const readQuorum = (): Quorum => {
+    switch (config.readPolicy) {
+      case "any":
+      case "session":
+      case "monotonic":
+      case "leader":
+        return [];
+      case "bounded":
+        return majority;
+      case "linearizable":
+        return config.rules.readConfirmation ? majority : [];
+      case "quorum":
+        return voterSets.map((among) => ({ among, needed: scaleQuorum(config, config.readQuorum, among.length) }));
+    }
+  };
+  const canAcknowledge = (leader: ReplicaId, reachable: Replicas, storing = reachable): boolean =>
+    meetsQuorum(writeQuorum(leader, storing), storing);
+  return {
+    writeQuorum,
+    readQuorum,
+    electionQuorum: () => majority,
+    membershipQuorum: () => majority,
+    canAcknowledge,
+    canKeepLeading: (storing) => !config.rules.checkQuorum || meetsQuorum(majority, storing),
+    canFailOver: (successor, reachable, storing) =>
+      meetsQuorum(majority, reachable) && canAcknowledge(successor, reachable, storing),
+    canRead: (replica, reachable, leader) =>
+      mayAnswer(config, replica, reachable, leader) && meetsQuorum(readQuorum(), reachable),
+  };
+}
+
+function controllerRules(config: ClusterConfig, members: Members, { awaited, controller }: LeaderState): QuorumRules {
+  const { voters } = members;
+  const minimum = minimumInSync(config, voters.length);
+  const anyMinimum: Quorum = [{ among: allMembersOf(members), needed: minimum }];
+  const allOf = (among: Replicas): Quorum => [{ among, needed: Math.max(among.length, minimum) }];
+  // An election among the controller's members only delays what these rules predict.
+  const connected = controller?.connectedAfterElection ?? controller?.connected;
+  const isConnected = (id: ReplicaId): boolean => connected?.includes(id) ?? true;
+  const hasMajority = (running: Replicas): boolean =>
+    controller?.majority === undefined || meetsQuorum([controller.majority], running);
+  const minFollowers = minFollowersOf(config);
+  const enoughFollowers: Quorum =
+    minFollowers === 0 ? [] : [{ among: allMembersOf(members), needed: minFollowers + 1 }];
+  const hasStandby = allowsUncleanElection(config) || replicasToAcknowledge(config, voters.length) > 1;
+  const isEligible = (id: ReplicaId): boolean => controller?.eligible.includes(id) ?? hasStandby;
+  // The leader gives up on a follower that the controller declares down, unless the set would become too small.
+  const filterJoinable = (storing: Replicas): Replicas =>
+    storing.filter((id) => isConnected(id) || controller?.assignment.inSync.includes(id));
+  const inSyncQuorum = (leader: ReplicaId, storing: Replicas): Quorum => {
+    if (awaited !== undefined) return allOf(awaited);
+    if (controller === undefined || (isConnected(leader) && hasMajority(storing)))
+      return [{ among: filterJoinable(allMembersOf(members)), needed: minimum }];
+    if (mayDropFollowers(config, voters.length)) return [{ among: controller.assignment.inSync, needed: minimum }];
+    return allOf(replicasToAcknowledge(config, voters.length) === 1 ? [leader] : controller.assignment.inSync);
+  };
+  const writeQuorum = (leader: ReplicaId, storing: Replicas): Quorum => [
+    ...inSyncQuorum(leader, storing),
+    ...enoughFollowers,
+  ];
+  const withoutController = raftRules(config, members, {});
+  const confirmsReads =
+    config.readPolicy === "bounded" || (config.readPolicy === "linearizable" && config.rules.readConfirmation);
+  const readQuorum = (coordinator: ReplicaId): Quorum =>
+    confirmsReads ? inSyncQuorum(coordinator, allMembersOf(members)) : withoutController.readQuorum(coordinator);
+  return {
+    writeQuorum,
+    readQuorum,
+    electionQuorum: () => [],
+    membershipQuorum: () => anyMinimum,
+    canAcknowledge: (leader, reachable, storing = reachable) => meetsQuorum(writeQuorum(leader, storing), storing),
+    canKeepLeading: (storing, leader = controller?.assignment.leader) =>
+      leader === undefined ||
+      (isConnected(leader) && (hasMajority(storing) || config.controller?.lease === undefined)) ||
+      (config.controller?.failsafe === true && allMembersOf(members).every((id) => storing.includes(id))) ||
+      (config.controller?.lease === undefined && !storing.some((id) => isConnected(id) && isEligible(id))),
+    canFailOver: (successor, reachable, storing = reachable) =>
+      isConnected(successor) &&
+      hasMajority(reachable) &&
+      isEligible(successor) &&
+      meetsQuorum(anyMinimum, filterJoinable(storing)) &&
+      meetsQuorum(enoughFollowers, reachable),
+    canRead: (replica, reachable, leader) => {
+      // A follower that cannot hear the controller does not know that it has left the set.
+      const isOutOfSync = isConnected(replica) && controller?.assignment.inSync.includes(replica) === false;
+      if (config.mode === "synchronous" && replica !== leader && isOutOfSync) return false;
+      return mayAnswer(config, replica, reachable, leader) && meetsQuorum(readQuorum(leader ?? replica), reachable);
+    },
+  };
+}
+
+/** The region to which the quorums of `coordinator` are limited; undefined if all replicas count. */
+export function findQuorumRegion(config: ClusterConfig, coordinator: ReplicaId): Region | undefined {
+  return usesRegionalQuorums(config)
+    ? config.regions.find(({ replicas }) => replicas.includes(coordinator))
+    : undefined;
+}
+
+/** W or R of `voters` in a leaderless cluster. A regional quorum counts only the voters in the coordinator's region. */
+export function leaderlessThreshold(
+  config: ClusterConfig,
+  coordinator: ReplicaId,
+  voters: Replicas,
+  size: "writeQuorum" | "readQuorum",
+  excluded?: Replicas,
+): Threshold {
+  const region = findQuorumRegion(config, coordinator);
+  const among = region === undefined ? voters : voters.filter((id) => region.replicas.includes(id));
+  const needed = scaleQuorum(config, config[size], voters.length);
+  if (excluded === undefined || countAmong(among, excluded) === 0) return { among, needed };
+  const remaining = among.filter((id) => !excluded.includes(id));
+  return { among: remaining, needed: Math.max(1, resizeQuorum(config, needed, among.length, remaining.length)) };
+}
+
+/**
+ * A joining replica must confirm in addition to W, or the next joining replica could miss the write. During a removal,
+ * both the old and the new voters need a quorum.
+ */
+export function leaderlessWriteQuorum(
+  config: ClusterConfig,
+  members: Members,
+  coordinator: ReplicaId,
+  excluded?: Replicas,
+): Quorum {
+  const { learners } = members;
+  const quorum = voterSetsOf(members).map((voters) =>
+    leaderlessThreshold(config, coordinator, voters, "writeQuorum", excluded),
+  );
+  return learners.length === 0 ? quorum : [...quorum, { among: learners, needed: learners.length }];
+}
+
+function leaderlessRules(config: ClusterConfig, members: Members, { metadata, excluded }: LeaderState): QuorumRules {
+  const options = metadataOf(config);
+  const connected = metadata?.connectedAfterElection ?? metadata?.connected;
+  const hasMetadata = (coordinator: ReplicaId, reachable: Replicas): boolean =>
+    options === undefined ||
+    (connected?.includes(coordinator) !== false &&
+      meetsQuorum(metadata ? [metadata.majority] : majorityQuorumOf(members), reachable));
+  const listExcluded = (coordinator: ReplicaId, reachable: Replicas): Replicas | undefined =>
+    excluded === undefined && options?.excludeAfter !== undefined && hasMetadata(coordinator, reachable)
+      ? allMembersOf(members).filter((id) => !reachable.includes(id))
+      : excluded;
+  const writeQuorum = (coordinator: ReplicaId, reachable: Replicas): Quorum =>
+    leaderlessWriteQuorum(config, members, coordinator, listExcluded(coordinator, reachable));
+  const readQuorum = (coordinator: ReplicaId, without = excluded): Quorum => [
+    leaderlessThreshold(config, coordinator, members.outgoing ?? members.voters, "readQuorum", without),
+  ];
+  const canRead = (coordinator: ReplicaId, reachable: Replicas): boolean =>
+    meetsQuorum(readQuorum(coordinator, listExcluded(coordinator, reachable)), reachable);
+  const canAcknowledge = (coordinator: ReplicaId, reachable: Replicas, storing = reachable): boolean =>
+    hasMetadata(coordinator, reachable) &&
+    meetsQuorum(writeQuorum(coordinator, reachable), storing) &&
+    (!asksBeforeWriting(config) || canRead(coordinator, reachable));
+  return {
+    writeQuorum,
+    readQuorum,
+    electionQuorum: () => [],
+    membershipQuorum: () =>
+      voterSetsOf(members).map((among) => ({ among, needed: replicasToAcknowledge(config, among.length) })),
+    canAcknowledge,
+    canKeepLeading: () => true,
+    canFailOver: canAcknowledge,
+    canRead,
+  };
+}
+
+const RULES: Readonly<Record<Protocol, typeof raftRules>> = {
+  raft: raftRules,
+  primaryBackup: controllerRules,
+  leaderless: leaderlessRules,
+};
+
+export function quorumRulesOf(
+  config: ClusterConfig,
+  members: Members = initialMembers(config.replicaCount),
+  leader: LeaderState = {},
+): QuorumRules {
+  return RULES[protocolOf(config)](config, members, leader);
+}
+
+/** The rules for these voters while no membership change is in progress. */
+export function quorumRulesAmong(config: ClusterConfig, voters: Replicas, leader?: LeaderState): QuorumRules {
+  return quorumRulesOf(config, { voters, learners: [] }, leader);
+}
+
+/** True if writes continue indefinitely among the connected replicas `group`, under `leader` or under a successor. */
+export function canSustainWrites(rules: QuorumRules, group: Replicas, leader?: ReplicaId, storing = group): boolean {
+  return leader !== undefined && group.includes(leader)
+    ? rules.canKeepLeading(storing, leader) && rules.canAcknowledge(leader, group, storing)
+    : group.some((successor) => rules.canFailOver(successor, group, storing));
+}
+
+/** The default for W and R: the smallest size at which any two quorums overlap. */
+export function defaultQuorumSize(voters: number): number {
+  return majorityOf(voters);
+}
+
+/** How many of `voters` elect a leader or commit a membership change. To test a set of replicas, use the rules. */
+export function countVotesToElect(voters: number): number {
+  return majorityOf(voters);
+}
+
+/** The size to which `excludeAfter` can shrink W or R. A majority of the machines remains, but a shard or region may have few of them. */
+export function findSmallestQuorum(config: ClusterConfig, size: number, voters = config.replicaCount): number {
+  if (metadataOf(config)?.excludeAfter === undefined) return size;
+  const remaining = config.shard !== undefined || usesRegionalQuorums(config) ? 1 : majorityOf(voters);
+  return resizeQuorum(config, size, voters, remaining);
+}
+
+/** The fewest replicas that an acknowledged write may be stored on. */
+export function countGuaranteedCopies(config: ClusterConfig, voters = config.replicaCount): number {
+  if (hasController(config)) return minimumInSync(config, voters);
+  return mayDegrade(config) ? 1 : findSmallestQuorum(config, replicasToAcknowledge(config, voters), voters);
+}
+
+/** True if every acknowledged write is on every possible new leader: on a majority, or on the whole in-sync set. */
+export function keepsWritesOnFailover(config: ClusterConfig): boolean {
+  if (hasController(config)) return !allowsUncleanElection(config) && !mayDropFollowers(config);
+  return countGuaranteedCopies(config) >= majorityOf(config.replicaCount);
+}
+
+/**
+ * How many connected voters keep writes going, even if the leader is not among them. With regional quorums, they must
+ * be in one region.
+ */
+export function countRequiredReplicas(config: ClusterConfig, voters = config.replicaCount): number {
+  const copies = countGuaranteedCopies(config, voters);
+  if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
+  if (hasController(config)) return Math.max(copies, minFollowersOf(config) + 1);
+  const reads = asksBeforeWriting(config) ? scaleQuorum(config, config.readQuorum, voters) : 0;
+  const votes = metadataOf(config) !== undefined && config.shard === undefined ? majorityOf(voters) : 0;
+  return Math.max(copies, findSmallestQuorum(config, reads, voters), votes);
+}
+
+/** The legacy rule: as if a leaderless write needed any W replicas, in whichever region, and no read before it. */
+function withPlainWriteQuorum(config: ClusterConfig): ClusterConfig {
+  const plain = { askBeforeWriting: false, conflictRule: "lastWrite", quorumOf: "all" } as const;
+  return { ...config, leaderless: { ...leaderlessConfigOf(config), ...plain } };
+}
+
+/** The rules whose quorum a rolling restart protects. */
+export function restartRulesAmong(config: ClusterConfig, voters: Replicas, leader?: LeaderState): QuorumRules {
+  return quorumRulesAmong(config.restartQuorum === "complete" ? config : withPlainWriteQuorum(config), voters, leader);
+}
