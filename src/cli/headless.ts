@@ -13,8 +13,8 @@ import { isAtMoment, isShortOfMoment, stepToMoment } from "../model/cluster/runM
 import type { ClusterState } from "../model/cluster/state.ts";
 import { createRun, replay } from "../model/history/replay.ts";
 import { combineObservers, type Observer } from "../model/observers/combineObservers.ts";
-import type { RunLatencies } from "../model/observers/latencies.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
+import type { RunLatencies } from "../model/observers/requests/latencies.ts";
 import { isForOneShard } from "../model/protocol/commands.ts";
 import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import type { RunMoment } from "../model/protocol/session.ts";

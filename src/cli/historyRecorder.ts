@@ -2,7 +2,7 @@
 import { nameOf } from "../base/ids.ts";
 import { later, ZERO } from "../base/units.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
-import { type OperationEvent, OperationRecorder } from "../model/observers/operationRecorder.ts";
+import { type OperationEvent, OperationRecorder } from "../model/observers/guarantees/operationRecorder.ts";
 import { shardName } from "../model/protocol/shards/shards.ts";
 import type { LineSink } from "./trace.ts";
 

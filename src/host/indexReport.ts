@@ -3,7 +3,7 @@ import type { ReplicaId } from "../base/ids.ts";
 import type { CatalogueItem } from "../model/client/workload.ts";
 import type { ClusterView } from "../model/cluster/observer.ts";
 import type { Member } from "../model/cluster/world.ts";
-import { pickProbeQueries } from "../model/observers/recallProbe.ts";
+import { pickProbeQueries } from "../model/observers/search/recallProbe.ts";
 import type { Embedding } from "../model/protocol/item.ts";
 import type { DivergentQuery, IndexReport } from "../model/protocol/search/indexReports.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";

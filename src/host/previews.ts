@@ -6,7 +6,7 @@ import { deepEqual } from "../base/equality.ts";
 import type { Micros } from "../base/units.ts";
 import { capturePosition, everyFewEvents, getShard, type RunPosition } from "../model/cluster/run.ts";
 import { buildFrame } from "../model/observers/buildFrame.ts";
-import { listItemCopies } from "../model/observers/itemCopies.ts";
+import { listItemCopies } from "../model/observers/replication/itemCopies.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
 import type { Frame } from "../model/protocol/frame.ts";

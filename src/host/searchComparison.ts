@@ -12,10 +12,10 @@ import {
   nearestOfTruth,
 } from "../model/observers/groundTruth.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
-import { trySearchableMirrorOf } from "../model/observers/replicaMirror.ts";
-import { leadingMember, measureLagAndQueue } from "../model/observers/replicationLag.ts";
-import { displacedByNewerWrites, versionPresenceNow } from "../model/observers/unacknowledgedWrites.ts";
-import { listUnsearchableIds } from "../model/observers/unsearchableItems.ts";
+import { trySearchableMirrorOf } from "../model/observers/replication/replicaMirror.ts";
+import { leadingMember, measureLagAndQueue } from "../model/observers/replication/replicationLag.ts";
+import { listUnsearchableIds } from "../model/observers/search/unsearchableItems.ts";
+import { displacedByNewerWrites, versionPresenceNow } from "../model/observers/writes/unacknowledgedWrites.ts";
 import { LIMITS } from "../model/protocol/config/limits.ts";
 import { compareVersions, type Item, type Neighbour } from "../model/protocol/item.ts";
 import type {

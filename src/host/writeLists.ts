@@ -9,7 +9,7 @@ import { NEVER } from "../base/units.ts";
 import type { Run, RunPosition } from "../model/cluster/run.ts";
 import { createRun, Replay, type ReplayTarget } from "../model/history/replay.ts";
 import { PAGE_MONITORING } from "../model/observers/monitor.ts";
-import { WriteRecorder } from "../model/observers/writeRecorder.ts";
+import { WriteRecorder } from "../model/observers/writes/writeRecorder.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
 import {

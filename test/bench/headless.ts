@@ -6,7 +6,7 @@ import type { Run } from "../../src/model/cluster/run.ts";
 import { createRun } from "../../src/model/history/replay.ts";
 import { combineObservers } from "../../src/model/observers/combineObservers.ts";
 import { MINIMAL_MONITORING } from "../../src/model/observers/monitor.ts";
-import { RecallProbe } from "../../src/model/observers/recallStatistics.ts";
+import { RecallProbe } from "../../src/model/observers/search/recallStatistics.ts";
 import {
   DEFAULT_CLUSTER,
   DEFAULT_WORKLOAD,

@@ -8,7 +8,7 @@ import { runScenario } from "../../src/cli/headless.ts";
 import { parseScenario, run as runFile } from "../../src/cli/library.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
-import { startGauges } from "../../src/model/observers/lessonGauges.ts";
+import { startGauges } from "../../src/model/observers/lessons/lessonGauges.ts";
 import { readRequirementValue } from "../../src/model/report/requirementValue.ts";
 import {
   buildControllerFile,

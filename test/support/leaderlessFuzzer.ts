@@ -13,7 +13,7 @@ import {
 import { after, type Micros, micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../src/model/cluster/validateCommand.ts";
-import { convergenceBound } from "../../src/model/observers/leaderlessVerdicts.ts";
+import { convergenceBound } from "../../src/model/observers/leaderless/leaderlessVerdicts.ts";
 import { attachMonitor } from "../../src/model/observers/monitor.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import type { ClusterConfig, LinkQuality, Region, RunConfig } from "../../src/model/protocol/config/config.ts";

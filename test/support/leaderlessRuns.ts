@@ -4,7 +4,7 @@ import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.
 import { after, type Micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
-import { convergenceBound } from "../../src/model/observers/leaderlessVerdicts.ts";
+import { convergenceBound } from "../../src/model/observers/leaderless/leaderlessVerdicts.ts";
 import { attachMonitor, type MonitorOptions, type RunMonitor } from "../../src/model/observers/monitor.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { type ClusterConfig, defaultRun, type RunConfig } from "../../src/model/protocol/config/config.ts";

@@ -2,8 +2,8 @@
 
 import { replicaId } from "../../src/base/ids.ts";
 import { buildCounts } from "../../src/model/observers/buildFrame.ts";
-import { computeLosses } from "../../src/model/observers/lostWrites.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
+import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
 import { countFailures } from "../../src/model/protocol/requests/requests.ts";
 import { type ClusterOracle, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";

@@ -16,7 +16,7 @@ import { toSeconds } from "../../src/base/units.ts";
 import { runScenario } from "../../src/cli/headless.ts";
 import type { PresetName } from "../../src/data/databases/presets.ts";
 import type { Observer } from "../../src/model/observers/combineObservers.ts";
-import { type OperationEvent, OperationRecorder } from "../../src/model/observers/operationRecorder.ts";
+import { type OperationEvent, OperationRecorder } from "../../src/model/observers/guarantees/operationRecorder.ts";
 import { compileRun } from "./compileInputs.ts";
 
 /** In seconds. They cover both Patroni's loop of 10 s and OpenSearch's timers of 1 s. */

@@ -1,6 +1,6 @@
 import type { ClusterState } from "../../src/model/cluster/state.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import { countWriteOutcomes, summarizeRequests } from "../../src/model/observers/requestFigures.ts";
+import { countWriteOutcomes, summarizeRequests } from "../../src/model/observers/requests/requestFigures.ts";
 
 /** What the clients of a cluster or shard have experienced so far. */
 export function clientFiguresOf(state: ClusterState) {

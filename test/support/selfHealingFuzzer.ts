@@ -6,8 +6,8 @@ import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../s
 import { after, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { committedMembers } from "../../src/model/cluster/membership.ts";
 import { liveLeader } from "../../src/model/cluster/world.ts";
-import { computeLosses } from "../../src/model/observers/lostWrites.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
+import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";

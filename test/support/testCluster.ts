@@ -6,8 +6,8 @@ import { present } from "../../src/base/assert.ts";
 import { type Address, clientId, nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import { after, type Micros, millis, seconds, toSeconds } from "../../src/base/units.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import { countWriteOutcomes } from "../../src/model/observers/requestFigures.ts";
-import { receiptFrame } from "../../src/model/observers/writeReceipts.ts";
+import { countWriteOutcomes } from "../../src/model/observers/requests/requestFigures.ts";
+import { receiptFrame } from "../../src/model/observers/writes/writeReceipts.ts";
 import {
   type ClusterConfig,
   DEFAULT_CLUSTER,

@@ -9,7 +9,7 @@ import { after, micros, millis, seconds } from "../../base/units.ts";
 import { datasetByName } from "../../data/dataset.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING, monitorOf } from "../../model/observers/monitor.ts";
-import { countWriteOutcomes } from "../../model/observers/requestFigures.ts";
+import { countWriteOutcomes } from "../../model/observers/requests/requestFigures.ts";
 import {
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,

@@ -4,7 +4,7 @@ import { millis, seconds, toMillis } from "../../base/units.ts";
 import { datasetByName } from "../../data/dataset.ts";
 import { InlineRun } from "../../model/cluster/inlineRun.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";
-import { RunLatencies } from "../../model/observers/latencies.ts";
+import { RunLatencies } from "../../model/observers/requests/latencies.ts";
 import {
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,

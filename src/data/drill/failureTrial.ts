@@ -5,7 +5,7 @@ import { nameOf } from "../../base/ids.ts";
 import { after, later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import { isStuckWithoutLeader } from "../../model/cluster/quorumHealth.ts";
 import type { Run } from "../../model/cluster/run.ts";
-import { listWriteStalls } from "../../model/observers/writeStalls.ts";
+import { listWriteStalls } from "../../model/observers/writes/writeStalls.ts";
 import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";

@@ -1,6 +1,10 @@
 /** Turns the clients' requests into the drill's verdict. It does not matter whether they were simulated or real. */
 import { type ClientId, nameOf } from "../../base/ids.ts";
-import { listClientsWithOutage, listWriteStalls, type RequestsSoFar } from "../../model/observers/writeStalls.ts";
+import {
+  listClientsWithOutage,
+  listWriteStalls,
+  type RequestsSoFar,
+} from "../../model/observers/writes/writeStalls.ts";
 import type { ClientFigures } from "../../model/protocol/report.ts";
 import { countUnsuccessful } from "../../model/protocol/requests/requests.ts";
 import type { ClientReport } from "../../model/report/clientMeter.ts";

@@ -7,7 +7,7 @@ import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING } from "../../model/observers/monitor.ts";
-import { listWriteStalls } from "../../model/observers/writeStalls.ts";
+import { listWriteStalls } from "../../model/observers/writes/writeStalls.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { readRequests } from "../../model/report/clientMeter.ts";
 import { runInBatches } from "../../model/shards/batchedRun.ts";

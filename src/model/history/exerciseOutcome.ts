@@ -5,7 +5,7 @@
 import { after, micros } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
-import { createExerciseGauge } from "../observers/lessonGauges.ts";
+import { createExerciseGauge } from "../observers/lessons/lessonGauges.ts";
 import { MINIMAL_MONITORING } from "../observers/monitor.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { ExerciseOutcome, ExerciseSampling } from "../protocol/lessons/classExercise.ts";

@@ -5,7 +5,7 @@
 import { ChunkPool } from "../../base/chunkPool.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { PackedGraph } from "../../base/packedGraph.ts";
-import type { OperationStep } from "../observers/operationSteps.ts";
+import type { OperationStep } from "../observers/guarantees/operationSteps.ts";
 import type { Item } from "../protocol/item.ts";
 import { PACK_RULES } from "./copyRun.ts";
 

@@ -6,8 +6,8 @@ import { after, between, earlier, later, type Micros, micros, millis, NEVER, ZER
 import type { Run } from "../cluster/run.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
 import { isWantedEvent } from "../observers/eventSearch.ts";
-import type { Gauge, GaugeSpan } from "../observers/gauge.ts";
-import { startGauges } from "../observers/lessonGauges.ts";
+import type { Gauge, GaugeSpan } from "../observers/lessons/gauge.ts";
+import { startGauges } from "../observers/lessons/lessonGauges.ts";
 import { MINIMAL_MONITORING } from "../observers/monitor.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { ClusterEvent } from "../protocol/events/events.ts";

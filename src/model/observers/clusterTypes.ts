@@ -1,9 +1,9 @@
 /** The parts of a run's monitor that only one cluster type needs: with a leader, or without. */
 import type { ClusterConfig, ClusterKind } from "../protocol/config/config.ts";
 import type { Snapshot } from "../protocol/replication/log.ts";
-import { createDivergenceState, type DivergenceState } from "./leaderlessDivergence.ts";
-import { createLeaderlessTruth, type LeaderlessTruth } from "./leaderlessTruth.ts";
-import { createLeaderlessChecks, type LeaderlessChecks } from "./leaderlessVerdicts.ts";
+import { createDivergenceState, type DivergenceState } from "./leaderless/leaderlessDivergence.ts";
+import { createLeaderlessTruth, type LeaderlessTruth } from "./leaderless/leaderlessTruth.ts";
+import { createLeaderlessChecks, type LeaderlessChecks } from "./leaderless/leaderlessVerdicts.ts";
 
 interface MonitoredKind {
   /** Makes a record of all writes by their true time, if no log orders them. */

@@ -7,18 +7,18 @@ import type { ComparedSpan, RunMeasures, SeriesPoint } from "../protocol/compari
 import { hasLeader } from "../protocol/config/clusterTraits.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
 import { countStalledRequests } from "../protocol/requests/stalledRequests.ts";
-import { AvailabilityMeter } from "./availability.ts";
+import { countRecoveredWrites } from "./backups/discardedWrites.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
-import { countRecoveredWrites } from "./discardedWrites.ts";
-import { RunLatencies } from "./latencies.ts";
-import { computeLosses, missingWrites } from "./lostWrites.ts";
 import { monitorOf } from "./monitor.ts";
 import { quantilesOf, toHistogram } from "./quantiles.ts";
-import { ReadQuality } from "./readQuality.ts";
-import { RecallProbe } from "./recallStatistics.ts";
-import { countWriteOutcomes, summarizeRequests } from "./requestFigures.ts";
-import { observeSpanRequests, type SpanRequests } from "./spanRequests.ts";
+import { AvailabilityMeter } from "./requests/availability.ts";
+import { RunLatencies } from "./requests/latencies.ts";
+import { countWriteOutcomes, summarizeRequests } from "./requests/requestFigures.ts";
+import { observeSpanRequests, type SpanRequests } from "./requests/spanRequests.ts";
+import { ReadQuality } from "./search/readQuality.ts";
+import { RecallProbe } from "./search/recallStatistics.ts";
 import { SAMPLE_INTERVAL } from "./viewOutbox.ts";
+import { computeLosses, missingWrites } from "./writes/lostWrites.ts";
 
 /** Maximum number of points in one series: more than there are pixels between two labels. */
 const MAX_SERIES_POINTS = 240;

@@ -8,11 +8,11 @@ import type { Members } from "../protocol/membership/membership.ts";
 import { type EmbeddingModel, embedWithModel, modelOf } from "../vector/embeddingModels.ts";
 import { findNearest, updateMatrix } from "../vector/exactSearch.ts";
 import type { ScoredItem } from "../vector/topK.ts";
-import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
-import { recordItemChange } from "./itemChangeLog.ts";
-import { endOfWrite, type LeaderlessTruth, recordWriteEnd, writtenItem } from "./leaderlessTruth.ts";
-import type { SettledWrites } from "./settledWrites.ts";
-import type { ByWriteGroup } from "./writeTally.ts";
+import { endOfWrite, type LeaderlessTruth, recordWriteEnd, writtenItem } from "./leaderless/leaderlessTruth.ts";
+import { recordItemChange } from "./replication/itemChangeLog.ts";
+import type { AcknowledgedWrite } from "./writes/acknowledgedWrite.ts";
+import type { SettledWrites } from "./writes/settledWrites.ts";
+import type { ByWriteGroup } from "./writes/writeTally.ts";
 
 /** The truth about one item: its newest acknowledged version. */
 export interface ItemTruth {

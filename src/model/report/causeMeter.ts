@@ -2,10 +2,10 @@
 import { type ClientId, nameOf } from "../../base/ids.ts";
 import type { Run } from "../cluster/run.ts";
 import { addObserver } from "../observers/combineObservers.ts";
-import { LossRecorder, mergeLosses } from "../observers/lossRecorder.ts";
 import { monitorOf } from "../observers/monitor.ts";
-import { ObstacleRecorder } from "../observers/obstacleRecorder.ts";
-import { findLongestWait, listCountedSpans, measureWait } from "../observers/requestAccount.ts";
+import { ObstacleRecorder } from "../observers/requests/obstacleRecorder.ts";
+import { findLongestWait, listCountedSpans, measureWait } from "../observers/requests/requestAccount.ts";
+import { LossRecorder, mergeLosses } from "../observers/writes/lossRecorder.ts";
 import type { LossGroup, OutagePhase, PhaseKind } from "../protocol/requests/causes.ts";
 
 /** The longest wait of one client for an acknowledgement from one shard. */

@@ -1,10 +1,10 @@
 /** Reads only the clients' part of a report. It needs no checkers or recall probes, which dominate a full report's cost. */
 import { nameOf } from "../../base/ids.ts";
 import type { Run } from "../cluster/run.ts";
-import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
-import { buildClientsReport, type RequestStreams } from "../observers/requestFigures.ts";
-import type { RequestsSoFar } from "../observers/writeStalls.ts";
+import { buildClientsReport, type RequestStreams } from "../observers/requests/requestFigures.ts";
+import { computeLosses } from "../observers/writes/lostWrites.ts";
+import type { RequestsSoFar } from "../observers/writes/writeStalls.ts";
 import type { Report } from "../protocol/report.ts";
 import type { MergedAnswer } from "../protocol/shards/shards.ts";
 import { collectRequestStreams } from "../shards/shardedRequests.ts";

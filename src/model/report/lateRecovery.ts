@@ -1,7 +1,7 @@
 /** Finds out whether a failed attempt at an overload puzzle only needed more time. */
 import { after, type Micros, micros, seconds } from "../../base/units.ts";
 import type { LocalCluster } from "../cluster/run.ts";
-import { inspectQueues } from "../observers/loadHistoryRecorder.ts";
+import { inspectQueues } from "../observers/overload/loadHistoryRecorder.ts";
 import { GOODPUT_WINDOW } from "../protocol/overload/overload.ts";
 
 const MAX_OVERTIME = seconds(300);

@@ -1,14 +1,14 @@
 /** Adds to a run the observers that its report needs. */
 
 import type { LocalCluster, Run } from "../cluster/run.ts";
-import { createAssignmentMeter } from "../observers/assignmentMeter.ts";
-import { AvailabilityMeter } from "../observers/availability.ts";
 import { combineObservers, type Observer } from "../observers/combineObservers.ts";
-import { RunLatencies } from "../observers/latencies.ts";
-import { LoadMeter } from "../observers/loadCounts.ts";
+import { createAssignmentMeter } from "../observers/controller/assignmentMeter.ts";
 import { type MonitorOptions, monitorOf } from "../observers/monitor.ts";
-import { ReadQuality } from "../observers/readQuality.ts";
-import { RecallProbe } from "../observers/recallStatistics.ts";
+import { LoadMeter } from "../observers/overload/loadCounts.ts";
+import { AvailabilityMeter } from "../observers/requests/availability.ts";
+import { RunLatencies } from "../observers/requests/latencies.ts";
+import { ReadQuality } from "../observers/search/readQuality.ts";
+import { RecallProbe } from "../observers/search/recallStatistics.ts";
 import type { Report } from "../protocol/report.ts";
 import { shardName } from "../protocol/shards/shards.ts";
 import { ShardedRun } from "../shards/shardedRun.ts";

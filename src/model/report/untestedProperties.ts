@@ -2,12 +2,12 @@
 import { present } from "../../base/assert.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import type { Verdicts } from "../observers/activeGuarantees.ts";
-import { convergenceBound, describeDivergence } from "../observers/leaderlessVerdicts.ts";
-import { createSurvivalTest } from "../observers/logSurvival.ts";
-import { computeLosses } from "../observers/lostWrites.ts";
-import { withoutDepartedReplicas } from "../observers/membershipTracking.ts";
+import type { Verdicts } from "../observers/guarantees/activeGuarantees.ts";
+import { withoutDepartedReplicas } from "../observers/guarantees/membershipTracking.ts";
+import { convergenceBound, describeDivergence } from "../observers/leaderless/leaderlessVerdicts.ts";
 import { monitorOf } from "../observers/monitor.ts";
+import { createSurvivalTest } from "../observers/replication/logSurvival.ts";
+import { computeLosses } from "../observers/writes/lostWrites.ts";
 import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 import type { Untested, VerdictReport } from "../protocol/report.ts";
 

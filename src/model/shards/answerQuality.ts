@@ -11,7 +11,7 @@ import {
   type JudgedAnswer,
   type TruthAtRequest,
   truthNow,
-} from "../observers/staleAnswers.ts";
+} from "../observers/search/staleAnswers.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import type { Embedding, ItemPayload, Neighbour } from "../protocol/item.ts";
 import type { FoundInShard, JudgedInShard, MergedAnswer, MissedNeighbour } from "../protocol/shards/shards.ts";

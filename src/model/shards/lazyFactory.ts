@@ -4,8 +4,8 @@
  */
 import { present } from "../../base/assert.ts";
 import type { Run, RunSnapshot } from "../cluster/run.ts";
-import type { Gauge } from "../observers/gauge.ts";
-import type { GaugeRequest } from "../observers/lessonGauges.ts";
+import type { Gauge } from "../observers/lessons/gauge.ts";
+import type { GaugeRequest } from "../observers/lessons/lessonGauges.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { ShardsConfig } from "../protocol/shards/shards.ts";

@@ -1,8 +1,8 @@
 /** Measures what a rolling restart cost the clients of a sharded cluster. Nothing here affects the run. */
 import type { ClusterState } from "../cluster/state.ts";
-import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
-import { sumRequestCounts } from "../observers/requestFigures.ts";
+import { sumRequestCounts } from "../observers/requests/requestFigures.ts";
+import { computeLosses } from "../observers/writes/lostWrites.ts";
 import type { ShardedClusterFrame } from "../protocol/frame.ts";
 import { countUnsuccessful } from "../protocol/requests/requests.ts";
 import type { WriteHarm } from "../protocol/shards/shards.ts";

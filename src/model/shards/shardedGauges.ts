@@ -2,8 +2,8 @@
 import { between, toMillis } from "../../base/units.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
-import type { Gauge, GaugeSpan, ObservingGauge } from "../observers/gauge.ts";
-import { createGauge, type GaugeRequest } from "../observers/lessonGauges.ts";
+import type { Gauge, GaugeSpan, ObservingGauge } from "../observers/lessons/gauge.ts";
+import { createGauge, type GaugeRequest } from "../observers/lessons/lessonGauges.ts";
 import { computeModuloPlacements, countMovedReplicas } from "../protocol/shards/placement.ts";
 import type { MergedAnswer } from "../protocol/shards/shards.ts";
 import { placementRulesOf } from "./failureDetection.ts";

@@ -3,8 +3,8 @@
  * is one request to several shards, and ends when their answers are merged.
  */
 import { monitorOf } from "../observers/monitor.ts";
-import { recordRequestEvent } from "../observers/requestAccount.ts";
-import type { RequestStreams } from "../observers/requestFigures.ts";
+import { recordRequestEvent } from "../observers/requests/requestAccount.ts";
+import type { RequestStreams } from "../observers/requests/requestFigures.ts";
 import type { RequestEvent } from "../protocol/requests/requests.ts";
 import type { MergedAnswer } from "../protocol/shards/shards.ts";
 import type { ScatterRequest } from "./scatterGather.ts";

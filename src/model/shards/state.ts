@@ -10,7 +10,7 @@ import { type ClusterState, catalogueOf } from "../cluster/state.ts";
 import type { LifecycleRequest } from "../cluster/world.ts";
 import type { Link } from "../network/link.ts";
 import { networkWithoutLinks } from "../network/network.ts";
-import { createRequestAccount, type RequestAccount } from "../observers/requestAccount.ts";
+import { createRequestAccount, type RequestAccount } from "../observers/requests/requestAccount.ts";
 import type { Command, CommandProblem, RandomFaultPlan, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
 import { healingTime } from "../protocol/config/effectiveConfig.ts";

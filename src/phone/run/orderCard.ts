@@ -6,9 +6,9 @@ import { toSeconds } from "../../base/units.ts";
 import { findPhoneOrders, phoneOrderId } from "../../data/classroom/phoneOrders.ts";
 import { datasetByName } from "../../data/dataset.ts";
 import type { Run } from "../../model/cluster/run.ts";
-import { userWriteOutcomes } from "../../model/observers/lostWrites.ts";
 import { monitorOf } from "../../model/observers/monitor.ts";
-import { receiptFrame } from "../../model/observers/writeReceipts.ts";
+import { userWriteOutcomes } from "../../model/observers/writes/lostWrites.ts";
+import { receiptFrame } from "../../model/observers/writes/writeReceipts.ts";
 import { listAwaitedReplicas, type Receipt, type UserWriteOutcome } from "../../model/protocol/requests/receipt.ts";
 import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 

@@ -11,7 +11,7 @@ import { checkScenario, compileScenario } from "../../../src/data/scenarios/scen
 import { toRecordedCommand } from "../../../src/model/cluster/commandTargets.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { leadingMember } from "../../../src/model/observers/replicationLag.ts";
+import { leadingMember } from "../../../src/model/observers/replication/replicationLag.ts";
 import { type Command, LAST_LABEL, type TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";

@@ -9,7 +9,7 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../../src/model/cluster/validateCommand.ts";
 import { nearestOfTruth } from "../../../src/model/observers/groundTruth.ts";
 import { attachMonitor, monitorOf, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
-import { recallNow } from "../../../src/model/observers/recallProbe.ts";
+import { recallNow } from "../../../src/model/observers/search/recallProbe.ts";
 import { type ClusterConfig, defaultRun } from "../../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../../src/model/protocol/dataset.ts";
 import { createEmbedding, unitVector } from "../../../src/model/vector/embedding.ts";

@@ -2,7 +2,7 @@
 import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
-import { buildControllerPart } from "../../../src/model/observers/controllerFrame.ts";
+import { buildControllerPart } from "../../../src/model/observers/controller/controllerFrame.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 

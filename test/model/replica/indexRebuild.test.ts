@@ -8,7 +8,7 @@ import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { startGauges } from "../../../src/model/observers/lessonGauges.ts";
+import { startGauges } from "../../../src/model/observers/lessons/lessonGauges.ts";
 import { measureIndexSize, searchExactly, searchPath, searchStore } from "../../../src/model/replica/searchIndex.ts";
 import { queueDelayAt } from "../../../src/model/shards/machineLoad.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";

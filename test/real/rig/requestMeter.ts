@@ -7,9 +7,9 @@ import {
   createRequestAccount,
   type RequestAccount,
   recordRequestEvent,
-} from "../../../src/model/observers/requestAccount.ts";
-import { buildClientsReport } from "../../../src/model/observers/requestFigures.ts";
-import type { RequestsSoFar } from "../../../src/model/observers/writeStalls.ts";
+} from "../../../src/model/observers/requests/requestAccount.ts";
+import { buildClientsReport } from "../../../src/model/observers/requests/requestFigures.ts";
+import type { RequestsSoFar } from "../../../src/model/observers/writes/writeStalls.ts";
 import type { WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
 import type { RequestStep } from "../../../src/model/protocol/requests/requests.ts";
 import type { ClientReport } from "../../../src/model/report/clientMeter.ts";

@@ -6,7 +6,7 @@ import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import type { Run } from "../../../src/model/cluster/run.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { conflictsIn } from "../../../src/model/observers/conflictOutcomes.ts";
+import { conflictsIn } from "../../../src/model/observers/leaderless/conflictOutcomes.ts";
 import type { Neighbour } from "../../../src/model/protocol/item.ts";
 import { compareVersions } from "../../../src/model/protocol/item.ts";
 import type { ItemConflict } from "../../../src/model/protocol/leaderless/conflict.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { conflictsIn } from "../../../src/model/observers/conflictOutcomes.ts";
+import { conflictsIn } from "../../../src/model/observers/leaderless/conflictOutcomes.ts";
 import { addConflictMarks } from "../../../src/view/store/conflictMarks.ts";
 import { EMPTY_LANES } from "../../../src/view/store/timeSeries.ts";
 import { runPartitionedWorkload } from "../../support/divergedClusters.ts";

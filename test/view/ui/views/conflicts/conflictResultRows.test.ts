@@ -1,7 +1,7 @@
 // Tests which search results the conflict view shows, and how it shortens descriptions.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
-import { conflictsIn } from "../../../../../src/model/observers/conflictOutcomes.ts";
+import { conflictsIn } from "../../../../../src/model/observers/leaderless/conflictOutcomes.ts";
 import type { ItemPayload } from "../../../../../src/model/protocol/item.ts";
 import { selectResultRows, stripSharedSentences } from "../../../../../src/view/ui/views/conflicts/resultRows.ts";
 import { runPartitionedWorkload } from "../../../../support/divergedClusters.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { conflictsIn } from "../../../../../src/model/observers/conflictOutcomes.ts";
+import { conflictsIn } from "../../../../../src/model/observers/leaderless/conflictOutcomes.ts";
 import { runPartitionedWorkload } from "../../../../support/divergedClusters.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";
 import { healthyTrio } from "../../../../support/frames.ts";

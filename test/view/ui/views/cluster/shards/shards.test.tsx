@@ -4,8 +4,8 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
-import { ItemLedger } from "../../../../../../src/model/observers/itemStates.ts";
 import { monitorOf } from "../../../../../../src/model/observers/monitor.ts";
+import { ItemLedger } from "../../../../../../src/model/observers/replication/itemStates.ts";
 import { DEFAULT_CLUSTER } from "../../../../../../src/model/protocol/config/config.ts";
 import {
   ACKNOWLEDGED_ITEM_STATES,

@@ -1,0 +1,18 @@
+/** Counts the products of a category that a replica holds. */
+import { isInCategory } from "../../cluster/bulkDelete.ts";
+import type { Member } from "../../cluster/world.ts";
+import { ALL_ITEMS } from "../../protocol/backups/backups.ts";
+import type { ItemPayload } from "../../protocol/item.ts";
+import { tryMirrorOf } from "../replication/replicaMirror.ts";
+
+export function isCounted(payload: ItemPayload | undefined, category: string): boolean {
+  return payload?.kind === "product"
+    ? isInCategory(payload, category)
+    : payload !== undefined && category === ALL_ITEMS;
+}
+
+/** Returns undefined while the replica is down. */
+export function countCategoryAt(member: Member | undefined, category: string): number | undefined {
+  const mirror = member?.alive ? tryMirrorOf(member) : undefined;
+  return mirror && [...mirror.items.values()].filter(({ payload }) => isCounted(payload, category)).length;
+}

@@ -1,0 +1,184 @@
+/**
+ * Counts the acknowledged writes that restores have discarded or recovered. An operator chose to give up a discarded
+ * write, so it is not lost, and a newer backup can bring it back. A recovered write was lost, and is on a disk again.
+ */
+import type { Term } from "../../../base/ids.ts";
+import {
+  addToRanges,
+  countInRanges,
+  type IntegerRange,
+  intersectRanges,
+  type RangeSet,
+  subtractRanges,
+  uniteRanges,
+} from "../../../base/rangeSet.ts";
+import { micros } from "../../../base/units.ts";
+import { isBulkDelete } from "../../cluster/bulkDelete.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { ClientEvent } from "../../protocol/events/events.ts";
+import { entryAt, logEnd, versionOf } from "../../replica/log.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import {
+  beginRestoredEpoch,
+  type EntryIds,
+  findEntryId,
+  listForgottenIds,
+  listIdsInLog,
+} from "../replication/entryIds.ts";
+import { createSurvivalTest } from "../replication/logSurvival.ts";
+import {
+  type ByWriteGroup,
+  type GroupedWrite,
+  mapWriteGroups,
+  NO_WRITES,
+  tallyGroups,
+  type WriteTally,
+} from "../writes/writeTally.ts";
+
+/** Beyond this number of ranges, the oldest writes are forgotten. */
+const MAX_RANGES = 20_000;
+
+/** All sets hold the entry ids of acknowledged writes. */
+export interface DiscardedWrites {
+  readonly ids: EntryIds;
+  readonly acknowledged: IntegerRange[];
+  readonly groups: ByWriteGroup<IntegerRange[]>;
+  readonly bulkDeletes: IntegerRange[];
+  /** The writes that the current cluster was restored with. */
+  restored: RangeSet;
+  /** The writes that were not lost, but that the current cluster was restored without. */
+  givenUp: RangeSet;
+  /** The writes that have ever been lost. Updated only once there is a backup. */
+  lost: RangeSet;
+  recovered: RangeSet;
+  /** The number of writes in `givenUp`, apart from bulk deletes. */
+  count: number;
+}
+
+type Acknowledgement = Extract<ClientEvent, { kind: "writeAcknowledged" }>;
+
+export function createDiscardedWrites(): DiscardedWrites {
+  const ids = { epochs: [], forgottenEpochs: 0 };
+  return {
+    ids,
+    acknowledged: [],
+    groups: mapWriteGroups(() => []),
+    bulkDeletes: [],
+    restored: [],
+    givenUp: [],
+    lost: [],
+    recovered: [],
+    count: 0,
+  };
+}
+
+export function countRecoveredWrites({ recovered }: DiscardedWrites): number {
+  return countInRanges(recovered);
+}
+
+export function tallyEntries({ groups }: DiscardedWrites, ids: RangeSet): WriteTally {
+  return ids.length === 0 ? NO_WRITES : tallyGroups((group) => countInRanges(intersectRanges(ids, groups[group])));
+}
+
+export function findAcknowledgedId(
+  ids: EntryIds,
+  { requestId, version, latency }: Acknowledgement,
+  { members, now }: ClusterView,
+): number | undefined {
+  for (const { disk } of members) {
+    const entry = entryAt(disk, version.logIndex);
+    if (entry?.requestId === requestId && entry.term === version.term)
+      return findEntryId(ids, version, entry.appendedAt);
+  }
+  // The entry was compacted or lost while its acknowledgement was in flight.
+  return findEntryId(ids, version, micros(now - latency)) ?? findEntryId(ids, version, now);
+}
+
+function addBounded(ranges: IntegerRange[], id: number): void {
+  addToRanges(ranges, id);
+  if (ranges.length > MAX_RANGES) ranges.shift();
+}
+
+/** Returns the write's entry id. */
+export function recordAcknowledgement(
+  writes: DiscardedWrites,
+  fact: Acknowledgement,
+  { mode, isLate }: GroupedWrite,
+  cluster: ClusterView,
+): number | undefined {
+  const id = findAcknowledgedId(writes.ids, fact, cluster);
+  if (id === undefined) return undefined;
+  addBounded(writes.acknowledged, id);
+  addBounded(writes.groups[mode], id);
+  if (isLate) addBounded(writes.groups.late, id);
+  if (isBulkDelete(cluster, fact.requestId)) addBounded(writes.bulkDeletes, id);
+  return id;
+}
+
+function listKnownWrites({ acknowledged, ids }: DiscardedWrites): RangeSet {
+  return subtractRanges(acknowledged, listForgottenIds(ids));
+}
+
+/** The writes that the current cluster should have, but that are neither in `kept` nor known to be lost. */
+function listNewLosses(writes: DiscardedWrites, kept: RangeSet): RangeSet {
+  return subtractRanges(listKnownWrites(writes), uniteRanges([kept, writes.givenUp, writes.lost]));
+}
+
+/** Returns how many of the new losses are restored writes, which the current cluster's ground truth does not track. */
+function recordLosses(writes: DiscardedWrites, kept: RangeSet): WriteTally {
+  const losses = listNewLosses(writes, kept);
+  writes.lost = uniteRanges([writes.lost, losses]).slice(-MAX_RANGES);
+  return tallyEntries(writes, intersectRanges(losses, writes.restored));
+}
+
+/** Call this after a disk has lost or replaced data. Returns the number of restored writes that this has lost. */
+export function recheckDisks(writes: DiscardedWrites, { members, now, backups }: ClusterView): WriteTally {
+  if (backups === undefined) return NO_WRITES;
+  const stored = uniteRanges(members.map(({ disk }) => listIdsInLog(writes.ids, disk, now)));
+  if (backups.restores > 0) writes.recovered = intersectRanges(writes.lost, stored);
+  return recordLosses(writes, stored);
+}
+
+/** The entries that can still become permanent. */
+function listSurvivors({ ids }: DiscardedWrites, truth: GroundTruth, cluster: ClusterView): RangeSet {
+  const canSurvive = createSurvivalTest(cluster, truth);
+  return uniteRanges(
+    cluster.members.map(({ disk: { snapshot, entries } }) => {
+      const length = entries.findLastIndex((entry) => canSurvive(versionOf(entry))) + 1;
+      const log = { snapshot, entries: entries.slice(0, length) };
+      return canSurvive(logEnd(log)) ? listIdsInLog(ids, log, cluster.now) : [];
+    }),
+  );
+}
+
+/** Returns a function that gives the number of discarded writes after a restore of the entries in `data`. */
+export function createDiscardCounter(
+  writes: DiscardedWrites,
+  truth: GroundTruth,
+  cluster: ClusterView,
+): (data: RangeSet) => number {
+  const doomed = listNewLosses(writes, listSurvivors(writes, truth, cluster));
+  const candidates = subtractRanges(listKnownWrites(writes), uniteRanges([writes.lost, doomed, writes.bulkDeletes]));
+  return (data) => countInRanges(subtractRanges(candidates, data));
+}
+
+/**
+ * Call this while the disks still hold the old cluster's logs. Returns the number of writes from the previous restore
+ * that the old cluster was bound to lose.
+ */
+export function recordRestore(
+  writes: DiscardedWrites,
+  truth: GroundTruth,
+  cluster: ClusterView,
+  data: RangeSet,
+  firstTerm: Term,
+): WriteTally {
+  const doomed = recordLosses(writes, listSurvivors(writes, truth, cluster));
+  const known = listKnownWrites(writes);
+  writes.restored = intersectRanges(known, data);
+  writes.givenUp = subtractRanges(known, uniteRanges([data, writes.lost]));
+  writes.recovered = intersectRanges(writes.lost, data);
+  writes.count = countInRanges(subtractRanges(writes.givenUp, writes.bulkDeletes));
+  beginRestoredEpoch(writes.ids, firstTerm, cluster.now, data);
+  return doomed;
+}

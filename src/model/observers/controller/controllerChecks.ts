@@ -1,0 +1,169 @@
+/**
+ * Checks Liveness, LeaderStability and LeaseSafety in a cluster with a controller. The first two apply once no fault,
+ * repair or setting has changed for a while. They judge by the real state of replicas and links, not by anyone's beliefs.
+ */
+import { present } from "../../../base/assert.ts";
+import { formatList } from "../../../base/formatText.ts";
+import { CONTROLLER, nameOf, type ReplicaId } from "../../../base/ids.ts";
+import { after, between, later, type Micros, toSeconds, ZERO } from "../../../base/units.ts";
+import { type HealthHistory, TOO_BUSY, timeBefore } from "../../checkers/healthHistory.ts";
+import { LeaseSafety } from "../../checkers/leaseSafety.ts";
+import { TIMEOUTS_IN_SPAN } from "../../checkers/liveness.ts";
+import { pingRoundOf } from "../../cluster/controller.ts";
+import { readControllerFacts } from "../../cluster/controllerFacts.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import { listRunningReplicas } from "../../cluster/quorumHealth.ts";
+import type { Member } from "../../cluster/world.ts";
+import { isDisconnected } from "../../network/network.ts";
+import { minimumInSync, silenceLimitOf } from "../../protocol/config/effectiveConfig.ts";
+import type { ControllerConfig } from "../../protocol/controller/controller.ts";
+import type { ClusterEvent } from "../../protocol/events/events.ts";
+import type { VerdictName } from "../../protocol/guarantees/verdict.ts";
+import type { ObservedState } from "../../protocol/replication/replicaWork.ts";
+import type { Effect } from "../../protocol/replication/step.ts";
+import { lastLogIndex } from "../../replica/log.ts";
+
+export interface ControllerViolation {
+  readonly name: VerdictName;
+  readonly since: Micros;
+  readonly message: string;
+  /** Why the guarantee did not apply regardless of the settings; otherwise empty. */
+  readonly excuse: string;
+}
+
+export class ControllerChecks {
+  private readonly health: HealthHistory;
+  private readonly config: ControllerConfig;
+  private readonly leases = new LeaseSafety();
+  /** The health history's change counter and the controller's links, as they have been since `calmSince`. */
+  private changesSeen = 0;
+  private linksSeen = "";
+  private calmSince = ZERO;
+  /** The last time at which the appointed leader committed or had nothing to commit, or progress was impossible. */
+  private stalledSince = ZERO;
+  /** Like `stalledSince`, but without the times at which progress was impossible. */
+  private progressAt = ZERO;
+  private commitIndex = 0;
+  private nextCheckAt = ZERO;
+
+  constructor(health: HealthHistory, config: ControllerConfig) {
+    this.health = health;
+    this.config = config;
+  }
+
+  /** Call this after every command. */
+  recordLinks({ controller, members, network, now }: ClusterView): void {
+    const cuts = members.map(({ id }) => [
+      isDisconnected(network, id, CONTROLLER),
+      isDisconnected(network, CONTROLLER, id),
+    ]);
+    const links = [controller?.status, ...cuts].join();
+    if (links !== this.linksSeen) this.calmSince = now;
+    this.linksSeen = links;
+  }
+
+  observeStep(
+    cluster: ClusterView,
+    { id, disk }: Member,
+    effects: readonly Effect[],
+    shown: ObservedState,
+  ): ControllerViolation | undefined {
+    const { now, controller } = cluster;
+    this.followHealth(now);
+    if (shown.role === "leader" && shown.currentTerm === controller?.assignment.term) {
+      if (shown.commitIndex > this.commitIndex || shown.commitIndex >= lastLogIndex(disk)) {
+        this.stalledSince = now;
+        this.progressAt = now;
+      }
+      this.commitIndex = shown.commitIndex;
+    }
+    const message = this.leases.observe(id, effects);
+    if (message !== undefined) return { name: "LeaseSafety", since: now, message, excuse: "" };
+    return now < this.nextCheckAt ? undefined : this.checkProgress(cluster);
+  }
+
+  observeEvent(cluster: ClusterView, event: ClusterEvent): ControllerViolation | undefined {
+    const { fact, at } = event;
+    if (fact.kind === "leaderAppointed") {
+      this.leases.appointed(at, fact);
+      return fact.cause === "down"
+        ? this.checkStability(cluster, fact.previous, "the controller replaced it")
+        : undefined;
+    }
+    if (event.source !== "replica" || fact.kind !== "steppedDown" || fact.reason !== "leaseExpired") return undefined;
+    const isInOffice = fact.term === cluster.controller?.assignment.term;
+    return isInOffice ? this.checkStability(cluster, event.replicaId, "its lease expired") : undefined;
+  }
+
+  /** True if no leader is committing now, whether or not the cluster has had the health and the time to recover. */
+  isStalled(cluster: ClusterView): boolean {
+    const { leader } = present(cluster.controller, "a controller").assignment;
+    const longestPause = cluster.config.cluster.heartbeatInterval + this.health.longestTimeout;
+    return !listRunningReplicas(cluster).includes(leader) || cluster.now - this.progressAt > longestPause;
+  }
+
+  private followHealth(now: Micros): void {
+    if (this.changesSeen !== this.health.changes) this.calmSince = now;
+    this.changesSeen = this.health.changes;
+  }
+
+  /** The healthy replicas that reach both `id` and the controller; empty unless `id` is one of them. */
+  private listCompany(cluster: ClusterView, id: ReplicaId): readonly ReplicaId[] {
+    const { connected } = present(readControllerFacts(cluster), "a controller");
+    return connected.includes(id)
+      ? this.health.companyOf(id, cluster.now).filter((other) => connected.includes(other))
+      : [];
+  }
+
+  private excuseOverload(replicas: readonly ReplicaId[], since: Micros): string {
+    return replicas.every((id) => this.health.isOnTime(id, since)) ? "" : TOO_BUSY;
+  }
+
+  private checkStability(cluster: ClusterView, id: ReplicaId, what: string): ControllerViolation | undefined {
+    this.followHealth(cluster.now);
+    const { failoverAfter, lease = ZERO } = this.config;
+    const since = timeBefore(cluster.now, later(failoverAfter, lease));
+    if (this.calmSince > since || this.listCompany(cluster, id).length === 0) return undefined;
+    const message = `The leader ${nameOf(id)} was healthy and connected to the controller when ${what}.`;
+    return { name: "LeaderStability", since, message, excuse: this.excuseOverload([id], since) };
+  }
+
+  /**
+   * The controller keeps a leader that it hears, and otherwise picks any eligible replica that it hears. Progress is
+   * certain only if each of these is healthy and reaches enough healthy replicas.
+   */
+  private checkProgress(cluster: ClusterView): ControllerViolation | undefined {
+    const { now, network, config } = cluster;
+    const { maxLag, demoteAfter, pingInterval, inSyncChanges, failsafe } = this.config;
+    this.nextCheckAt = after(now, pingInterval);
+    if (now - this.stalledSince < pingInterval) return undefined;
+    const { leader, members } = present(cluster.controller, "a controller").assignment;
+    const { eligible } = present(readControllerFacts(cluster), "a controller");
+    const heard = listRunningReplicas(cluster).filter((id) => !isDisconnected(network, id, CONTROLLER));
+    const appointable = heard.filter((id) => eligible.includes(id));
+    const companies = (appointable.includes(leader) ? [leader] : appointable).map((id) =>
+      this.listCompany(cluster, id),
+    );
+    const [company] = companies;
+    // Followers keep a failsafe leader in office, although it cannot change its in-sync set.
+    const isFailsafe = failsafe === true && !heard.includes(leader) && listRunningReplicas(cluster).includes(leader);
+    if (
+      isFailsafe ||
+      company === undefined ||
+      companies.some(({ length }) => length < minimumInSync(config.cluster, members.voters.length))
+    ) {
+      this.stalledSince = now;
+      return undefined;
+    }
+    const awaitsLag = heard.some((id) => !company.includes(id));
+    const loops = inSyncChanges === undefined ? 0 : 2 * pingInterval;
+    const detection = silenceLimitOf(this.config) + pingRoundOf(this.config);
+    const timeouts = detection + demoteAfter + loops + (awaitsLag ? maxLag : 0);
+    const since = later(this.stalledSince, this.calmSince);
+    if (now - since < timeouts + TIMEOUTS_IN_SPAN * this.health.longestTimeout) return undefined;
+    this.stalledSince = now;
+    const who = formatList(["The controller", ...company.map(nameOf)]);
+    const message = `${who} have been healthy and connected for ${toSeconds(between(since, now))} s without a leader that could commit.`;
+    return { name: "Liveness", since, message, excuse: this.excuseOverload(company, since) };
+  }
+}

@@ -1,0 +1,126 @@
+/** Feeds clients' requests and answers to the consistency checkers, for both cluster types. */
+import type { ClientId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { ClientRecord } from "../../cluster/world.ts";
+import type { ClientEvent } from "../../protocol/events/events.ts";
+import type { Version } from "../../protocol/item.ts";
+import type { ClientReply, Message } from "../../protocol/network/messages.ts";
+import {
+  checkLeaderlessAnswer,
+  recordAbandonedRead,
+  recordLeaderlessRead,
+  recordLeaderlessWrite,
+} from "../leaderless/leaderlessVerdicts.ts";
+import { recordAnsweredRead } from "./checkCoverage.ts";
+import { whyNotDurable } from "./guaranteeStatus.ts";
+import { REGIONAL_NAMES, regionOf } from "./regionSessions.ts";
+import { type CheckContext, reportNonLinearizable, reportViolation } from "./violations.ts";
+
+/** Versions that an answer shows: the version of the item that was read, or of every item that was found. */
+function versionsIn(reply: ClientReply): readonly { readonly itemId: string; readonly version: Version }[] {
+  if (reply.answer.kind !== "answered") return [];
+  const { answer } = reply.answer;
+  if (answer.kind === "neighbours") return answer.neighbours.map(({ id, version }) => ({ itemId: id, version }));
+  return answer.item === undefined ? [] : [{ itemId: answer.item.id, version: answer.item.version }];
+}
+
+/** True if the client accepts the answer: a client that has asked two replicas accepts only the first answer. */
+function isAnswerAccepted({ effects }: ClientRecord): boolean {
+  return effects.some((effect) => effect.kind === "report" && effect.event.kind === "answered");
+}
+
+function checkAnswer(
+  judging: CheckContext,
+  cluster: ClusterView,
+  client: ClientId,
+  reply: ClientReply,
+  record: ClientRecord,
+): void {
+  if (reply.answer.kind !== "answered") return;
+  const { at } = record;
+  const { answer, appliedTo, answeredBy } = reply.answer;
+  const { sessions, readVersions, linearizability, looseCommits, standings, peers, coverage } = judging.verdicts;
+  if (answer.kind === "item") {
+    if (isAnswerAccepted(record)) coverage.exercised.add("Linearizability");
+    if (linearizability.skips(reply.requestId, answer.item?.version)) coverage.skipped.add("Linearizability");
+    reportNonLinearizable(judging, cluster, at, linearizability.answered(at, reply.requestId, answer.item?.version));
+  }
+  if (peers !== undefined) {
+    recordAnsweredRead(coverage, peers.sessions.open.get(reply.requestId));
+    recordAnsweredRead(
+      coverage,
+      regionOf(peers.regions, answeredBy)?.sessions.open.get(reply.requestId),
+      REGIONAL_NAMES,
+    );
+    for (const found of checkLeaderlessAnswer(peers, judging.truth, client, reply)) {
+      reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, whyNotDurable(standings, found));
+    }
+    return;
+  }
+  if (isAnswerAccepted(record)) {
+    coverage.exercised.add("NoDirtyReads");
+    for (const shown of versionsIn(reply)) readVersions.read({ ...shown, client, askedAt: at, by: answeredBy });
+  }
+  if (answer.kind !== "item") return;
+  recordAnsweredRead(coverage, sessions.findOpenRead(reply.requestId));
+  for (const found of sessions.answered(client, reply.requestId, answer.item?.version, appliedTo)) {
+    reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, looseCommits.whyLoose(found.missed));
+  }
+}
+
+function recordRequest({ verdicts, truth }: CheckContext, client: ClientId, message: Message, at: Micros): void {
+  const { sessions, linearizability, peers } = verdicts;
+  if (message.kind === "writeRequest") {
+    linearizability.wrote(at, client, message.requestId, message.operation.kind, message.operation.id);
+  } else if (message.kind === "readRequest" && message.question.kind === "get") {
+    const { requestId, question } = message;
+    if (peers === undefined) sessions.asked(at, client, requestId, question.id);
+    else recordLeaderlessRead(peers, truth, { at, client, requestId, id: question.id });
+    linearizability.asked(at, client, message.requestId, message.question.id);
+  }
+}
+
+function checkOutcome(
+  judging: CheckContext,
+  cluster: ClusterView,
+  client: ClientId,
+  event: ClientEvent,
+  at: Micros,
+): void {
+  const { sessions, linearizability, peers, coverage } = judging.verdicts;
+  switch (event.kind) {
+    case "writeAcknowledged": {
+      const { operation, version } = event;
+      coverage.exercised.add("AcknowledgedWritesKept");
+      if (operation.kind === "delete") coverage.exercised.add("DeletedStaysDeleted");
+      if (peers === undefined) sessions.acknowledged(client, operation.id, version);
+      else recordLeaderlessWrite(peers, judging.truth, client, event);
+      reportNonLinearizable(judging, cluster, at, linearizability.acknowledged(at, event.requestId, event.version));
+      break;
+    }
+    case "unanswered":
+      sessions.ended(event.requestId);
+      if (peers !== undefined) recordAbandonedRead(peers, event.requestId);
+      linearizability.ended(event.requestId);
+      break;
+    case "writeUnknown":
+    case "writeFailed":
+      linearizability.ended(event.requestId);
+      break;
+    default:
+  }
+}
+
+/** Passes one client event to the checkers, and reports any violations. */
+export function checkClient(judging: CheckContext, cluster: ClusterView, client: ClientId, record: ClientRecord): void {
+  const { at, input, effects } = record;
+  if (input.kind === "message" && input.message.kind === "clientReply")
+    checkAnswer(judging, cluster, client, input.message, record);
+  // A leader recognizes a write that is sent again; a leaderless cluster writes it again.
+  const isNew = input.kind === "ask" || (input.kind === "retry" && judging.verdicts.peers !== undefined);
+  for (const effect of effects) {
+    if (effect.kind === "report") checkOutcome(judging, cluster, client, effect.event, at);
+    else if (isNew) recordRequest(judging, client, effect.message, at);
+  }
+}

@@ -1,0 +1,83 @@
+/** The status of one guarantee: when it has applied, and its first violation. */
+import type { Micros } from "../../../base/units.ts";
+import type { VerdictName } from "../../protocol/guarantees/verdict.ts";
+
+/** Why a guarantee did not apply from `at` onwards; empty if it did. */
+interface WithdrawalChange {
+  readonly at: Micros;
+  readonly because: string;
+}
+
+/** More changes than a user causes in one session. */
+const MAX_REASONS = 256;
+
+/** Whether a guarantee currently applies, and its violations so far. */
+export interface GuaranteeStatus {
+  /** Why the guarantee does not apply now; empty if it does. */
+  withdrawnBy: string;
+  /** All changes of `withdrawnBy` so far, oldest first. */
+  readonly reasons: WithdrawalChange[];
+  /** Why the guarantee did not cover the reported anomaly; empty if it did. */
+  excusedBy: string;
+  /** Since when the guarantee has applied continuously; undefined while it does not apply. */
+  promisedSince: Micros | undefined;
+  /** True if the guarantee was violated while it applied. */
+  brokenPromise: boolean;
+  count: number;
+  at: Micros | undefined;
+  sequence: number | undefined;
+  message: string;
+}
+
+export function createGuaranteeStatus(): GuaranteeStatus {
+  return {
+    withdrawnBy: "",
+    reasons: [],
+    excusedBy: "",
+    promisedSince: undefined,
+    brokenPromise: false,
+    count: 0,
+    at: undefined,
+    sequence: undefined,
+    message: "",
+  };
+}
+
+/** Records why the guarantee does not apply from `at` onwards. An empty reason means that it applies. */
+export function recordReason(standing: GuaranteeStatus, at: Micros, because: string): void {
+  if (because !== "") standing.promisedSince = undefined;
+  else standing.promisedSince ??= at;
+  const { reasons } = standing;
+  if (because === standing.withdrawnBy && reasons.length > 0) return;
+  standing.withdrawnBy = because;
+  // If there are several reasons at one instant, the last one holds.
+  if (reasons[reasons.length - 1]?.at === at) reasons.pop();
+  reasons.push({ at, because });
+  if (reasons.length > MAX_REASONS) reasons.shift();
+}
+
+/** Why the guarantee did not apply at `at`; empty if it did. */
+export function reasonAt({ reasons }: GuaranteeStatus, at: Micros): string {
+  return reasons.findLast((reason) => reason.at <= at)?.because ?? "";
+}
+
+/** The first reason why the guarantee did not apply at or after `since`; empty if it always applied. */
+export function reasonSince({ reasons }: GuaranteeStatus, since: Micros): string {
+  const then = reasons.findLastIndex((reason) => reason.at <= since);
+  return reasons.slice(Math.max(0, then)).find(({ because }) => because !== "")?.because ?? "";
+}
+
+/**
+ * Leaderless only: why a write from `writtenAt` or a delete from `deletedAt` is not guaranteed to be durable; otherwise
+ * empty.
+ */
+export function whyNotDurable(
+  standings: ReadonlyMap<VerdictName, GuaranteeStatus>,
+  { writtenAt, deletedAt }: { readonly writtenAt?: Micros | undefined; readonly deletedAt?: Micros | undefined },
+): string {
+  const since = (name: VerdictName, at: Micros | undefined) => {
+    const standing = standings.get(name);
+    return standing === undefined || at === undefined ? "" : reasonSince(standing, at);
+  };
+  return since("AcknowledgedWritesKept", writtenAt) || since("DeletedStaysDeleted", deletedAt);
+}

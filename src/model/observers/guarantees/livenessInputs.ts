@@ -1,0 +1,228 @@
+/**
+ * Feeds the health of replicas and links to the Liveness and LeaderStability checkers, which know nothing of disks,
+ * partitions or commands.
+ */
+
+import { type LogIndex, type ReplicaId, term } from "../../../base/ids.ts";
+import { after, type Micros, micros } from "../../../base/units.ts";
+import { HealthHistory, TOO_BUSY, timeBefore } from "../../checkers/healthHistory.ts";
+import { LeaderStability, type LeaderStabilityViolation } from "../../checkers/leaderStability.ts";
+import { Liveness, TIMEOUTS_IN_SPAN } from "../../checkers/liveness.ts";
+import { committedMembers } from "../../cluster/membership.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import { liveLeader, type Member } from "../../cluster/world.ts";
+import { linkKey } from "../../network/network.ts";
+import type { Command } from "../../protocol/commands.ts";
+import type { RunConfig } from "../../protocol/config/config.ts";
+import { maxLagToJoin } from "../../protocol/config/effectiveConfig.ts";
+import type { ReplicaEvent } from "../../protocol/events/events.ts";
+import { allMembersOf, voterSetsOf } from "../../protocol/membership/membership.ts";
+import { longestLatency } from "../../protocol/network/latency.ts";
+import type { ObservedState } from "../../protocol/replication/replicaWork.ts";
+import { isImpaired } from "../../protocol/replication/step.ts";
+import { effectiveMembers, membershipFromDisk, writtenMembers } from "../../replica/configurations.ts";
+import { lastLogIndex } from "../../replica/log.ts";
+import { ControllerChecks } from "../controller/controllerChecks.ts";
+
+/** The latest snapshot that a leader has offered to a replica. */
+interface SnapshotOffer {
+  readonly lastIncludedIndex: LogIndex;
+  /** The number of offers since the replica last made progress. */
+  readonly count: number;
+}
+
+/**
+ * A delayed refusal can make a leader repeat a snapshot. After more transfers than this without any effect, the replica
+ * is stuck instead of catching up, and no longer excuses a lack of progress.
+ */
+const MAX_EXCUSED_OFFERS = 3;
+
+/** The two checkers, and the circumstances that both depend on. */
+export interface LivenessCheckers {
+  readonly circumstances: HealthHistory;
+  readonly liveness: Liveness;
+  readonly leaderStability: LeaderStability;
+  /** Takes the place of `liveness` and `leaderStability`, which count majorities. */
+  readonly controller: ControllerChecks | undefined;
+  /** Replicas that are receiving a snapshot, and cannot take entries yet. */
+  readonly catchingUp: Map<ReplicaId, SnapshotOffer>;
+}
+
+/** The checkers Liveness and LeaderStability at the beginning of a run, when all replicas are fit and connected. */
+export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers {
+  const circumstances = new HealthHistory(cluster.replicaCount, cluster.electionTimeout.max);
+  return {
+    circumstances,
+    liveness: new Liveness(circumstances),
+    leaderStability: new LeaderStability(circumstances),
+    controller: cluster.controller && new ControllerChecks(circumstances, cluster.controller),
+    catchingUp: new Map(),
+  };
+}
+
+/** True if a replica has no fault that would excuse a lack of progress. */
+function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lying, disk }: Member): boolean {
+  const well = !isImpaired(conditions) && conditions.clockDrift === 0 && conditions.extraDiskSync === 0;
+  const sound = lying === undefined && disk.quarantinedUntil === undefined;
+  const offer = catchingUp.get(id);
+  const isCatchingUp = offer !== undefined && offer.count <= MAX_EXCUSED_OFFERS;
+  return alive && well && sound && !isCatchingUp;
+}
+
+/**
+ * The voter sets in use: from the last committed configuration and from the logs of running members. Progress is
+ * guaranteed only while each set has a majority.
+ */
+function voterSetsInUse(state: ClusterView): readonly (readonly ReplicaId[])[] {
+  const committed = committedMembers(state);
+  if (state.controller !== undefined) return [committed.voters];
+  const everyone = allMembersOf(committed);
+  const running = state.members.filter(({ id, alive }) => alive && everyone.includes(id));
+  const known = running.map(({ disk }) => membershipFromDisk(state.config.cluster, disk, 0));
+  const distinct = new Set([committed, ...known.flatMap((one) => [writtenMembers(one), effectiveMembers(one)])]);
+  const all = [...distinct].flatMap(voterSetsOf);
+  return [...new Map(all.map((voters) => [voters.join(), voters])).values()];
+}
+
+/** Tells the checkers the current state of every replica and link. A second call changes nothing. */
+export function recordHealth(state: ClusterView, health: LivenessCheckers): void {
+  const { now, members, network } = state;
+  const { circumstances } = health;
+  health.controller?.recordLinks(state);
+  if (state.group !== undefined) circumstances.setElectorates(now, voterSetsInUse(state));
+  for (const member of members) {
+    circumstances.setFit(now, member.id, isFit(health, member));
+    circumstances.setRunning(now, member.id, member.alive && !member.conditions.paused);
+    for (const { id: to } of members) {
+      if (to === member.id) continue;
+      circumstances.setOpen(now, member.id, to, network.links.get(linkKey(member.id, to))?.cut !== true);
+    }
+  }
+}
+
+/** Tells the checkers the effect of a command, and which of their time limits begin again. */
+export function recordCommand(state: ClusterView, health: LivenessCheckers, command: Command): void {
+  const { now, config } = state;
+  const { circumstances, liveness, leaderStability } = health;
+  const changesAll = command.kind.startsWith("set") || command.kind === "message";
+  if (changesAll) circumstances.configure(now, config.cluster.electionTimeout.max);
+  if (command.kind === "promote") circumstances.disturb(now, command.replicaId);
+  if (command.kind === "transfer") recordTransfer(state, health);
+  for (const { id, alive } of state.members) {
+    if (alive) continue;
+    liveness.stopped(now, id);
+    leaderStability.stopped(id);
+  }
+  recordHealth(state, health);
+}
+
+/** Excuses a leader that hands over: it takes no writes meanwhile, and its end as leader is no fault. */
+function recordTransfer(state: ClusterView, { circumstances, leaderStability }: LivenessCheckers): void {
+  const leader = liveLeader(state);
+  if (leader === undefined) return;
+  circumstances.disturb(state.now, leader.id);
+  leaderStability.excuse(term(leader.status.currentTerm + 1));
+}
+
+/** Called when LeaderStability becomes guaranteed. Terms that are already on a disk may still depose the leader. */
+export function recordTerms({ members }: ClusterView, { leaderStability }: LivenessCheckers): void {
+  for (const { disk } of members) leaderStability.excuse(disk.currentTerm);
+}
+
+function recordSnapshotOffer(health: LivenessCheckers, at: Micros, to: Member, lastIncludedIndex: LogIndex): void {
+  const { catchingUp, circumstances } = health;
+  catchingUp.set(to.id, { lastIncludedIndex, count: (catchingUp.get(to.id)?.count ?? 0) + 1 });
+  circumstances.setFit(at, to.id, isFit(health, to));
+}
+
+function endCatchUp(health: LivenessCheckers, at: Micros, member: Member): void {
+  if (health.catchingUp.delete(member.id)) health.circumstances.setFit(at, member.id, isFit(health, member));
+}
+
+/** A replica that appends entries beyond the offered snapshot has caught up, even if it had nothing to install. */
+export function recordAppend(health: LivenessCheckers, at: Micros, member: Member): void {
+  const offer = health.catchingUp.get(member.id);
+  if (offer !== undefined && lastLogIndex(member.disk) > offer.lastIncludedIndex) endCatchUp(health, at, member);
+}
+
+/** True if a replica is so late that a heartbeat, if its sender is equally late, may not arrive before a timeout. */
+function isTooLate({ config }: ClusterView, lateBy: Micros): boolean {
+  const { electionTimeout, heartbeatInterval, controller } = config.cluster;
+  const { quality, overrides } = config.network;
+  const longest = [quality, ...overrides.map((link) => link.quality)].map(({ latency }) => longestLatency(latency));
+  if (controller !== undefined) {
+    const { failoverAfter, lease = failoverAfter, pingInterval } = controller;
+    return (
+      2 * (lateBy + Math.max(...longest)) >
+      Math.min(Math.min(failoverAfter, lease) - pingInterval, maxLagToJoin(config.cluster, controller))
+    );
+  }
+  return 2 * lateBy > electionTimeout.min - heartbeatInterval - Math.max(...longest);
+}
+
+/** Updates which replicas are fit after an event that a replica has reported. */
+export function recordEvent(
+  state: ClusterView,
+  health: LivenessCheckers,
+  at: Micros,
+  member: Member,
+  event: ReplicaEvent,
+): void {
+  switch (event.kind) {
+    case "promoted":
+      health.leaderStability.excuse(event.term);
+      break;
+    case "snapshotOffered": {
+      const to = state.members.find((other) => other.id === event.to);
+      if (to !== undefined) recordSnapshotOffer(health, at, to, event.lastIncludedIndex);
+      break;
+    }
+    case "snapshotInstalled":
+    case "leaderHeard":
+      // A new leader begins again with the replica: the snapshot of the old leader no longer matters.
+      endCatchUp(health, at, member);
+      break;
+    case "quarantineEnded":
+      health.circumstances.setFit(at, member.id, isFit(health, member));
+      break;
+    default:
+  }
+}
+
+/** Passes a replica's state to both checkers. Returns a violation if a healthy leader was deposed. */
+export function checkLeadership(
+  state: ClusterView,
+  health: LivenessCheckers,
+  member: Member,
+  at: Micros,
+  shown: ObservedState,
+): LeaderStabilityViolation | undefined {
+  const { circumstances, liveness, leaderStability } = health;
+  const { currentTerm, commitIndex, lateBy } = shown;
+  const { id, disk } = member;
+  if (lateBy > 0 && isTooLate(state, lateBy)) circumstances.setBusy(id, after(at, lateBy));
+  if (health.controller !== undefined) return undefined;
+  const leads = shown.role === "leader";
+  if (!leads && !leaderStability.follows(id)) return undefined;
+  liveness.observe(at, id, { leads, term: currentTerm, commitIndex, lastIndex: lastLogIndex(disk) });
+  return leaderStability.observe(at, id, leads, currentTerm);
+}
+
+/** A shorter check for an event in which `member` has not changed. Returns false if {@link checkLeadership} is needed. */
+export function checkUnchangedReplica(
+  { liveness }: LivenessCheckers,
+  { id }: Member,
+  at: Micros,
+  shown: ObservedState,
+): boolean {
+  return shown.lateBy === 0 && liveness.observeAgain(at, id);
+}
+
+/**
+ * Why overload currently suspends Liveness and LeaderStability; otherwise empty. They apply again once a majority has
+ * kept up for a whole liveness span.
+ */
+export function whyOverloaded({ now }: ClusterView, { circumstances }: LivenessCheckers): string {
+  const span = micros(circumstances.longestTimeout * TIMEOUTS_IN_SPAN);
+  return circumstances.isTooBusy(now, timeBefore(now, span)) ? TOO_BUSY : "";
+}

@@ -1,0 +1,96 @@
+/**
+ * Updates the checkers after membership changes: which disks count, which majorities decide and which guarantees apply.
+ */
+
+import { slotOf } from "../../../base/ids.ts";
+import { committedMembers, currentClusterConfig, remainingReplicas } from "../../cluster/membership.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { ClusterEvent } from "../../protocol/events/events.ts";
+import type { DiskChange } from "../../protocol/replication/log.ts";
+import { countGuaranteedCopies } from "../../protocol/replication/quorumRules.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import { type DivergenceState, recordReplacedDisk } from "../leaderless/leaderlessDivergence.ts";
+import { itemsWritten, markLostWrites } from "../leaderless/leaderlessTruth.ts";
+import { endCalmPeriod } from "../leaderless/leaderlessVerdicts.ts";
+import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
+import { recheckAfterMembershipChange } from "../writes/writeDurability.ts";
+import { updateGuarantees, type Verdicts, withdrawGuarantees } from "./activeGuarantees.ts";
+import { recordHealth } from "./livenessInputs.ts";
+
+interface TrackedState {
+  readonly truth: GroundTruth;
+  readonly verdicts: Verdicts | undefined;
+}
+
+/** Follows a fact of a run whose members may change. Returns the writes that no member has any more. */
+export function trackMembership(
+  { truth, verdicts }: TrackedState,
+  { fact }: ClusterEvent,
+  cluster: ClusterView,
+): readonly AcknowledgedWrite[] {
+  const members = committedMembers(cluster);
+  const isChanged = members !== truth.members;
+  if (verdicts !== undefined && (isChanged || fact.kind === "replicaAdded" || fact.kind === "replicaLeft")) {
+    recordHealth(cluster, verdicts.health);
+    updateGuarantees(verdicts, cluster, cluster.now);
+  }
+  return isChanged ? recheckAfterMembershipChange(truth, members, cluster.members) : [];
+}
+
+/**
+ * The run without the replicas that have left, whose disks no longer count. Its `members` cannot be indexed by slot.
+ */
+export function withoutDepartedReplicas(cluster: ClusterView): ClusterView {
+  return (cluster.group?.left.length ?? 0) === 0 ? cluster : { ...cluster, members: remainingReplicas(cluster) };
+}
+
+/** Updates `leastCopies` and the guarantees after the operator has announced a new membership. */
+function updateAfterAnnouncement(
+  verdicts: Verdicts,
+  cluster: ClusterView,
+  hasGrown: boolean,
+  unheard: number | undefined,
+): void {
+  const { peers } = verdicts;
+  if (peers === undefined) return;
+  endCalmPeriod(peers, cluster.now);
+  if (unheard !== undefined) {
+    const writeQuorum = countGuaranteedCopies(currentClusterConfig(cluster));
+    const isWhole = unheard < peers.leastCopies;
+    // After a removal, every running replica has streamed every write that any of them had.
+    const copies = hasGrown ? peers.leastCopies + Number(isWhole) : isWhole ? writeQuorum : 0;
+    peers.leastCopies = Math.min(copies, writeQuorum);
+    if (copies === 0)
+      withdrawGuarantees(verdicts, cluster, ["storage"], "a removed replica may have been the only one with a write");
+  }
+  updateGuarantees(verdicts, cluster, cluster.now);
+}
+
+/** Follows a fact of a run without a leader whose members may change. Returns the writes that no member has any more. */
+export function trackLeaderlessMembership(
+  { truth, verdicts }: TrackedState,
+  peers: DivergenceState,
+  { fact }: ClusterEvent,
+  cluster: ClusterView,
+): readonly AcknowledgedWrite[] {
+  if (fact.kind === "membersTold") {
+    const { members } = fact.configuration;
+    const hasGrown = members.voters.length > truth.members.voters.length;
+    truth.members = members;
+    if (verdicts !== undefined) updateAfterAnnouncement(verdicts, cluster, hasGrown, fact.unheard);
+  }
+  if (fact.kind !== "replicaAdded" && fact.kind !== "replicaLeft") return [];
+  const here = withoutDepartedReplicas(cluster);
+  peers.missing[slotOf(fact.replicaId)] = new Map();
+  peers.gone = cluster.members.length - here.members.length;
+  truth.slots = here.members.map(({ id }) => slotOf(id));
+  recordReplacedDisk(peers, here, fact.replicaId);
+  const { peers: writes } = truth;
+  return writes === undefined ? [] : itemsWritten(writes).flatMap((id) => markLostWrites(writes, here, id));
+}
+
+/** True if this disk change may alter the membership in effect on its replica. */
+export function mayChangeMembers(change: DiskChange): boolean {
+  if (change.kind === "append") return change.entries.some(({ operation }) => operation.kind === "members");
+  return change.kind === "truncate" || change.kind === "snapshot" || change.kind === "settled";
+}

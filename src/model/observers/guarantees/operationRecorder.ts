@@ -1,0 +1,215 @@
+/**
+ * Records every client invocation and completion for a linearizability checker. Each client has several
+ * logical processes with one operation each, and a process is retired after an unknown outcome. A leader deduplicates
+ * retries, so they count as one operation. In leaderless mode, every attempt is a separate operation.
+ */
+import type { ClientId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import { type Item, isInitialVersion, type Version } from "../../protocol/item.ts";
+import { partsOfRequest } from "../../protocol/replication/log.ts";
+import type { Observer } from "../combineObservers.ts";
+import {
+  type ClientStep,
+  type Invocation,
+  type OperationStep,
+  OperationSteps,
+  type ReadAnswer,
+  type RetryStep,
+} from "./operationSteps.ts";
+
+type Outcome = "ok" | "fail" | "info";
+
+/** The start or the outcome of an operation. */
+export interface OperationEvent {
+  readonly client: ClientId;
+  readonly type: "invoke" | Outcome;
+  readonly time: Micros;
+  readonly operation: PendingOperation;
+  /** The name of the value that was written or read, or the ids that a search found. */
+  readonly value: unknown;
+  /** The invocation, or the answer to a read. */
+  readonly step: Invocation | ReadAnswer | undefined;
+}
+
+export interface OperationListener {
+  event(event: OperationEvent): void;
+  /** Called at a restore, once every open operation has ended. The restored values count as "initial" from then on. */
+  restored(items: readonly Item[]): void;
+  /** Called for every acknowledgement of the write `name`, even after its outcome was reported as unknown. */
+  acknowledged?(name: string, at: Micros): void;
+  /** Called when the write `original` is sent again as `name`. If the names differ, an invocation of `name` follows. */
+  retried?(original: string, name: string, step: RetryStep): void;
+}
+
+/** Both events of an operation refer to the same object. */
+export interface PendingOperation {
+  readonly process: number;
+  /** Name of the written value; undefined for reads. */
+  readonly name: string | undefined;
+  readonly f: string;
+  readonly id: string | null;
+  readonly value: string | null;
+}
+
+/** The processes of one client. It needs a process for each operation that is open at the same time. */
+interface ClientProcesses {
+  /** Numbers of the free processes, the smallest first. */
+  readonly free: number[];
+  next: number;
+  readonly open: Map<number, PendingOperation>;
+}
+
+/** The unique name of a write, which reads of its value show too. `time` is the number of the attempt, from 1. */
+function writeName(requestId: number, time = 1): string {
+  const { client, count } = partsOfRequest(requestId);
+  const name = `w${client}-${count}`;
+  return time === 1 ? name : `${name}-${time}`;
+}
+
+/** A unique text for a version. In a leaderless cluster only the stamp tells two versions apart. */
+function versionKey({ term, logIndex, stamp }: Version): string {
+  if (stamp === undefined) return `${term}.${logIndex}`;
+  return `${stamp.at}.${stamp.coordinator}.${stamp.life}.${stamp.count}`;
+}
+
+/** The attempts at one write request, in a cluster where each attempt is a write of its own. */
+interface WriteAttempts {
+  count: number;
+  /** Names of writes that have not produced a version yet, the newest last. */
+  readonly unmade: string[];
+}
+
+export class OperationRecorder {
+  readonly #listener: OperationListener;
+  readonly #clients = new Map<ClientId, ClientProcesses>();
+  /** Names of writes, by the version that each made. */
+  readonly #writeOf = new Map<string, string>();
+  readonly #attempts = new Map<number, WriteAttempts>();
+  /** Resent writes. Their failure is inconclusive, because the duplicate may still succeed. */
+  readonly #repeated = new Set<number>();
+
+  constructor(listener: OperationListener) {
+    this.#listener = listener;
+  }
+
+  readonly observer: Observer = new OperationSteps((step) => this.apply(step)).observer;
+
+  /** Takes a step that was observed earlier, in place of {@link observer}. */
+  apply(step: OperationStep): void {
+    switch (step.kind) {
+      case "invoked":
+        this.#invoke(step);
+        break;
+      case "retried":
+        this.#listener.retried?.(writeName(step.original), writeName(step.requestId), step);
+        break;
+      case "stored":
+        this.#writerOf(step.version, step.requestId);
+        break;
+      case "repeated":
+        this.#repeated.add(step.requestId);
+        break;
+      case "writeAcknowledged":
+        this.#acknowledge(step, step.version);
+        break;
+      case "writeFailed":
+        this.#close(step, this.#repeated.has(step.requestId) ? "info" : "fail");
+        break;
+      case "writeUnknown":
+        this.#close(step, "info");
+        break;
+      case "unanswered":
+        // A read without an answer has changed nothing, so it counts as failed.
+        this.#close(step, "fail");
+        break;
+      case "answered":
+        this.#close(step, "ok", step);
+        break;
+      case "restored":
+        this.#restart(step.items, step.at);
+    }
+  }
+
+  #restart(items: readonly Item[], at: Micros): void {
+    for (const [client, { open }] of this.#clients)
+      for (const [requestId, { name }] of [...open])
+        this.#close({ client, at, requestId }, name === undefined ? "fail" : "info");
+    this.#writeOf.clear();
+    for (const { version } of items) this.#writeOf.set(versionKey(version), "initial");
+    this.#listener.restored(items);
+  }
+
+  #slotsOf(client: ClientId): ClientProcesses {
+    let slots = this.#clients.get(client);
+    if (slots === undefined) {
+      slots = { free: [], next: 0, open: new Map() };
+      this.#clients.set(client, slots);
+    }
+    return slots;
+  }
+
+  /**
+   * Names the write that produced `version`. For a retried request, picks the latest attempt without a version. This is
+   * safe even if an earlier attempt produced it, since that took effect just as late and wrote the same value.
+   */
+  #writerOf(version: Version, requestId: number): string {
+    const key = versionKey(version);
+    const known = this.#writeOf.get(key);
+    if (known !== undefined) return known;
+    const name = this.#attempts.get(requestId)?.unmade.pop() ?? writeName(requestId);
+    this.#writeOf.set(key, name);
+    return name;
+  }
+
+  #nextName({ requestId, isIndependent }: Invocation): string {
+    if (!isIndependent) return writeName(requestId);
+    const attempts = this.#attempts.get(requestId) ?? { count: 0, unmade: [] };
+    this.#attempts.set(requestId, attempts);
+    attempts.count += 1;
+    const name = writeName(requestId, attempts.count);
+    attempts.unmade.push(name);
+    return name;
+  }
+
+  #invoke(step: Invocation): void {
+    const { client, at, requestId, f, id } = step;
+    const slots = this.#slotsOf(client);
+    const process = slots.free.shift() ?? slots.next;
+    if (process === slots.next) slots.next += 1;
+    const name = f === "put" || f === "delete" ? this.#nextName(step) : undefined;
+    const open = { process, name, f, id, value: f === "put" ? (name ?? null) : null };
+    slots.open.set(requestId, open);
+    this.#listener.event({ client, type: "invoke", time: at, operation: open, value: open.value, step });
+  }
+
+  #acknowledge(step: ClientStep, version: Version): void {
+    const { client, at, requestId } = step;
+    // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
+    // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
+    const made = this.#attempts.has(requestId) ? this.#writerOf(version, requestId) : writeName(requestId);
+    const isThis = this.#slotsOf(client).open.get(requestId)?.name === made;
+    this.#close(step, isThis ? "ok" : "info");
+    this.#listener.acknowledged?.(made, at);
+  }
+
+  /** The result of a read: the name of the write that made the item, the ids of the items found, or null. */
+  #readResult({ found, version }: ReadAnswer): unknown {
+    if (version === undefined) return found ?? null;
+    return isInitialVersion(version) ? "initial" : (this.#writeOf.get(versionKey(version)) ?? versionKey(version));
+  }
+
+  #close({ client, at, requestId }: Omit<ClientStep, "id">, type: Outcome, reply?: ReadAnswer): void {
+    const slots = this.#slotsOf(client);
+    const open = slots.open.get(requestId);
+    // This is a late answer to an operation whose outcome counted as unknown. Its process has ended.
+    if (open === undefined) return;
+    slots.open.delete(requestId);
+    this.#repeated.delete(requestId);
+    if (type !== "info") {
+      slots.free.push(open.process);
+      slots.free.sort((a, b) => a - b);
+    }
+    const value = reply === undefined ? open.value : this.#readResult(reply);
+    this.#listener.event({ client, type, time: at, operation: open, value, step: reply });
+  }
+}

@@ -1,0 +1,386 @@
+/**
+ * Detects anomalies during a run. An anomaly violates a guarantee only if the guarantee has applied continuously since
+ * the affected operation, such as an acknowledged write.
+ */
+
+import { nameOf, type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
+import { after, type Micros } from "../../../base/units.ts";
+import type { Violation } from "../../checkers/checker.ts";
+import { describeVersion } from "../../checkers/describeVersion.ts";
+import type { LinearizabilityViolation } from "../../checkers/linearizability.ts";
+import { currentClusterConfig } from "../../cluster/membership.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { Member } from "../../cluster/world.ts";
+import { tombstoneLifetime } from "../../protocol/config/effectiveConfig.ts";
+import type { ClusterEvent } from "../../protocol/events/events.ts";
+import { VERDICT_NAMES, type Verdict, type VerdictName } from "../../protocol/guarantees/verdict.ts";
+import type { Item, Version, WriteOperation } from "../../protocol/item.ts";
+import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import type { Entry } from "../../protocol/replication/log.ts";
+import type { ObservedState } from "../../protocol/replication/replicaWork.ts";
+import type { Effect } from "../../protocol/replication/step.ts";
+import { quoteIfAmbiguous } from "../../protocol/shards/shards.ts";
+import { entryAt } from "../../replica/log.ts";
+import { compareToTruth, type GroundTruth } from "../groundTruth.ts";
+import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
+import { isResurrected } from "../leaderless/leaderlessTruth.ts";
+import {
+  checkConvergence,
+  endCalmPeriod,
+  explainLongAbsence,
+  recordGivenStamps,
+  recordSettled,
+  recordStamps,
+} from "../leaderless/leaderlessVerdicts.ts";
+import { type Outbox, reportToAll } from "../viewOutbox.ts";
+import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
+import { describeLostWrites } from "../writes/describeLosses.ts";
+import { holdersOfAll, type Losses } from "../writes/lostWrites.ts";
+import { holdersOf, isHeldBy } from "../writes/writeDurability.ts";
+import {
+  checkClocks,
+  updateAfterAssignment,
+  updateGuarantees,
+  type Verdicts,
+  withdrawGuarantees,
+} from "./activeGuarantees.ts";
+import { reasonAt, reasonSince, whyNotDurable } from "./guaranteeStatus.ts";
+import { checkLeadership, checkUnchangedReplica, recordAppend, recordEvent, whyOverloaded } from "./livenessInputs.ts";
+
+/** The verdicts, the acknowledged writes by which they judge, and the outbox to which they report. */
+export interface CheckContext {
+  readonly truth: GroundTruth;
+  readonly verdicts: Verdicts;
+  readonly outbox: Outbox;
+}
+
+/** True if the monitor checks the guarantees, and can therefore serve as a {@link CheckContext}. */
+export function hasCheckers(monitor: {
+  readonly verdicts: Verdicts | undefined;
+}): monitor is Pick<CheckContext, "verdicts"> {
+  return monitor.verdicts !== undefined;
+}
+
+/** Judges a leaderless cluster. Call this after every virtual second. */
+export function checkEverySecond(
+  judging: CheckContext,
+  peers: DivergenceState,
+  cluster: ClusterView,
+  at: Micros,
+): void {
+  const { verdicts } = judging;
+  if (verdicts.peers === undefined) return;
+  if (verdicts.withdrawals.clocks !== "") checkClocks(verdicts, cluster);
+  const absence = verdicts.withdrawals.absence || explainLongAbsence(verdicts.peers, cluster, at);
+  const isSettled = peers.missing.every(({ size }) => size === 0);
+  if (
+    (isSettled && recordSettled(verdicts.peers, currentClusterConfig(cluster))) ||
+    absence !== verdicts.withdrawals.absence
+  ) {
+    verdicts.withdrawals.absence = absence;
+    updateGuarantees(verdicts, cluster, cluster.now);
+  }
+  const message = checkConvergence(verdicts.peers, peers, cluster, at);
+  if (message === undefined) return;
+  // Anti-entropy compares versions, so it cannot notice a corrupt record.
+  const excuse = isSettled ? verdicts.withdrawals.logs : "";
+  reportViolation(judging, cluster, at, { name: "Convergence", since: verdicts.peers.calmSince, message }, excuse);
+}
+
+/** Judges the versions of an item that a disk of a leaderless cluster holds from now on. */
+export function checkHeldVersions(
+  judging: CheckContext,
+  cluster: ClusterView,
+  held: readonly StoredVersion[],
+  at: Micros,
+): void {
+  const { peers, linearizability } = judging.verdicts;
+  if (peers === undefined) return;
+  recordStamps(peers, held);
+  endCalmPeriod(peers, at);
+  for (const { requestId, version, item } of held) {
+    if (requestId !== 0 && item !== undefined)
+      reportNonLinearizable(judging, cluster, at, linearizability.placed(requestId, version));
+  }
+}
+
+/** An observed anomaly. `since` is the time of the affected operation, such as an acknowledged write. */
+interface Anomaly {
+  readonly name: VerdictName;
+  readonly since: Micros;
+  readonly message: string;
+  readonly item?: string;
+}
+
+/**
+ * Counts an anomaly at `at`. It violates the guarantee if the guarantee has applied continuously since the affected
+ * operation and there is no `excuse`, such as the loss of a write that was never durable.
+ */
+export function reportViolation(
+  judging: CheckContext,
+  cluster: ClusterView,
+  at: Micros,
+  found: Anomaly,
+  excuse = "",
+): void {
+  const { name, since, message, item } = found;
+  const standing = judging.verdicts.standings.get(name);
+  if (standing === undefined) return;
+  const { promisedSince } = standing;
+  const promised = excuse === "" && promisedSince !== undefined && since >= promisedSince;
+  const first = standing.count === 0 || (promised && !standing.brokenPromise);
+  standing.count += 1;
+  if (promised) standing.brokenPromise = true;
+  if (!first) return;
+  standing.excusedBy = promised ? "" : reasonSince(standing, since) || excuse;
+  standing.at = at;
+  standing.message = message;
+  standing.sequence = reportToAll(judging.outbox, cluster, at, {
+    ...{ kind: "verdictBroken", name, promised, message },
+    ...(item === undefined ? {} : { item }),
+  });
+}
+
+/** Time at which a violated entry was made; if the violation is about no entry, the time of the violation. */
+function establishedAt(violation: Violation, member: Member): Micros {
+  const entry: Entry | undefined = violation.index === undefined ? undefined : entryAt(member.disk, violation.index);
+  return entry?.appendedAt ?? violation.at;
+}
+
+/** Why a violation is excused: every group contains an entry whose durability was not guaranteed. Otherwise empty. */
+function excuseViolation({ looseCommits }: Verdicts, { groups = [] }: Violation): string {
+  const reasons = groups.map((group) => group.map((entry) => looseCommits.whyLoose(entry)).find(Boolean) ?? "");
+  return reasons.includes("") ? "" : (reasons[0] ?? "");
+}
+
+/** Why the write that an answer missed was not guaranteed to be durable; empty if it was, or if that is unknown. */
+function excuseMissedWrite({ looseCommits, standings, peers }: Verdicts, { missed }: LinearizabilityViolation): string {
+  if (missed === undefined) return "";
+  if (peers !== undefined) {
+    const { version, firstEnd } = missed;
+    const standing = standings.get("Linearizability");
+    // Operations from a time without this guarantee may contradict later operations.
+    const then = standing === undefined ? "" : reasonSince(standing, firstEnd);
+    return then || whyNotDurable(standings, { deletedAt: version === undefined ? firstEnd : undefined });
+  }
+  if (missed.version !== undefined) return looseCommits.whyLoose(missed.version);
+  // A delete has no version by which it could be found: the first answer that showed it says when it was there.
+  const standing = standings.get("AcknowledgedWritesKept");
+  return standing === undefined ? "" : reasonAt(standing, missed.firstEnd);
+}
+
+/** Reports `found`, if there is one: an answer that no single copy of the data could have given. */
+export function reportNonLinearizable(
+  judging: CheckContext,
+  cluster: ClusterView,
+  at: Micros,
+  found: LinearizabilityViolation | undefined,
+): void {
+  if (found === undefined) return;
+  reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, excuseMissedWrite(judging.verdicts, found));
+}
+
+const noItems: ReadonlyMap<string, Item> = new Map();
+
+/** Passes one event of a replica, and its state afterwards, to the checkers. */
+export function checkReplica(
+  judging: CheckContext,
+  cluster: ClusterView,
+  member: Member,
+  at: Micros,
+  effects: readonly Effect[],
+  shown: ObservedState,
+): void {
+  const { safety, health, looseCommits, standings, peers, withdrawals } = judging.verdicts;
+  if (peers !== undefined) {
+    if (withdrawals.clocks !== "") recordGivenStamps(peers, member, at, effects, shown.lateBy > 0);
+    return;
+  }
+  const { id: replicaId, incarnation, disk: log } = member;
+  const isQuiet = onlySendsMessages(effects);
+  if (!isQuiet) checkEffects(judging, cluster, member, at, effects);
+  const isSame =
+    isQuiet && safety.showsTheSame(replicaId, incarnation, shown) && checkUnchangedReplica(health, member, at, shown);
+  const deposed = isSame ? undefined : checkLeadership(cluster, health, member, at, shown);
+  if (deposed !== undefined) reportViolation(judging, cluster, at, deposed, deposed.excuse);
+  const stalled =
+    health.controller === undefined
+      ? health.liveness.check(at)
+      : health.controller.observeStep(cluster, member, effects, shown);
+  if (stalled !== undefined) reportViolation(judging, cluster, at, stalled, stalled.excuse);
+  if (isSame) return;
+  if (safety.isUnchanged(replicaId, incarnation, shown, log)) return;
+  // This comes before the checkers, which may find that an entry committed in this very event is missing elsewhere.
+  looseCommits.observe(at, replicaId, shown, log, standings.get("AcknowledgedWritesKept")?.withdrawnBy ?? "");
+  const known = safety.violations.size;
+  const { role, currentTerm, commitIndex, lastApplied } = shown;
+  if (role === "leader") judging.verdicts.coverage.hadLeader = true;
+  safety.observe({ at, replicaId, incarnation, role, currentTerm, commitIndex, lastApplied, log, items: noItems });
+  if (safety.violations.size === known) return;
+  for (const violation of [...safety.violations.values()].slice(known)) {
+    const { verdict: name, what: message } = violation;
+    if (name === "StoreEqualsLog" || name === "QuorumReads") continue;
+    const since = establishedAt(violation, member);
+    reportViolation(judging, cluster, at, { name, since, message }, excuseViolation(judging.verdicts, violation));
+  }
+}
+
+/** Passes an event of a cluster with a controller to the guarantees and checkers that depend on the controller. */
+export function checkControllerEvent(judging: CheckContext, cluster: ClusterView, event: ClusterEvent): void {
+  const { fact, at } = event;
+  if (fact.kind === "leaderAppointed" || fact.kind === "inSyncChanged")
+    updateAfterAssignment(judging.verdicts, cluster, fact);
+  // The follower may still lack writes after the mode or the members have become safe again.
+  if (fact.kind === "waitsFor" && fact.dropped !== undefined)
+    withdrawGuarantees(judging.verdicts, cluster, ["storage"], "a leader stopped waiting for an in-sync follower");
+  if (fact.kind === "leaderAppointed" && fact.cause === "down") judging.verdicts.coverage.exercised.add("LeaseSafety");
+  const found = judging.verdicts.health.controller?.observeEvent(cluster, event);
+  if (found !== undefined) reportViolation(judging, cluster, at, found, found.excuse);
+}
+
+/** True for an event that only sends messages, as most events do. */
+function onlySendsMessages(effects: readonly Effect[]): boolean {
+  for (let at = 0; at < effects.length; at += 1) if (effects[at]?.kind !== "send") return false;
+  return true;
+}
+
+/** Passes reports to the health checkers, and new versions to the linearizability checker before they can be read. */
+function checkEffects(
+  judging: CheckContext,
+  cluster: ClusterView,
+  member: Member,
+  at: Micros,
+  effects: readonly Effect[],
+): void {
+  const { health, linearizability } = judging.verdicts;
+  for (const effect of effects) {
+    if (effect.kind === "report") recordEvent(cluster, health, at, member, effect.event);
+    if (effect.kind !== "persist" || effect.change.kind !== "append") continue;
+    recordAppend(health, at, member);
+    for (const { requestId, term, index } of effect.change.entries) {
+      if (requestId === 0) continue;
+      reportNonLinearizable(judging, cluster, at, linearizability.placed(requestId, { term, logIndex: index }));
+    }
+  }
+}
+
+function labelOf(operation: WriteOperation): string {
+  return operation.kind === "put" ? `“${operation.payload.name}”` : `The deletion of ${quoteIfAmbiguous(operation.id)}`;
+}
+
+/** True for a lost delete whose tombstone lasted for the whole grace period. */
+export function isAllowedResurrection(
+  { operation, acknowledgedAt }: AcknowledgedWrite,
+  { config }: ClusterView,
+  at: Micros,
+): boolean {
+  return operation.kind === "delete" && at >= after(acknowledgedAt, tombstoneLifetime(config.cluster));
+}
+
+/** Reports an item that is there in spite of its acknowledged delete. Call this when versions of `id` may have met. */
+export function checkDeleted(judging: CheckContext, cluster: ClusterView, at: Micros, id: string): void {
+  const { truth, verdicts } = judging;
+  const standing = truth.truth.get(id);
+  const { write, item } = standing ?? {};
+  if (standing === undefined || write === undefined || item !== undefined || write.lost) return;
+  if (verdicts.peers?.cameBack.has(write.requestId) !== false) return;
+  if (!isResurrected(cluster, write, (shown) => compareToTruth(truth, id, shown, standing) < 0)) return;
+  reportResurrection(judging, cluster, at, write);
+}
+
+/** Reports a deleted item that is there again. */
+export function reportResurrection(
+  judging: CheckContext,
+  cluster: ClusterView,
+  at: Micros,
+  write: AcknowledgedWrite,
+): void {
+  judging.verdicts.peers?.cameBack.add(write.requestId);
+  const { operation, version, acknowledgedAt: since } = write;
+  const { id: item } = operation;
+  const message = `${quoteIfAmbiguous(item)} has reappeared. Its deletion was acknowledged as ${describeVersion(version)}.`;
+  const { absence } = judging.verdicts.withdrawals;
+  reportViolation(judging, cluster, at, { name: "DeletedStaysDeleted", since, message, item }, absence);
+}
+
+/** Reports an acknowledged write that is now lost. `to` is the write that replaced it, if that is known. */
+export function reportLostWrite(
+  judging: CheckContext,
+  cluster: ClusterView,
+  at: Micros,
+  write: AcknowledgedWrite,
+  to?: Version,
+): void {
+  const { truth, verdicts } = judging;
+  const { operation, version, acknowledgedAt: since } = write;
+  for (const slot of holdersOf(truth, write)) verdicts.lostFrom.add(slot);
+  verdicts.lastLost = write;
+  const removed = (truth.peers === undefined ? cluster.members : []).filter(
+    ({ id }) => !truth.slots.includes(slotOf(id)) && isHeldBy(write, slotOf(id)),
+  );
+  const outside =
+    removed.length === 0 ? "" : ` with the removal of ${removed.map(({ id }) => nameOf(id)).join(" and ")}`;
+  const winner = to === undefined ? outside : ` to ${describeVersion(to)}`;
+  const message = `${labelOf(operation)}, acknowledged as ${describeVersion(version)}, is lost${winner}.`;
+  const writtenAt = truth.peers?.began.get(write.requestId);
+  const deletedAt = operation.kind === "delete" ? since : undefined;
+  const excuse = verdicts.looseCommits.whyLoose(version) || whyNotDurable(verdicts.standings, { writtenAt, deletedAt });
+  if (operation.kind === "delete") {
+    reportViolation(judging, cluster, at, { name: "DeletedStaysDeleted", since, message }, excuse);
+  }
+  reportViolation(judging, cluster, at, { name: "AcknowledgedWritesKept", since, message }, excuse);
+}
+
+/** Reports dirty reads: a client has read one of the entries that the replica `id` has now removed. */
+export function reportDirtyReads(
+  judging: CheckContext,
+  cluster: ClusterView,
+  id: ReplicaId,
+  undone: readonly Entry[],
+  at: Micros,
+): void {
+  const { readVersions, looseCommits, coverage } = judging.verdicts;
+  if (readVersions.mayHaveForgotten(undone)) coverage.skipped.add("NoDirtyReads");
+  for (const { client, itemId, askedAt: since, version } of readVersions.removed(id, undone)) {
+    const message = `${nameOf(client)} read ${quoteIfAmbiguous(itemId)} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
+    reportViolation(judging, cluster, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
+  }
+}
+
+/** State of every verdict, in the order in which verdicts are shown. */
+export function verdictsOf(
+  { truth, verdicts }: Pick<CheckContext, "truth" | "verdicts">,
+  cluster: ClusterView,
+  { count, doomed }: Losses,
+): readonly Verdict[] {
+  const unable = whyOverloaded(cluster, verdicts.health);
+  return VERDICT_NAMES.flatMap((name) => {
+    const standing = verdicts.standings.get(name);
+    if (standing === undefined) return [];
+    const { excusedBy, brokenPromise, at, sequence } = standing;
+    const isOfHealth = name === "Liveness" || name === "LeaderStability";
+    const now = standing.withdrawnBy || (isOfHealth ? unable : "");
+    const withdrawnBy = excusedBy === "" ? now : excusedBy;
+    const verdict = { name, promised: now === "", withdrawnBy, brokenPromise, at, sequence };
+    const unrepaired = name === "Convergence" && standing.count === 0 ? verdicts.peers?.unrepaired : undefined;
+    if (unrepaired !== undefined)
+      return [{ ...verdict, ...unrepaired, count: 1, withdrawnBy: reasonSince(standing, unrepaired.at) }];
+    if (name !== "AcknowledgedWritesKept") return [{ ...verdict, count: standing.count, message: standing.message }];
+    const holders = new Set([...verdicts.lostFrom, ...holdersOfAll(truth, doomed)]);
+    const heldBy = [...holders].sort((a, b) => a - b).map((slot) => replicaId(slot + 1));
+    const isOver = count > doomed.size;
+    const { needed, operation } = [...doomed].at(-1) ?? verdicts.lastLost ?? {};
+    const removed = operation?.kind === "delete" ? operation.id : undefined;
+    const lost = describeLostWrites({ count, removed, holders, isOver, replicas: cluster.members.length });
+    const message = [lost, standing.message].filter((words) => words !== "").join(" ");
+    return [
+      {
+        ...verdict,
+        count: standing.count === 0 && cluster.controller === undefined ? 0 : count,
+        message,
+        heldBy,
+        needed,
+      },
+    ];
+  });
+}

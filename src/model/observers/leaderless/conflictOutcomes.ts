@@ -1,0 +1,159 @@
+/**
+ * The outcomes of a conflict between writes of one item, which a leaderless cluster can have. Each conflict rule has an
+ * outcome: the versions that stay, and the answers to searches for each of the written texts.
+ */
+import { present } from "../../../base/assert.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import { itemIdOf, updateVisibleItems, visibleItems } from "../../leaderless/versionStore.ts";
+import type { Embedding, Item } from "../../protocol/item.ts";
+import type { Conflicts, FoundItem, ItemConflict, RuleOutcome } from "../../protocol/leaderless/conflict.ts";
+import type { ConflictRule, StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import { createItemStore, type ItemStore, replaceItem } from "../../replica/itemStore.ts";
+import { modelOf } from "../../vector/embeddingModels.ts";
+import { findNearest } from "../../vector/exactSearch.ts";
+import {
+  type ConcurrentVersion,
+  type ConflictedItem,
+  listConflictedItems,
+  unreconciled,
+  versionsOnDisks,
+  versionText,
+} from "./concurrentVersions.ts";
+
+/** Maximum number of conflicting items that are named. */
+const MAX_CONFLICTS = 20;
+/** Maximum number of vectors that one search compares, over all items that are tried. */
+const MAX_VECTOR_COMPARISONS = 20_000;
+const RULES: readonly ConflictRule[] = ["lastWrite", "siblings", "mean", "newestModel"];
+
+/** The versions that replicas keep under the conflict rule `rule`. `versions` must be in order of stamp. */
+function keptUnder(rule: ConflictRule, versions: readonly ConcurrentVersion[]): readonly StoredVersion[] {
+  const stored = versions.map((one) => one.stored);
+  return rule === "lastWrite" ? stored.slice(-1) : stored;
+}
+
+/** The items of a replica that has received every version on any disk, except for the items in `apart`. */
+function storeWithout(
+  { members }: Pick<ClusterState, "members">,
+  held: ReadonlyMap<string, readonly ConcurrentVersion[]>,
+  apart: ReadonlySet<string>,
+): ItemStore {
+  const [first, ...others] = new Set(members.map(({ disk }) => disk.snapshot));
+  const store = createItemStore(present(first, "a replica"));
+  for (const { items } of others)
+    for (const item of items) if (!store.items.has(item.id)) replaceItem(store, item.id, item);
+  for (const { disk } of members) {
+    for (const id of disk.peerDisk?.versions.keys() ?? []) {
+      if (!apart.has(id))
+        updateVisibleItems(store, id, [], keptUnder("lastWrite", unreconciled(held.get(id) ?? [])), "lastWrite");
+    }
+  }
+  return store;
+}
+
+function answerOf(store: ItemStore, query: Embedding, k: number): readonly FoundItem[] {
+  return findNearest(store, () => store.items.values(), query, k).map(
+    ({ item: { id, payload, version, embedding } }) => ({
+      id: itemIdOf(id),
+      payload,
+      version,
+      isByChance: modelOf(embedding) !== modelOf(query),
+    }),
+  );
+}
+
+function isWritten({ embedding }: Item, versions: readonly ConcurrentVersion[]): boolean {
+  return versions.some(({ stored }) => stored.item?.embedding.digestLow === embedding.digestLow);
+}
+
+interface ItemOutcomes {
+  readonly item: ConflictedItem;
+  readonly outcomes: readonly RuleOutcome[];
+}
+
+/**
+ * The outcomes for `items`. Each rule resolves all conflicts, because several conflicting items can appear in one
+ * answer.
+ */
+function outcomesOf(
+  items: readonly ConflictedItem[],
+  all: readonly ConflictedItem[],
+  store: ItemStore,
+  k: number,
+  query: Embedding | undefined,
+): readonly ItemOutcomes[] {
+  const before = new Map<string, readonly StoredVersion[]>();
+  const byRule = RULES.map((rule) => {
+    for (const { id, versions } of all) {
+      const kept = keptUnder(rule, versions);
+      updateVisibleItems(store, id, before.get(id) ?? [], kept, rule);
+      before.set(id, kept);
+    }
+    const own = query && answerOf(store, query, k);
+    return items.map(({ versions, texts }): RuleOutcome => {
+      const stays = visibleItems(keptUnder(rule, versions), rule);
+      return {
+        rule,
+        shown: stays,
+        isMixed: stays.some((item) => !isWritten(item, versions)),
+        answers: texts.flatMap(({ item }) => (item === undefined ? [] : [answerOf(store, item.embedding, k)])),
+        own,
+      };
+    });
+  });
+  return items.map((item, at) => ({ item, outcomes: byRule.flatMap((outcomes) => outcomes[at] ?? []) }));
+}
+
+/** Number of different results that the rules give for the same searches: the text that each search finds, or none. */
+export function countDifferentResults(id: string, outcomes: readonly RuleOutcome[]): number {
+  const results = outcomes.map(({ answers }) =>
+    answers.map((answer) => {
+      const stamp = answer.find((found) => found.id === id)?.version.stamp;
+      return stamp === undefined ? "none" : `${stamp.coordinator} ${stamp.count}`;
+    }),
+  );
+  return new Set(results.map((found) => found.join())).size;
+}
+
+/** The items among which the conflict to be shown is chosen, `told` first. They are fewer if searches take long. */
+function candidatesOf(
+  apart: readonly ConflictedItem[],
+  told: string | undefined,
+  store: ItemStore,
+): readonly ConflictedItem[] {
+  const most = Math.min(MAX_CONFLICTS, Math.max(1, Math.floor(MAX_VECTOR_COMPARISONS / store.items.size)));
+  const first = apart.filter(({ id }) => id === told);
+  return [...first, ...apart.filter(({ id }) => id !== told)].slice(0, most);
+}
+
+function titleOf({ id, versions }: ConflictedItem): string {
+  return versions.findLast(({ stored }) => stored.item !== undefined)?.stored.item?.payload.name ?? id;
+}
+
+/** All conflicts, and the outcomes for the item `id`, or else for the item where the rules differ most. */
+export function conflictsIn(state: ClusterState, id?: string, query?: Embedding, told?: string): Conflicts {
+  const held = versionsOnDisks(state);
+  const apart = listConflictedItems(held);
+  if (apart.length === 0) return { items: [], shown: undefined };
+  const store = storeWithout(state, held, new Set(apart.map((one) => one.id)));
+  const { k } = state.config.workload;
+  const wanted = apart.filter((one) => one.id === id);
+  const compared = outcomesOf(wanted.length > 0 ? wanted : candidatesOf(apart, told, store), apart, store, k, query);
+  const differences = compared.map(({ item, outcomes }) => countDifferentResults(item.id, outcomes));
+  const most = compared[differences.indexOf(Math.max(...differences))];
+  const { item: chosen, outcomes } = present(most, "an outcome of a conflict");
+  const shown: ItemConflict = {
+    id: chosen.id,
+    versions: chosen.versions.toReversed(),
+    texts: chosen.texts.flatMap((stored) => {
+      const text = versionText(stored);
+      return text === undefined ? [] : [{ ...text, version: stored.version }];
+    }),
+    outcomes,
+  };
+  const named = [chosen, ...apart.filter((one) => one !== chosen)].slice(0, MAX_CONFLICTS);
+  return {
+    items: apart.filter((one) => named.includes(one)).map((one) => ({ id: one.id, title: titleOf(one) })),
+    shown,
+  };
+}

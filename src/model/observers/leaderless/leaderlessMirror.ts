@@ -1,0 +1,61 @@
+/** The mirror of a replica of a leaderless cluster, whose disk holds everything that it was ever sent. */
+import type { Member } from "../../cluster/world.ts";
+import { updateVisibleItems } from "../../leaderless/versionStore.ts";
+import type { Item, Version } from "../../protocol/item.ts";
+import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import type { LeaderlessDisk } from "../../protocol/replication/log.ts";
+import { createItemStore, type ItemStore } from "../../replica/itemStore.ts";
+import { ChangeLog } from "../replication/itemChangeLog.ts";
+import type { ReplicaMirror } from "../replication/mirrorInterface.ts";
+
+export class LeaderlessMirror implements ReplicaMirror {
+  readonly #incarnation: number;
+  readonly #store: ItemStore;
+  /** Versions on the disk at the last update, by item id. */
+  readonly #known = new Map<string, readonly StoredVersion[]>();
+  #rule: LeaderlessDisk["rule"] | undefined;
+  readonly changes = new ChangeLog();
+
+  constructor({ incarnation, disk: { snapshot } }: Member) {
+    this.#incarnation = incarnation;
+    this.#store = createItemStore(snapshot);
+  }
+
+  get items(): ReadonlyMap<string, Item> {
+    return this.#store.items;
+  }
+
+  deletionOf(id: string): Version | undefined {
+    const newest = this.#known.get(id)?.at(-1);
+    return this.#store.items.has(id) ? undefined : newest?.version;
+  }
+
+  deletedIds(): Iterable<string> {
+    return this.#known.keys();
+  }
+
+  follow({ incarnation, disk: { peerDisk }, status }: Member): boolean {
+    if (incarnation !== this.#incarnation || peerDisk === undefined) return false;
+    const isSameRule = peerDisk.rule === this.#rule;
+    this.#rule = peerDisk.rule;
+    for (const [id, held] of peerDisk.versions) {
+      if (isSameRule && this.#known.get(id) === held) continue;
+      const before = this.#known.get(id) ?? [];
+      this.#known.set(id, held);
+      this.#showHeld(id, before, held, peerDisk.rule);
+    }
+    const { low, high } = this.#store.digest;
+    return low === status.digest.low && high === status.digest.high;
+  }
+
+  #showHeld(
+    id: string,
+    before: readonly StoredVersion[],
+    held: readonly StoredVersion[],
+    rule: LeaderlessDisk["rule"],
+  ): void {
+    const item = this.#store.items.get(id);
+    updateVisibleItems(this.#store, id, before, held, rule);
+    this.changes.note(id, item, this.#store.items.get(id));
+  }
+}

@@ -1,0 +1,315 @@
+/**
+ * The ground truth of a leaderless cluster, ordered by real time. A write supersedes ("follows") another if it began
+ * after the other ended. An acknowledged write is current until it is superseded, so overlapping writes can all be
+ * current. A current write is lost when no disk or hint holds it, or any write that had not ended when it began.
+ */
+import type { ReplicaId } from "../../../base/ids.ts";
+import { later, type Micros, micros, NEVER } from "../../../base/units.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import { visibleItems } from "../../leaderless/versionStore.ts";
+import { leaderlessConfigOf } from "../../protocol/config/effectiveConfig.ts";
+import { compareVersions, type Item, type Version, type WriteOperation } from "../../protocol/item.ts";
+import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import type { LeaderlessDiskChange, RequestId, Snapshot } from "../../protocol/replication/log.ts";
+import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
+import { type GroupedWrite, tallyWrites, type WriteTally } from "../writes/writeTally.ts";
+
+/** A write, as its client and the disks report it. */
+interface TrackedWrite {
+  readonly version: Version;
+  readonly item: Item | undefined;
+  readonly beganAt: Micros;
+  /** NEVER while the client has not heard that the write is acknowledged. */
+  endedAt: Micros;
+  acknowledged: AcknowledgedWrite | undefined;
+  /** True for a delete once the item's tombstone has expired on some disk. */
+  isForgotten: boolean;
+}
+
+/** A write that a later write has superseded. */
+type SupersededWrite = Pick<TrackedWrite, "version" | "beganAt" | "endedAt"> & GroupedWrite & { isLost: boolean };
+
+/** Maximum number of writes that are remembered for each item, followed or not. Older ones count as ended long ago. */
+const MAX_WRITES_PER_ITEM = 64;
+/** Maximum number of writes whose start is remembered. Older ones without an end are assumed to have left no trace. */
+const MAX_START_TIMES = 4_096;
+/** The assumed end of a write that is not remembered: a point in time before the run. */
+const LONG_AGO = micros(-1);
+
+/** All writes that matter for the truth, as plain data. */
+export interface LeaderlessTruth {
+  /** Time at which each write was last sent, for as long as that may matter. */
+  readonly began: Map<RequestId, Micros>;
+  /** Writes that no acknowledged write has followed, by item id, in order of version. */
+  readonly writes: Map<string, TrackedWrite[]>;
+  readonly ended: Map<string, readonly SupersededWrite[]>;
+  /** For each item, the number of writes that have dropped out of `ended` without being lost. */
+  readonly endedLongAgo: Map<string, WriteTally>;
+  /** Item id of each hint, by the id of the replica that keeps the hint and the hint's number there. */
+  readonly kept: Map<string, string>;
+}
+
+export function createLeaderlessTruth(): LeaderlessTruth {
+  return { began: new Map(), writes: new Map(), ended: new Map(), endedLongAgo: new Map(), kept: new Map() };
+}
+
+/** Notes that a client sends a write, for the first time or again. */
+export function recordWriteStart({ began }: LeaderlessTruth, requestId: RequestId, at: Micros): void {
+  began.set(requestId, at);
+  const oldest = began.keys().next().value;
+  if (began.size > MAX_START_TIMES && oldest !== undefined) began.delete(oldest);
+}
+
+/** Notes a write that is on a disk, for the first time or again. */
+export function recordStoredWrite(
+  { began, writes }: LeaderlessTruth,
+  { id, version, item, requestId }: Omit<StoredVersion, "seen">,
+): void {
+  const beganAt = began.get(requestId);
+  // A write without a known start has been followed by another one, and does not matter any more.
+  if (beganAt === undefined) return;
+  const known = writes.get(id) ?? [];
+  if (known.some((write) => compareVersions(write.version, version) === 0)) return;
+  known.push({ version, item, beganAt, endedAt: NEVER, acknowledged: undefined, isForgotten: false });
+  known.sort((a, b) => compareVersions(a.version, b.version));
+  if (known.length > MAX_WRITES_PER_ITEM) known.shift();
+  writes.set(id, known);
+}
+
+/** Records that the tombstone of the item `id` has expired on a disk. */
+export function recordTombstoneExpiry({ writes }: LeaderlessTruth, id: string): void {
+  for (const write of writes.get(id) ?? []) write.isForgotten ||= write.item === undefined;
+}
+
+/** Updates the hints that `keeper` keeps for others. Returns the ids of the items whose hints it has removed. */
+export function recordHints(
+  { kept }: LeaderlessTruth,
+  keeper: ReplicaId,
+  { added, gone }: Pick<Extract<LeaderlessDiskChange, { kind: "letters" }>, "added" | "gone">,
+): readonly string[] {
+  for (const { number, stored } of added) kept.set(`${keeper} ${number}`, stored.id);
+  const ids = new Set<string>();
+  for (const number of gone) {
+    const key = `${keeper} ${number}`;
+    const id = kept.get(key);
+    if (id !== undefined) ids.add(id);
+    kept.delete(key);
+  }
+  return [...ids];
+}
+
+/** Time at which a write of the item `id` was acknowledged; NEVER if it was not, and -1 if it is long forgotten. */
+export function endOfWrite({ writes, ended }: LeaderlessTruth, id: string, version: Version): Micros {
+  const isIt = (write: Pick<SupersededWrite, "version">) => compareVersions(write.version, version) === 0;
+  return (writes.get(id)?.find(isIt) ?? ended.get(id)?.find(isIt))?.endedAt ?? LONG_AGO;
+}
+
+/** True if an item has a write newer than `version`, acknowledged or not, that no other write has followed. */
+export function hasNewer({ writes }: LeaderlessTruth, id: string, version: Version): boolean {
+  return (writes.get(id) ?? []).some((write) => compareVersions(write.version, version) > 0);
+}
+
+/** True if the write `version` of an item began after the write `before` had ended. */
+export function followsEndOf(truth: LeaderlessTruth, id: string, version: Version, before: Version): boolean {
+  const write = truth.writes.get(id)?.find((known) => compareVersions(known.version, version) === 0);
+  return write !== undefined && write.beganAt > endOfWrite(truth, id, before);
+}
+
+/** Start of a delete of the item `id` that no acknowledged write has followed; undefined if there is none. */
+export function openDeleteSince({ writes }: LeaderlessTruth, id: string): Micros | undefined {
+  return writes.get(id)?.find(({ item }) => item === undefined)?.beganAt;
+}
+
+/** The newest delete of the item `id` that no acknowledged write has followed; undefined if there is none. */
+export function newestOpenDelete({ writes }: LeaderlessTruth, id: string): Version | undefined {
+  return writes.get(id)?.findLast(({ item }) => item === undefined)?.version;
+}
+
+/**
+ * True if the delete `deleted` explains why nothing is left of the write `version`, not even a tombstone. A delete
+ * removes only versions with an earlier stamp, however long it stays unacknowledged.
+ */
+export function explainsAbsence(deleted: Version | undefined, version: Version): boolean {
+  return deleted !== undefined && compareVersions(deleted, version) >= 0;
+}
+
+/** The newest state of an item after a write of it was acknowledged. */
+interface CurrentWrite {
+  readonly write: AcknowledgedWrite;
+  readonly item: Item | undefined;
+  /** Start of the last acknowledged write of the item. Everything that had ended before is outdated. */
+  readonly beganAt: Micros;
+}
+
+/** The item that a write leaves; undefined for a delete. */
+export function writtenItem(operation: WriteOperation, version: Version): Item | undefined {
+  if (operation.kind === "delete") return undefined;
+  const { id, embedding, payload } = operation;
+  return { id, embedding, payload, version };
+}
+
+/** Records an acknowledged write, drops writes that had ended before it began, and returns the item's newest state. */
+export function recordWriteEnd(truth: LeaderlessTruth, write: AcknowledgedWrite): CurrentWrite {
+  const { version, acknowledgedAt, operation } = write;
+  const { id } = operation;
+  const known = truth.writes.get(id) ?? [];
+  const isOwn = (followed: TrackedWrite) => compareVersions(followed.version, version) === 0;
+  // Perhaps no disk has kept the write, because an older one with a later stamp was there already.
+  if (!known.some(isOwn))
+    recordStoredWrite(truth, { id, version, item: writtenItem(operation, version), requestId: write.requestId });
+  const own = truth.writes.get(id)?.find(isOwn);
+  if (own === undefined) return { write, item: writtenItem(operation, version), beganAt: acknowledgedAt };
+  own.endedAt = acknowledgedAt;
+  own.acknowledged = write;
+  const writes = truth.writes.get(id) ?? [];
+  const left = writes.filter(({ endedAt }) => endedAt >= own.beganAt);
+  const followed = writes.filter(({ endedAt }) => endedAt < own.beganAt);
+  for (const { acknowledged } of followed) if (acknowledged !== undefined) truth.began.delete(acknowledged.requestId);
+  if (followed.length > 0) rememberEnded(truth, id, followed);
+  truth.writes.set(id, left);
+  return pickCurrentWrite(left, own);
+}
+
+function rememberEnded({ ended, endedLongAgo }: LeaderlessTruth, id: string, followed: readonly TrackedWrite[]): void {
+  const added = followed.map(
+    ({ version, beganAt, endedAt, acknowledged }): SupersededWrite => ({
+      version,
+      beganAt,
+      endedAt,
+      isLost: acknowledged?.lost === true,
+      isLate: acknowledged?.isLate === true,
+      mode: "leaderless",
+    }),
+  );
+  const all = [...(ended.get(id) ?? []), ...added];
+  const dropped = all.slice(0, -MAX_WRITES_PER_ITEM).filter(({ isLost }) => !isLost);
+  if (dropped.length > 0) endedLongAgo.set(id, tallyWrites(dropped, endedLongAgo.get(id)));
+  ended.set(id, all.slice(-MAX_WRITES_PER_ITEM));
+}
+
+/** The state after overlapping writes: the highest acknowledged version, with the latest start time among them. */
+function pickCurrentWrite(writes: readonly TrackedWrite[], own: TrackedWrite): CurrentWrite {
+  let [best, { beganAt }] = [own, own];
+  for (const write of writes) {
+    if (write.acknowledged === undefined) continue;
+    best = write;
+    beganAt = later(beganAt, write.beganAt);
+  }
+  if (best.acknowledged === undefined) throw new Error("a true write is acknowledged");
+  return { write: best.acknowledged, item: best.item, beganAt };
+}
+
+/** Versions of an item on any disk, hints included. */
+function versionsOnAnyDisk({ members }: Pick<ClusterView, "members">, id: string): readonly Version[] {
+  return members.flatMap(({ disk: { peerDisk } }) => {
+    if (peerDisk === undefined) return [];
+    const kept = peerDisk.hints.filter(({ stored }) => stored.id === id).map(({ stored }) => stored.version);
+    return [...(peerDisk.versions.get(id) ?? []).map(({ version }) => version), ...kept];
+  });
+}
+
+/** The write that replaced the lost `version` of an item: the newest on any disk, if its stamp is later. */
+export function winnerOver(cluster: Pick<ClusterView, "members">, id: string, version: Version): Version | undefined {
+  let winner: Version | undefined;
+  for (const held of versionsOnAnyDisk(cluster, id)) if (compareVersions(held, winner ?? version) > 0) winner = held;
+  return winner;
+}
+
+const initialIdsCache = new WeakMap<Snapshot, ReadonlySet<string>>();
+
+/** True if `id` is an item of the initial data. */
+export function isInitialItem(snapshot: Snapshot, id: string): boolean {
+  let ids = initialIdsCache.get(snapshot);
+  if (ids === undefined) {
+    ids = new Set(snapshot.items.map((item) => item.id));
+    initialIdsCache.set(snapshot, ids);
+  }
+  return ids.has(id);
+}
+
+/** True for a delete that every disk has forgotten. That is no loss, unless some disk still has the item. */
+function isExpiredDelete({ members }: Pick<ClusterView, "members">, id: string, { item }: TrackedWrite): boolean {
+  if (item !== undefined) return false;
+  return members.every(({ alive, disk: { peerDisk, snapshot } }) => {
+    // Items of a stopped replica do not count until that replica shows them again.
+    if (!alive) return true;
+    const held = peerDisk?.versions.get(id);
+    return held === undefined ? !isInitialItem(snapshot, id) : held.length === 0;
+  });
+}
+
+/** An item's acknowledged writes, not marked as lost, that none of `members` has, nor a write equivalent to them. */
+export function writesAbsentFrom(
+  truth: LeaderlessTruth,
+  members: ClusterView["members"],
+  id: string,
+): readonly AcknowledgedWrite[] {
+  const known = truth.writes.get(id) ?? [];
+  const open = known.filter(({ acknowledged }) => acknowledged?.lost === false);
+  if (open.length === 0) return [];
+  const held = versionsOnAnyDisk({ members }, id);
+  // Older writes that overlapped a forgotten delete have gone with it.
+  const expired = known.findLast((write) => isExpiredDelete({ members }, id, write))?.version;
+  // A write on a disk covers all writes that began before it ended, even if it has been superseded itself.
+  const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
+  const isDeletedBy = (version: Version) => (other: TrackedWrite) =>
+    other.isForgotten && compareVersions(other.version, version) > 0;
+  // A write that overlapped a newer delete is not lost, even if the tombstone has expired on only some disks.
+  // Resurrections are detected separately.
+  return open.flatMap(({ acknowledged, version, beganAt }) =>
+    standsUntil >= beganAt || explainsAbsence(expired, version) || known.some(isDeletedBy(version))
+      ? []
+      : (acknowledged ?? []),
+  );
+}
+
+/** Marks and returns the acknowledged writes of an item that are lost, now that a disk has changed. */
+export function markLostWrites(
+  truth: LeaderlessTruth,
+  { members }: Pick<ClusterView, "members">,
+  id: string,
+): readonly AcknowledgedWrite[] {
+  const lost = writesAbsentFrom(truth, members, id);
+  for (const write of lost) write.lost = true;
+  return lost;
+}
+
+/**
+ * Marks and counts the earlier writes of an item that went with its latest write: all that began after the newest
+ * version that is left on any disk.
+ */
+export function markLostPredecessors(
+  truth: LeaderlessTruth,
+  cluster: Pick<ClusterView, "members">,
+  id: string,
+): WriteTally {
+  const held = versionsOnAnyDisk(cluster, id);
+  const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
+  const lost = (truth.ended.get(id) ?? []).filter(({ isLost, beganAt }) => !isLost && beganAt > standsUntil);
+  for (const write of lost) write.isLost = true;
+  if (held.length > 0) return tallyWrites(lost);
+  const older = truth.endedLongAgo.get(id);
+  truth.endedLongAgo.delete(id);
+  return tallyWrites(lost, older);
+}
+
+/** True if a disk that has an acknowledged delete still shows an older version, which the delete had not read. */
+export function isResurrected(
+  { members, config }: Pick<ClusterView, "members" | "config">,
+  { operation: { id }, version }: AcknowledgedWrite,
+  isOlder: (shown: Version) => boolean,
+): boolean {
+  const { conflictRule } = leaderlessConfigOf(config.cluster);
+  // Under this rule a disk keeps only the last of several writes, so a delete that another write replaces is lost.
+  if (conflictRule === "lastWrite") return false;
+  return members.some(({ disk: { peerDisk } }) => {
+    const held = peerDisk?.versions.get(id) ?? [];
+    if (!held.some((there) => compareVersions(there.version, version) === 0)) return false;
+    return visibleItems(held, conflictRule).some((item) => isOlder(item.version));
+  });
+}
+
+/** Ids of all items that were written. */
+export function itemsWritten({ writes }: LeaderlessTruth): readonly string[] {
+  return [...writes.keys()];
+}

@@ -1,0 +1,298 @@
+/** Checks a leaderless cluster's guarantees: read consistency, deleted items staying deleted, and convergence. */
+
+import { hashText } from "../../../base/hash.ts";
+import { type ClientId, nameOf, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import { after, later, type Micros, ZERO } from "../../../base/units.ts";
+import { antiEntropyBound } from "../../checkers/leaderlessGuarantees.ts";
+import { currentClusterConfig } from "../../cluster/membership.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { Member } from "../../cluster/world.ts";
+import { MAX_VERSIONS_PER_ROUND } from "../../leaderless/antiEntropy.ts";
+import { linkKey, qualityOf } from "../../network/network.ts";
+import type { ClusterConfig } from "../../protocol/config/config.ts";
+import { leaderlessConfigOf, usesRegionalQuorums } from "../../protocol/config/effectiveConfig.ts";
+import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import type { ClientReply } from "../../protocol/network/messages.ts";
+import type { RequestId } from "../../protocol/replication/log.ts";
+import { countGuaranteedCopies } from "../../protocol/replication/quorumRules.ts";
+import type { Effect } from "../../protocol/replication/step.ts";
+import { isImpaired } from "../../protocol/replication/step.ts";
+import { localClock } from "../../replica/state.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import {
+  checkRegionAnswer,
+  createRegionSessions,
+  type RegionSessions,
+  recordRegionWrite,
+} from "../guarantees/regionSessions.ts";
+import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
+import type { DivergenceState } from "./leaderlessDivergence.ts";
+import {
+  type AnsweredVersion,
+  checkSessionAnswer,
+  createLeaderlessSessions,
+  type LeaderlessQuestion,
+  type LeaderlessSessions,
+  type LeaderlessViolation,
+  neededWrite,
+  recordSessionRead,
+  recordSessionWrite,
+} from "./leaderlessSessions.ts";
+import { newestOpenDelete } from "./leaderlessTruth.ts";
+
+export interface LeaderlessChecks {
+  readonly sessions: LeaderlessSessions;
+  /** Highest stamp that any coordinator has given. */
+  highestStamp: Micros;
+  /** The fewest replicas that may hold an acknowledged write: the lowest W since the replicas last converged. */
+  leastCopies: number;
+  /**
+   * True if last-write-wins has been in use since the replicas last converged. Such writes do not read before writing.
+   */
+  hasBlindWrites: boolean;
+  /** Clients' reads and writes in each region; empty as long as quorums have always counted all replicas. */
+  regions: readonly RegionSessions[];
+  /** True if quorums counted only replicas of the coordinator's region at the last check. */
+  isRegional: boolean;
+  /** For each replica that is down or cannot reach some of the others, the time at which that began. */
+  readonly awaySince: Map<ReplicaId, Micros>;
+  /** Acknowledged deletes whose item came back afterwards. */
+  readonly cameBack: Set<RequestId>;
+  /** Since when no fault, command or write has disturbed convergence. */
+  calmSince: Micros;
+  /** True if a failure to converge has been reported since `calmSince`. */
+  isTold: boolean;
+  /**
+   * A difference that outlasted a calm period without anti-entropy. Hints and read repair have no deadline, so it counts
+   * as a violation only until the replicas agree.
+   */
+  unrepaired: { readonly at: Micros; readonly message: string } | undefined;
+}
+
+export function createLeaderlessChecks(cluster: ClusterConfig): LeaderlessChecks {
+  const isRegional = usesRegionalQuorums(cluster);
+  return {
+    sessions: createLeaderlessSessions(),
+    regions: isRegional ? createRegionSessions(cluster) : [],
+    isRegional,
+    highestStamp: ZERO,
+    leastCopies: countGuaranteedCopies(cluster),
+    hasBlindWrites: writesBlindly(cluster),
+    awaySince: new Map(),
+    cameBack: new Set(),
+    calmSince: ZERO,
+    isTold: false,
+    unrepaired: undefined,
+  };
+}
+
+/** Updates `leastCopies` after the quorums may have changed. */
+export function recordQuorums(judging: LeaderlessChecks, cluster: ClusterConfig): void {
+  const isRegional = usesRegionalQuorums(cluster);
+  if (isRegional && judging.regions.length === 0) judging.regions = createRegionSessions(cluster);
+  // A write under a global quorum may be on no replica of a given region.
+  const copies = isRegional && !judging.isRegional ? 0 : countGuaranteedCopies(cluster);
+  judging.leastCopies = Math.min(judging.leastCopies, copies);
+  judging.isRegional = isRegional;
+  judging.hasBlindWrites ||= writesBlindly(cluster);
+}
+
+function writesBlindly(cluster: ClusterConfig): boolean {
+  return leaderlessConfigOf(cluster).conflictRule === "lastWrite";
+}
+
+/** Notes that all replicas have everything, so that earlier settings matter no more. Returns true if any did. */
+export function recordSettled(judging: LeaderlessChecks, cluster: ClusterConfig): boolean {
+  const { leastCopies, hasBlindWrites } = judging;
+  judging.leastCopies = countGuaranteedCopies(cluster);
+  judging.hasBlindWrites = writesBlindly(cluster);
+  return leastCopies !== judging.leastCopies || hasBlindWrites !== judging.hasBlindWrites;
+}
+
+/** The reason why a tombstone may coexist with the versions that it replaced; empty if that cannot happen. */
+export function explainBlindDeletes({ hasBlindWrites }: LeaderlessChecks, cluster: ClusterConfig): string {
+  return hasBlindWrites && !writesBlindly(cluster)
+    ? "deletes made under last write wins do not replace other versions"
+    : "";
+}
+
+/** The configuration with W lowered to `leastCopies`, which is all that reads can rely on. */
+export function withFewestCopies(cluster: ClusterConfig, { leastCopies }: LeaderlessChecks): ClusterConfig {
+  return leastCopies >= countGuaranteedCopies(cluster) ? cluster : { ...cluster, writeQuorum: leastCopies };
+}
+
+/** At this message loss rate or above, anti-entropy cannot rely on a link. */
+const UNRELIABLE_LOSS_RATE = 0.5;
+
+/** True if messages from one replica to another cannot be relied on. */
+function isUnreliableLink({ network, config }: ClusterView, from: ReplicaId, to: ReplicaId): boolean {
+  const isCut = network.links.get(linkKey(from, to))?.cut === true;
+  return isCut || qualityOf(config.network, from, to).loss >= UNRELIABLE_LOSS_RATE;
+}
+
+/** Number of other replicas from which a replica is isolated; all of them if the replica takes in nothing at all. */
+function countUnreachablePeers(cluster: ClusterView, { id, alive, conditions }: Member): number {
+  const others = cluster.members.filter((other) => other.id !== id);
+  if (!alive || conditions.paused || conditions.refusesWrites) return others.length;
+  return others.filter((other) => isUnreliableLink(cluster, id, other.id) || isUnreliableLink(cluster, other.id, id))
+    .length;
+}
+
+/** Why deleted items may return: a replica was away for longer than tombstones last. Otherwise empty. */
+export function explainLongAbsence({ awaySince }: LeaderlessChecks, cluster: ClusterView, at: Micros): string {
+  const grace = leaderlessConfigOf(cluster.config.cluster).tombstoneGrace;
+  let [furthest, away]: [ReplicaId | undefined, number] = [undefined, 0];
+  for (const member of cluster.members) {
+    const { id } = member;
+    const count = countUnreachablePeers(cluster, member);
+    if (count === 0) awaySince.delete(id);
+    else if (!awaySince.has(id)) awaySince.set(id, at);
+    const since = awaySince.get(id);
+    if (since === undefined || at < since + grace - convergenceBound(cluster) || count <= away) continue;
+    [furthest, away] = [id, count];
+  }
+  return furthest === undefined ? "" : `${nameOf(furthest)} was away for longer than tombstones are kept`;
+}
+
+/** Remembers the highest stamp among the versions that a disk holds. */
+export function recordStamps(judging: LeaderlessChecks, held: readonly StoredVersion[]): void {
+  for (const { version } of held) {
+    if (version.stamp !== undefined) judging.highestStamp = later(judging.highestStamp, version.stamp.at);
+  }
+}
+
+/**
+ * Remembers the highest stamp that a replica has given, though no disk has the write yet. Called for each event of a
+ * replica while a clock is wrong. A busy replica sends later, so everything that its clock shows meanwhile counts.
+ */
+export function recordGivenStamps(
+  judging: LeaderlessChecks,
+  { conditions }: Member,
+  at: Micros,
+  effects: readonly Effect[],
+  isBusy: boolean,
+): void {
+  for (const effect of effects) {
+    if (effect.kind === "send" && effect.message.kind === "store") recordStamps(judging, effect.message.versions);
+  }
+  if (isBusy) judging.highestStamp = later(judging.highestStamp, localClock({ conditions }, at));
+}
+
+function hasWrongClock({ conditions }: Member): boolean {
+  return conditions.clockOffset !== 0 || conditions.clockDrift !== 0;
+}
+
+/** Reason why stamps may be wrong now; empty if they are right. `before` is the reason at the last check. */
+export function explainClockSkew(
+  { highestStamp }: LeaderlessChecks,
+  { members, now }: ClusterView,
+  before: string,
+): string {
+  const first = members.find(hasWrongClock);
+  if (first !== undefined) return `${nameOf(first.id)}'s clock is wrong`;
+  return before !== "" && highestStamp > now ? "timestamps from a wrong clock are still in the future" : "";
+}
+
+/** Remembers that a client has begun to read an item. */
+export function recordLeaderlessRead(
+  judging: LeaderlessChecks,
+  { truth, peers }: GroundTruth,
+  asked: LeaderlessQuestion,
+): void {
+  const openDelete = peers && newestOpenDelete(peers, asked.id);
+  recordSessionRead(judging.sessions, { acknowledged: neededWrite(truth.get(asked.id)), openDelete }, asked);
+  for (const { taken, sessions } of judging.regions) {
+    recordSessionRead(sessions, { acknowledged: taken.get(asked.id), openDelete }, asked);
+  }
+}
+
+/** Notes an acknowledged write of a client. */
+export function recordLeaderlessWrite(
+  judging: LeaderlessChecks,
+  { peers }: GroundTruth,
+  client: ClientId,
+  { requestId, operation: { id }, version }: Pick<AcknowledgedWrite, "requestId" | "operation" | "version">,
+): void {
+  const needed = { version, outdatedAt: peers?.began.get(requestId) };
+  recordSessionWrite(judging.sessions, client, id, needed);
+  recordRegionWrite(judging.regions, client, id, needed);
+}
+
+/** Forgets a read that its client gave up. */
+export function recordAbandonedRead({ sessions, regions }: LeaderlessChecks, requestId: RequestId): void {
+  for (const { open } of [sessions, ...regions.map((region) => region.sessions)]) open.delete(requestId);
+}
+
+/** The guarantees that an answer to `client` has broken. */
+export function checkLeaderlessAnswer(
+  { sessions, regions }: LeaderlessChecks,
+  truth: GroundTruth,
+  client: ClientId,
+  { requestId, answer }: ClientReply,
+): readonly LeaderlessViolation[] {
+  if (answer.kind !== "answered" || answer.answer.kind !== "item") return [];
+  const { item } = answer.answer;
+  const shown: AnsweredVersion = { version: item?.version ?? answer.appliedTo, isThere: item !== undefined };
+  return [
+    ...checkSessionAnswer(sessions, truth, client, requestId, shown),
+    ...checkRegionAnswer(regions, truth, client, requestId, answer.answeredBy, shown),
+  ];
+}
+
+/** Restarts the convergence deadline after a command or a write at `at`. */
+export function endCalmPeriod(judging: LeaderlessChecks, at: Micros): void {
+  judging.calmSince = later(judging.calmSince, at);
+  judging.isTold = false;
+}
+
+/** True if all replicas are up, have no fault, and are connected without loss. */
+function isFaultFree({ members, network, config }: ClusterView): boolean {
+  if (config.network.quality.loss > 0) return false;
+  if (config.network.overrides.some(({ quality }) => quality.loss > 0)) return false;
+  for (const { cut } of network.links.values()) if (cut) return false;
+  return members.every(({ alive, conditions, lying }) => alive && !isImpaired(conditions) && lying === undefined);
+}
+
+/** `repairDelay` compares a write's stamp with a replica's clock, so an error in either can postpone the repair. */
+function mayMisjudgeAges({ highestStamp }: LeaderlessChecks, { config, members }: ClusterView, at: Micros): boolean {
+  return Boolean(leaderlessConfigOf(config.cluster).repairDelay) && (highestStamp > at || members.some(hasWrongClock));
+}
+
+/** Time within which undisturbed replicas become equal. One exchange carries a limited number of items. */
+export function convergenceBound(cluster: Pick<ClusterView, "config" | "group" | "workload">): Micros {
+  const config = currentClusterConfig(cluster);
+  const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
+  const exchanges = Math.ceil(cluster.workload.catalogue.length / MAX_VERSIONS_PER_ROUND);
+  return after(antiEntropyBound(config, exchanges), antiEntropy ? repairDelay : ZERO);
+}
+
+/** A clause that says how the replicas differ; undefined if they agree. */
+export function describeDivergence({ missing }: DivergenceState, { members }: ClusterView): string | undefined {
+  const lacking = members.filter(({ id }) => (missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => nameOf(id));
+  if (lacking.length > 0) return `Writes are still missing from ${lacking.join(" and ")}`;
+  // Replicas that all have an item's newest version can still differ in its concurrent versions, or by corruption.
+  const digests = new Set(members.filter(({ alive }) => alive).map(({ status }) => hashText(status.digest)));
+  return digests.size > 1 ? "The replicas still hold different data" : undefined;
+}
+
+/**
+ * Checks whether the replicas differ although nothing has disturbed them for {@link convergenceBound}. Call this after
+ * every virtual second. If anti-entropy has missed that deadline, it returns a message, once for each calm period.
+ */
+export function checkConvergence(
+  judging: LeaderlessChecks,
+  peers: DivergenceState,
+  cluster: ClusterView,
+  at: Micros,
+): string | undefined {
+  if (!isFaultFree(cluster) || mayMisjudgeAges(judging, cluster, at)) endCalmPeriod(judging, at);
+  const difference = describeDivergence(peers, cluster);
+  if (difference === undefined) judging.unrepaired = undefined;
+  if (difference === undefined || judging.isTold || at < after(judging.calmSince, convergenceBound(cluster)))
+    return undefined;
+  judging.isTold = true;
+  if (leaderlessConfigOf(cluster.config.cluster).antiEntropy)
+    return `${difference}, although anti-entropy has had time to run.`;
+  judging.unrepaired ??= { at, message: `${difference} after a quiet period without anti-entropy.` };
+  return undefined;
+}

@@ -1,0 +1,119 @@
+/** Gauges of one client's searches, for the questions of lessons. */
+import type { ClientId } from "../../../base/ids.ts";
+import { between, type Micros, toMillis } from "../../../base/units.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import type { Neighbour } from "../../protocol/item.ts";
+import type { Observer } from "../combineObservers.ts";
+import { ReadQuality } from "../search/readQuality.ts";
+import type { GaugeSpan, ObservingGauge } from "./gauge.ts";
+
+/** Judges the answers of a run once, for all gauges that need the judgement. */
+export interface Judge {
+  /** Observer that must get every event before the gauges do. */
+  readonly observer: Observer;
+  /** True if the last event of a client was an answer that is stale, or lacks something that its search passed over. */
+  isWrong(): boolean;
+}
+
+/** Makes a judge for the answers of a run, which tells whether the last one was wrong. */
+export function createAnswerJudge(state: ClusterState): Judge {
+  const quality = new ReadQuality(state);
+  let [before, wrong] = [0, 0];
+  const observer: Observer = {
+    client: (id, record, flight) => {
+      quality.observer.client?.(id, record, flight);
+      [before, wrong] = [wrong, quality.wrong];
+    },
+  };
+  return { observer, isWrong: () => wrong > before };
+}
+
+/** An observer that calls `tell` with the time since each search's first attempt; with undefined if the search failed. */
+function whenSearchEnds(
+  { from, to }: GaugeSpan,
+  asker: ClientId,
+  tell: (latency: Micros | undefined) => void,
+): Observer {
+  return {
+    request: ({ at, step, kind, client, startedAt }) => {
+      if (client !== asker || kind !== "searches" || at < from || at >= to) return;
+      if (step === "succeeded") tell(between(startedAt, at));
+      else if (step === "failed") tell(undefined);
+    },
+  };
+}
+
+/** Gauge of the number of a client's searches that ended in the `wanted` way. */
+export function countSearches(
+  { from, to }: GaugeSpan,
+  wanted: "answers" | "wrongAnswers" | "emptyAnswers" | "unanswered",
+  asker: ClientId,
+  judge: Judge | undefined,
+): ObservingGauge {
+  const counts = { unanswered: 0, emptyAnswers: 0, answers: 0, wrongAnswers: 0 };
+  const observer: Observer = {
+    ...whenSearchEnds({ from, to }, asker, (latency) => {
+      if (latency === undefined) counts.unanswered += 1;
+    }),
+    client: (id, { at, effects }) => {
+      if (id !== asker || at < from || at >= to) return;
+      for (const effect of effects) {
+        if (effect.kind !== "report") continue;
+        const { event } = effect;
+        if (event.kind !== "answered" || event.question !== "search") continue;
+        counts.answers += 1;
+        if (event.found === 0) counts.emptyAnswers += 1;
+        if (judge?.isWrong()) counts.wrongAnswers += 1;
+      }
+    },
+  };
+  return { observer, read: () => counts[wanted] };
+}
+
+/** An observer that calls `tell` with the items that each search of a client found; with none if no answer came. */
+function whenAnswered(
+  { from, to }: GaugeSpan,
+  asker: ClientId,
+  tell: (neighbours: readonly Neighbour[]) => void,
+): Observer {
+  return {
+    client: (id, { at, input, effects }) => {
+      if (id !== asker || at < from || at >= to) return;
+      for (const effect of effects) {
+        if (effect.kind !== "report") continue;
+        const { event } = effect;
+        if (event.kind === "unanswered" && event.question === "search" && !effect.willRetry) tell([]);
+        if (event.kind !== "answered" || input.kind !== "message" || input.message.kind !== "clientReply") continue;
+        const { answer } = input.message;
+        if (answer.kind === "answered" && answer.answer.kind === "neighbours") tell(answer.answer.neighbours);
+      }
+    },
+  };
+}
+
+/** Gauge of the number of items in the answer to a client's last search; 0 for an empty answer, and for none at all. */
+export function countFoundItems(span: GaugeSpan, asker: ClientId): ObservingGauge {
+  let items: number | null = null;
+  const observer = whenAnswered(span, asker, ({ length }) => {
+    items = length;
+  });
+  return { observer, read: () => items };
+}
+
+/** Gauge of the position of one item in the answer to a client's last search, from 1; 0 if the item is missing. */
+export function rankInAnswer(span: GaugeSpan, asker: ClientId, wanted: string): ObservingGauge {
+  let at: number | null = null;
+  const observer = whenAnswered(span, asker, (neighbours) => {
+    at = neighbours.findIndex(({ id }) => id === wanted) + 1;
+  });
+  return { observer, read: () => at };
+}
+
+/** Gauge of the milliseconds from a client's last search to its answer. A search without an answer has no time. */
+export function timeOfSearch(span: GaugeSpan, asker: ClientId): ObservingGauge {
+  let time: number | null = null;
+  const observer = whenSearchEnds(span, asker, (latency) => {
+    time = latency === undefined ? null : toMillis(latency);
+  });
+  return { observer, read: () => time };
+}

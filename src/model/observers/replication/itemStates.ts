@@ -1,0 +1,296 @@
+/**
+ * The state of every item on each replica, for the page. A ledger gives each item of a run a position, which is a
+ * number from 0 that stays the same when the page goes back in time.
+ */
+import { deepEqual } from "../../../base/equality.ts";
+import type { Micros } from "../../../base/units.ts";
+import { remainingReplicas } from "../../cluster/membership.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { Member } from "../../cluster/world.ts";
+import type { Item, Version } from "../../protocol/item.ts";
+import type { Snapshot } from "../../protocol/replication/log.ts";
+import {
+  ACKNOWLEDGED_ITEM_STATES,
+  type Holdings,
+  type HoldingsCursor,
+  type ItemUpdates,
+  type KnownItems,
+  REPLICA_ITEM_STATES,
+  type ReplicaHoldings,
+  type ReplicaItemState,
+  type ShardedItems,
+} from "../../protocol/replication/replicaContents.ts";
+import { compareToCurrentTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
+import { listUnsearchableIds } from "../search/unsearchableItems.ts";
+import { deletedSince } from "../writes/writeDurability.ts";
+import { listIncomingItems } from "./incomingWrites.ts";
+import type { ReplicaMirror } from "./mirrorInterface.ts";
+import { mirrorOf } from "./replicaMirror.ts";
+
+/** A number above 0 that grows with versions: exact for 2^20 terms of 2^32 entries, and for stamps of five years. */
+function versionSortKey({ term, logIndex, stamp }: Version): number {
+  if (stamp !== undefined) return stamp.at + 1 + stamp.coordinator / 64;
+  return term * 4_294_967_296 + logIndex + 1;
+}
+
+const TRUE = ACKNOWLEDGED_ITEM_STATES.indexOf("true");
+const DELETED = ACKNOWLEDGED_ITEM_STATES.indexOf("deleted");
+const DELETE_LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("deleteLost");
+const LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
+
+const byteOf = (holding: ReplicaItemState) => REPLICA_ITEM_STATES.indexOf(holding);
+const ABSENT = byteOf("absent");
+const HELD = byteOf("held");
+const OUTDATED = byteOf("outdated");
+const MISSING = byteOf("missing");
+const GHOST = byteOf("ghost");
+const UNCONFIRMED = byteOf("unconfirmed");
+const UNCONFIRMED_DELETE = byteOf("unconfirmedDelete");
+const ON_ITS_WAY = byteOf("onItsWay");
+const UNSEARCHABLE = byteOf("unsearchable");
+const LOST_HERE = byteOf("lost");
+
+/** The state of an item by its newest acknowledged write, as an index into {@link ACKNOWLEDGED_ITEM_STATES}. */
+function acknowledgedStateOf({ item, write }: ItemTruth): number {
+  if (item === undefined) return write?.lost === true ? DELETE_LOST : DELETED;
+  return write?.lost === true ? LOST : TRUE;
+}
+
+/** The newest acknowledged version of each item, by the item's position. */
+interface TruthColumns {
+  readonly marks: Uint8Array;
+  readonly keys: Float64Array;
+}
+
+/**
+ * A replica's versions by position, as {@link versionSortKey} values: negative for an applied delete, 0 for no version.
+ */
+interface HeldColumn {
+  keys: Float64Array;
+  /** Number of changes of the replica's mirror that are included. */
+  changes: number;
+  /** Ids of items that were deleted here before anybody else knew of them. They have no position yet. */
+  unplaced: string[];
+}
+
+interface LiveReplicaItems {
+  readonly mirror: ReplicaMirror;
+  readonly held: HeldColumn;
+  readonly coming: Map<number, number>;
+}
+
+/**
+ * The state of an item on a replica, as an index into {@link REPLICA_ITEM_STATES}. It follows from the keys of three versions: the
+ * newest acknowledged one, the replica's own, and the newest on its way to the replica.
+ */
+function replicaItemStateOf(mark: number, truth: number, here: number, coming: number): number {
+  const isTrue = mark === TRUE || mark === LOST;
+  if (here > 0) {
+    if (here > truth) return UNCONFIRMED;
+    if (here === truth) return HELD;
+    if (!isTrue) return GHOST;
+    return coming >= truth ? ON_ITS_WAY : OUTDATED;
+  }
+  if (-here > truth) return isTrue ? UNCONFIRMED_DELETE : ABSENT;
+  if (coming > 0 && coming >= truth) return ON_ITS_WAY;
+  if (mark === LOST) return LOST_HERE;
+  return isTrue ? MISSING : ABSENT;
+}
+
+function hasSameContent(a: Item, b: Item): boolean {
+  const { digestLow, digestHigh } = a.embedding;
+  if (digestLow !== b.embedding.digestLow || digestHigh !== b.embedding.digestHigh) return false;
+  return a.payload === b.payload || deepEqual(a.payload, b.payload);
+}
+
+export class ItemLedger {
+  readonly #epoch: number;
+  readonly #positions = new Map<string, number>();
+  /** The item at each position as it is shown, and in `#revised` the revision in which that last changed. */
+  readonly #shown: Item[] = [];
+  readonly #revised: number[] = [];
+  #revision = 0;
+  readonly #columns = new WeakMap<ReplicaMirror, HeldColumn>();
+  /** The newest acknowledged version of every item, in the state of the run that is being read. */
+  #standings: GroundTruth["truth"] = new Map();
+
+  /** An empty ledger. `epoch` must be above 0, and differ from the epochs of other runs. */
+  constructor(epoch: number) {
+    this.#epoch = epoch;
+  }
+
+  /** State of every item on every replica in `state`, a state of this run with an up-to-date status of all replicas. */
+  holdings(state: ClusterView, acknowledged: GroundTruth, known: HoldingsCursor): Holdings {
+    this.#standings = acknowledged.truth;
+    for (const { item } of this.#standings.values()) if (item !== undefined) this.#show(item);
+    const present = remainingReplicas(state);
+    const live = present.map((member) => this.#live(state, member));
+    const size = this.#shown.length;
+    const truth = this.#truth(size);
+    const replicas = present.map((member, slot) => this.#replica(member, acknowledged, truth, live[slot], size));
+    return { ...this.#buildUpdate(state.now, known, truth.marks), replicas };
+  }
+
+  /** The items of a sharded cluster, and the shard of each. `truths` has the truth of each shard. */
+  storeItems(at: Micros, truths: readonly GroundTruth[], known: HoldingsCursor): ShardedItems {
+    for (const { truth } of truths) for (const { item } of truth.values()) if (item !== undefined) this.#show(item);
+    const marks = new Uint8Array(this.#shown.length);
+    const shards = new Uint8Array(this.#shown.length);
+    // No item is in two shards, so the items of all shards can be joined.
+    for (const [shard, { truth }] of truths.entries()) {
+      for (const [id, own] of truth) {
+        const position = this.#positions.get(id);
+        if (position === undefined) continue;
+        marks[position] = acknowledgedStateOf(own);
+        shards[position] = shard;
+      }
+    }
+    return { ...this.#buildUpdate(at, known, marks), shards };
+  }
+
+  #buildUpdate(at: Micros, known: HoldingsCursor, truth: Uint8Array): KnownItems {
+    const revision = known.epoch === this.#epoch ? known.revision : 0;
+    return {
+      at,
+      known: { epoch: this.#epoch, revision: this.#revision },
+      size: this.#shown.length,
+      news: this.#changesSince(revision),
+      truth,
+    };
+  }
+
+  /** Shows `item` in this version from now on, and returns its position. */
+  #show(item: Item): number {
+    const position = this.#positions.get(item.id) ?? this.#shown.length;
+    const before = this.#shown[position];
+    if (before === item) return position;
+    if (before === undefined || !hasSameContent(before, item)) {
+      this.#revision += 1;
+      this.#revised[position] = this.#revision;
+    }
+    this.#positions.set(item.id, position);
+    this.#shown[position] = item;
+    return position;
+  }
+
+  /** Shows `item` unless there is an acknowledged version to show. Returns the item's position. */
+  #showUnacknowledged(item: Item): number {
+    const position = this.#positions.get(item.id);
+    return position !== undefined && this.#standings.get(item.id)?.item !== undefined ? position : this.#show(item);
+  }
+
+  #truth(size: number): TruthColumns {
+    const marks = new Uint8Array(size);
+    const keys = new Float64Array(size);
+    for (const [id, own] of this.#standings) {
+      const position = this.#positions.get(id);
+      if (position === undefined) continue;
+      keys[position] = versionSortKey(own.version);
+      marks[position] = acknowledgedStateOf(own);
+    }
+    return { marks, keys };
+  }
+
+  /** Items of a live replica and items on their way to it, each with a position; undefined for a stopped replica. */
+  #live(state: ClusterView, member: Member): LiveReplicaItems | undefined {
+    const mirror = mirrorOf(member);
+    if (mirror === undefined) return undefined;
+    const held = this.#follow(mirror);
+    const coming = new Map<number, number>();
+    for (const item of listIncomingItems(state, member)) {
+      const position = this.#showUnacknowledged(item);
+      coming.set(position, Math.max(coming.get(position) ?? 0, versionSortKey(item.version)));
+    }
+    return { mirror, held, coming };
+  }
+
+  #follow(mirror: ReplicaMirror): HeldColumn {
+    const known = this.#columns.get(mirror);
+    const column = known ?? { keys: new Float64Array(this.#shown.length), changes: 0, unplaced: [] };
+    const changed = known === undefined ? undefined : mirror.changes.since(known.changes)?.map(({ id }) => id);
+    if (changed === undefined) column.keys.fill(0);
+    const again = changed === undefined ? mirror.deletedIds() : column.unplaced;
+    column.unplaced = [];
+    for (const id of changed ?? mirror.items.keys()) this.#note(mirror, column, id);
+    for (const id of again) this.#note(mirror, column, id);
+    column.changes = mirror.changes.count;
+    this.#columns.set(mirror, column);
+    return column;
+  }
+
+  #note(mirror: ReplicaMirror, column: HeldColumn, id: string): void {
+    const item = mirror.items.get(id);
+    const position = item === undefined ? this.#positions.get(id) : this.#showUnacknowledged(item);
+    if (position === undefined) {
+      if (mirror.deletionOf(id) !== undefined) column.unplaced.push(id);
+      return;
+    }
+    if (position >= column.keys.length) {
+      const grown = new Float64Array(Math.max(this.#shown.length, Math.ceil(position * 1.5) + 1));
+      grown.set(column.keys);
+      column.keys = grown;
+    }
+    const deletion = item === undefined ? mirror.deletionOf(id) : undefined;
+    if (item !== undefined) column.keys[position] = versionSortKey(item.version);
+    else column.keys[position] = deletion === undefined ? 0 : -versionSortKey(deletion);
+  }
+
+  #replica(
+    member: Member,
+    acknowledged: GroundTruth,
+    truth: TruthColumns,
+    live: LiveReplicaItems | undefined,
+    size: number,
+  ): ReplicaHoldings {
+    const { id: replicaId, alive, disk } = member;
+    const standings = new Uint8Array(size);
+    const { marks, keys } = truth;
+    const here = live?.held.keys;
+    for (let position = 0; here !== undefined && position < size; position += 1) {
+      const coming = live?.coming.get(position) ?? 0;
+      const truthKey = keys[position] ?? 0;
+      const own = here[position] ?? 0;
+      const isOutdated = own > truthKey && this.#isOvertaken(acknowledged, live?.mirror, position);
+      standings[position] = this.#isFoldedDelete(acknowledged, disk.snapshot, position, own)
+        ? UNCONFIRMED_DELETE
+        : replicaItemStateOf(marks[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : own, coming);
+    }
+    for (const id of listUnsearchableIds(member, acknowledged)) {
+      const position = this.#positions.get(id);
+      if (position !== undefined) standings[position] = UNSEARCHABLE;
+    }
+    return { replicaId, alive, standings };
+  }
+
+  /** True if a replica's version is older than the acknowledged one in spite of its later stamp (by a fast clock). */
+  #isOvertaken(acknowledged: GroundTruth, mirror: ReplicaMirror | undefined, position: number): boolean {
+    if (acknowledged.peers === undefined) return false;
+    const here = mirror?.items.get(this.#shown[position]?.id ?? "");
+    return here !== undefined && compareToCurrentTruth(acknowledged, here.id, here.version, here.version) < 0;
+  }
+
+  /** True if an acknowledged item is absent because of a newer delete that is part of the replica's snapshot. */
+  #isFoldedDelete(acknowledged: GroundTruth, snapshot: Snapshot, position: number, here: number): boolean {
+    const id = here === 0 ? this.#shown[position]?.id : undefined;
+    const known = id === undefined ? undefined : this.#standings.get(id);
+    if (id === undefined || known?.item === undefined) return false;
+    return deletedSince(acknowledged, snapshot, id, known.version);
+  }
+
+  #changesSince(revision: number): ItemUpdates {
+    const positions: number[] = [];
+    for (const [position, revised] of this.#revised.entries()) if (revised > revision) positions.push(position);
+    const items = positions.flatMap((position) => this.#shown[position] ?? []);
+    const dimension = items.reduce((longest, { embedding }) => Math.max(longest, embedding.values.length), 0);
+    const embeddings = new Float32Array(items.length * dimension);
+    for (const [at, { embedding }] of items.entries()) embeddings.set(embedding.values, at * dimension);
+    return {
+      positions: Uint32Array.from(positions),
+      ids: items.map(({ id }) => id),
+      payloads: items.map(({ payload }) => payload),
+      embeddings,
+      dimension,
+      areReembedded: items.map(({ embedding }) => embedding.model === 2),
+    };
+  }
+}

@@ -1,0 +1,50 @@
+/** Decides which log entries can still become permanent, from the disks and the current leader. */
+import { readControllerFacts } from "../../cluster/controllerFacts.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import { liveLeader, type Member } from "../../cluster/world.ts";
+import { compareVersions, type Version } from "../../protocol/item.ts";
+import { isMajorityOf, voterSetsOf, votersOf } from "../../protocol/membership/membership.ts";
+import { logEnd, termAt } from "../../replica/log.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import type { VersionTest } from "../writes/settledWrites.ts";
+
+/** True if the entry is in the replica's log, or was compacted into its snapshot. */
+export function hasEntry({ lineage }: GroundTruth, { disk }: Member, version: Version): boolean {
+  if (version.logIndex <= disk.snapshot.lastIncludedIndex) return lineage.isFolded(disk.snapshot, version);
+  return termAt(disk, version.logIndex) === version.term;
+}
+
+/** The replicas whose log may prevail: voters, up or down, that could win an election, and a leader of the newest term. */
+export function findContenders(
+  cluster: ClusterView,
+  truth: GroundTruth,
+  leader: Member | undefined,
+): readonly Member[] {
+  const { members, config } = cluster;
+  const eligible = readControllerFacts(cluster)?.eligible;
+  // If the controller may appoint nobody, an operator can still promote anybody.
+  if (eligible !== undefined) return members.filter(({ id }) => eligible.length === 0 || eligible.includes(id));
+  const voterIds = votersOf(truth.members);
+  const voters = members.filter(({ id }) => voterIds.includes(id));
+  const couldWin = (candidate: Member): boolean => {
+    const supporters = voters.filter(({ disk }) => compareVersions(logEnd(disk), logEnd(candidate.disk)) <= 0);
+    return isMajorityOf(
+      voterSetsOf(truth.members),
+      supporters.map(({ id }) => id),
+    );
+  };
+  const electable = config.cluster.rules.logUpToDateCheck ? voters.filter(couldWin) : voters;
+  const isCurrent = leader !== undefined && voters.every(({ disk }) => logEnd(disk).term <= leader.status.currentTerm);
+  return isCurrent ? [leader, ...electable] : electable;
+}
+
+/** An entry cannot survive if a running leader of a later term lacks it, or if no possible leader has it. */
+export function createSurvivalTest(cluster: ClusterView, truth: GroundTruth): VersionTest {
+  const leader = liveLeader(cluster);
+  const contenders = findContenders(cluster, truth, leader);
+  return (version) => {
+    const isOverruled =
+      leader !== undefined && leader.status.currentTerm > version.term && !hasEntry(truth, leader, version);
+    return !isOverruled && contenders.some((member) => hasEntry(truth, member, version));
+  };
+}

@@ -1,0 +1,50 @@
+/** Measures the virtual time in which no client could get a write acknowledged, whether or not one is writing. */
+import { after, between, type Micros, ZERO } from "../../../base/units.ts";
+import type { LocalCluster } from "../../cluster/run.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import type { Observer } from "../combineObservers.ts";
+import { WriteAccess } from "../writes/writeAccess.ts";
+
+/** Measures a cluster from its current time on. */
+export class AvailabilityMeter {
+  readonly observer: Observer;
+  readonly #state: ClusterState;
+  readonly #access: WriteAccess;
+  #unavailable = ZERO;
+  #since: Micros;
+  #isAvailable = false;
+
+  constructor(cluster: LocalCluster) {
+    this.#state = cluster.state;
+    this.#since = cluster.state.now;
+    this.#access = new WriteAccess(cluster, (at) => {
+      this.#account(at);
+      this.#isAvailable = this.canAcknowledge();
+    });
+    this.observer = this.#access.observer;
+  }
+
+  /** True if a write that a client sends now could be acknowledged. */
+  canAcknowledge(): boolean {
+    const { members, clients } = this.#state;
+    return members.some(
+      (member) => this.#access.canServe(member) && clients.some(({ id }) => this.#access.areConnected(id, member.id)),
+    );
+  }
+
+  /** True if a replica could acknowledge a write now, whether or not a client reaches it. */
+  canServe(): boolean {
+    return this.#state.members.some((member) => this.#access.canServe(member));
+  }
+
+  unavailable(): Micros {
+    this.#access.flush();
+    this.#account(this.#state.now);
+    return this.#unavailable;
+  }
+
+  #account(now: Micros): void {
+    if (!this.#isAvailable) this.#unavailable = after(this.#unavailable, between(this.#since, now));
+    this.#since = now;
+  }
+}

@@ -1,0 +1,138 @@
+/** Records during a run what stands between each client and an acknowledged write, so that a wait can be split into phases. */
+import { present } from "../../../base/assert.ts";
+import { deepEqual } from "../../../base/equality.ts";
+import { type ClientId, clientSlotOf, type ReplicaId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import { isDisconnectNoticed } from "../../cluster/controllerFacts.ts";
+import type { LocalCluster } from "../../cluster/run.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import { silenceLimitOf } from "../../protocol/config/effectiveConfig.ts";
+import type { ClusterEvent } from "../../protocol/events/events.ts";
+import type { OutagePhase, PhaseKind, TimeSpan } from "../../protocol/requests/causes.ts";
+import { combineObservers, type Observer } from "../combineObservers.ts";
+import { WriteAccess } from "../writes/writeAccess.ts";
+import {
+  findClientActivity,
+  findClusterObstacles,
+  isStuck,
+  type Obstacle,
+  type Reach,
+} from "../writes/writeObstacles.ts";
+import { type ObstacleChange, splitWait, type WaitEnding } from "./outagePhases.ts";
+
+/** A write makes two changes. Beyond this many for one client, the cause of a wait is unknown. */
+const MAX_CHANGES = 200_000;
+
+interface Absence {
+  readonly since: Micros;
+  /** True if a working controller would have heard of it at once. */
+  readonly isAnnounced: boolean;
+}
+
+interface ClientRecord {
+  readonly changes: ObstacleChange[];
+  readonly endings: WaitEnding[];
+  /** As of the cluster's last change. */
+  obstacles: readonly Obstacle[];
+  reach: Reach;
+  /** The absent replicas that the obstacles have named. */
+  readonly absences: Map<ReplicaId, Absence>;
+}
+
+/** Follows one cluster or shard from its current time on. */
+export class ObstacleRecorder {
+  readonly observer: Observer;
+  readonly #state: ClusterState;
+  readonly #access: WriteAccess;
+  readonly #records: readonly ClientRecord[];
+  readonly #kinds = new Set<PhaseKind>();
+
+  constructor(cluster: LocalCluster) {
+    const { state } = cluster;
+    this.#state = state;
+    this.#records = state.clients.map(() => ({
+      changes: [],
+      endings: [],
+      obstacles: [],
+      absences: new Map(),
+      reach: { serving: [], servingSince: state.now, answering: [] },
+    }));
+    this.#access = new WriteAccess(cluster, (at) => {
+      for (const { id } of state.clients) this.#review(id, at);
+    });
+    const own: Observer = { client: (id, { at }) => this.#record(id, at), fact: (event) => this.#noteEndings(event) };
+    this.observer = combineObservers([this.#access.observer, own]);
+  }
+
+  /** Divides a time in which `client` waited. */
+  split(client: ClientId, wait: TimeSpan): readonly OutagePhase[] {
+    this.#access.flush();
+    const { changes, endings } = this.#recordOf(client);
+    const first = changes.findLastIndex(({ at }) => at <= wait.from);
+    return splitWait(changes.slice(Math.max(0, first)), endings, wait);
+  }
+
+  /** The kinds of obstacle that any client has met so far. */
+  listKinds(): readonly PhaseKind[] {
+    this.#access.flush();
+    return [...this.#kinds];
+  }
+
+  #recordOf(client: ClientId): ClientRecord {
+    return present(this.#records[clientSlotOf(client)], "the record of a client");
+  }
+
+  #noteEndings({ at, fact }: ClusterEvent): void {
+    for (const record of this.#records) {
+      if (fact.kind === "declaredDown")
+        this.#endAbsence(record, fact.replicaId, at, fact.cause === "disconnect" ? "disconnect" : undefined);
+      if (fact.kind === "inSyncChanged") for (const id of fact.removed) this.#endAbsence(record, id, at, "followerLag");
+    }
+  }
+
+  #endAbsence({ absences, endings }: ClientRecord, replica: ReplicaId, at: Micros, kind: WaitEnding["kind"]): void {
+    const absence = absences.get(replica);
+    if (absence === undefined) return;
+    absences.delete(replica);
+    const { controller, heartbeatInterval, electionTimeout } = this.#state.config.cluster;
+    const timeout = kind === "followerLag" ? controller?.maxLag : controller && silenceLimitOf(controller);
+    const isRestarted = kind === undefined && (this.#state.controller?.timersSince ?? 0) > absence.since;
+    // A timeout takes effect with the next heartbeat and its round trip.
+    const isOverdue = at - absence.since > (timeout ?? electionTimeout.max) + 2 * heartbeatInterval;
+    // A controller that hears nobody declares nobody down, however long a replica stays away.
+    const ending = kind === "replicaRestart" && isOverdue ? undefined : kind;
+    endings.push({ at, replica, kind: ending, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
+  }
+
+  #review(client: ClientId, at: Micros): void {
+    const [state, access, record] = [this.#state, this.#access, this.#recordOf(client)];
+    const connected = state.members.filter(({ id }) => access.areConnected(client, id));
+    const reached = connected.filter((one) => access.isRunning(one));
+    const serving = reached.filter((one) => access.canServe(one)).map(({ id }) => id);
+    for (const { id } of reached) this.#endAbsence(record, id, at, "replicaRestart");
+    record.reach = {
+      serving,
+      servingSince: serving.every((id) => record.reach.serving.includes(id)) ? record.reach.servingSince : at,
+      answering: connected.filter((one) => reached.includes(one) || (!one.alive && one.refuses)).map(({ id }) => id),
+    };
+    record.obstacles = serving.length > 0 ? [] : findClusterObstacles(state, access, reached);
+    for (const { kind, replica } of record.obstacles) {
+      this.#kinds.add(kind);
+      if (replica === undefined || record.absences.has(replica)) continue;
+      record.absences.set(replica, { since: at, isAnnounced: isDisconnectNoticed(state, replica) });
+    }
+    this.#record(client, at);
+  }
+
+  #record(id: ClientId, at: Micros): void {
+    const state = this.#state;
+    const { changes, obstacles: ofCluster, reach } = this.#recordOf(id);
+    if (changes.length > MAX_CHANGES) return;
+    const client = present(state.clients[clientSlotOf(id)], "a client");
+    const obstacles: Obstacle[] = [...ofCluster];
+    if (isStuck(state, client, reach)) obstacles.push({ kind: "stickyClient" });
+    else if (reach.serving.length > 0) obstacles.push({ kind: findClientActivity(state, client, reach, at) });
+    if (changes.length === MAX_CHANGES) changes.push({ at, obstacles: [] });
+    else if (!deepEqual(changes.at(-1)?.obstacles, obstacles)) changes.push({ at, obstacles });
+  }
+}

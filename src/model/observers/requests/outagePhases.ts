@@ -1,0 +1,93 @@
+/** Splits a client's wait into phases, from the obstacles that were recorded during the run. */
+import type { ReplicaId } from "../../../base/ids.ts";
+import { earlier, later, type Micros, NEVER, ZERO } from "../../../base/units.ts";
+import { isLasting, type OutagePhase, type PhaseKind, type TimeSpan } from "../../protocol/requests/causes.ts";
+import type { Obstacle } from "../writes/writeObstacles.ts";
+
+/** A second obstacle is named too if it lasts for this share of the first, as when one repair ends both. */
+const ALONGSIDE_SHARE = 0.9;
+
+export interface ObstacleChange {
+  readonly at: Micros;
+  /** They hold until the next change. Empty if nothing is known to block writes, and the client is not served either. */
+  readonly obstacles: readonly Obstacle[];
+}
+
+/** How the wait for an absent replica ended. `kind` replaces the obstacle's kind, unless its timeout ran out. */
+export interface WaitEnding {
+  readonly at: Micros;
+  readonly replica: ReplicaId;
+  readonly kind: "disconnect" | "followerLag" | "replicaRestart" | undefined;
+  /** True if the wait would have been shorter with a working controller. */
+  readonly wasProlonged: boolean;
+}
+
+interface Stretch extends TimeSpan {
+  readonly kinds: readonly PhaseKind[];
+}
+
+function listStretches(changes: readonly ObstacleChange[], endings: readonly WaitEnding[]): readonly Stretch[] {
+  return changes.flatMap(({ at, obstacles }, position) => {
+    const end = changes[position + 1]?.at ?? NEVER;
+    const cut = earlier(end, later(at, obstacles.find(({ until }) => until !== undefined)?.until ?? end));
+    const resolve = (
+      { kind, replica, isHeldUp, until = NEVER, next }: Obstacle,
+      from: Micros,
+    ): readonly PhaseKind[] => {
+      if (from >= until) return next === undefined ? [] : [next];
+      const ending = endings.find((one) => one.replica === replica && one.at > from);
+      if (isHeldUp && ending?.wasProlonged !== false) return [];
+      // A leader leaves the in-sync set only after it has been replaced.
+      return [(ending?.kind === "followerLag" && kind === "leaderTimeout" ? undefined : ending?.kind) ?? kind];
+    };
+    return [
+      { from: at, to: cut },
+      { from: cut, to: end },
+    ]
+      .filter(({ from, to }) => from < to)
+      .map((span) => ({ ...span, kinds: obstacles.flatMap((one) => resolve(one, span.from)) }));
+  });
+}
+
+/**
+ * Where obstacles overlap, the one that ends last owns the time, because removing another would gain nothing. One lasting
+ * obstacle can turn into another, as when a replica returns but may not lead, so they end together.
+ */
+function findOwners(stretches: readonly Stretch[], position: number, end: Micros): readonly PhaseKind[] {
+  const { kinds = [], from = ZERO } = stretches[position] ?? {};
+  const measure = (isSame: (kind: PhaseKind) => boolean): number => {
+    let last = position;
+    while (stretches[last + 1]?.kinds.some(isSame)) last += 1;
+    return earlier(stretches[last]?.to ?? from, end) - from;
+  };
+  const lengths = kinds.map((kind) => {
+    const own = measure((other) => other === kind);
+    return { kind, own, together: isLasting(kind) ? measure(isLasting) : own };
+  });
+  const [owner, ...others] = lengths.sort((a, b) => b.together - a.together || b.own - a.own);
+  if (owner === undefined) return [];
+  const rivals = others.filter(({ own }) => own >= ALONGSIDE_SHARE * owner.own).map(({ kind }) => kind);
+  // If a replica is back before anybody has missed it, the rules for its absence have not come into play.
+  return [owner.kind, ...rivals].includes("replicaRestart")
+    ? ["replicaRestart"]
+    : [owner.kind, ...rivals.filter(isLasting)];
+}
+
+/** The phases follow each other without gaps, and cover exactly `wait`. */
+export function splitWait(
+  changes: readonly ObstacleChange[],
+  endings: readonly WaitEnding[],
+  wait: TimeSpan,
+): readonly OutagePhase[] {
+  const stretches = listStretches(changes, endings);
+  const phases: OutagePhase[] = [];
+  for (const [position, stretch] of stretches.entries()) {
+    const [from, to] = [later(stretch.from, wait.from), earlier(stretch.to, wait.to)];
+    if (from >= to) continue;
+    const [kind = "unknown", ...alongside] = findOwners(stretches, position, wait.to);
+    const previous = phases.at(-1);
+    if (previous?.kind === kind) phases[phases.length - 1] = { ...previous, to };
+    else phases.push({ kind, from, to, alongside });
+  }
+  return phases;
+}

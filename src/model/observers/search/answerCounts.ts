@@ -1,0 +1,186 @@
+/**
+ * Counts the correct and incorrect answers that clients receive. The counts are copied with the run, so they stay right
+ * after a seek.
+ */
+import type { ClientId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ClientRecord } from "../../cluster/world.ts";
+import type { ClusterConfig, RunConfig } from "../../protocol/config/config.ts";
+import type { SearchQualityCounts } from "../../protocol/frame.ts";
+import type { Neighbour, WriteOperation } from "../../protocol/item.ts";
+import type { ClientReply, ReadQuery } from "../../protocol/network/messages.ts";
+import type { RequestId } from "../../protocol/replication/log.ts";
+import { bestOfTruth, type GroundTruth } from "../groundTruth.ts";
+import {
+  type OwnReadsState,
+  recordOwnAnswer,
+  recordOwnWrite,
+  recordQuestion,
+  recordUnanswered,
+  type ShownItem,
+  shownByRead,
+} from "./missedOwnWrites.ts";
+import {
+  type AnswererState,
+  checkSearch,
+  isStale,
+  isStaleRead,
+  type JudgedAnswer,
+  type TruthAtRequest,
+  truthNow,
+} from "./staleAnswers.ts";
+
+interface OpenSearch {
+  readonly best: readonly Neighbour[];
+  readonly k: number;
+  /** Number of acknowledged writes before the search was asked. */
+  readonly changes: number;
+}
+
+/** An item's newest acknowledged version when a read began, or before a write. */
+interface PastItemState {
+  readonly id: string;
+  readonly stood: TruthAtRequest | undefined;
+}
+
+/** Open reads, open searches and the counts, as plain data. */
+export interface AnswerCountState {
+  readonly open: Map<RequestId, OpenSearch>;
+  readonly reads: Map<RequestId, PastItemState>;
+  /**
+   * The previous item state for each write acknowledged since the oldest open search began. `settled` counts earlier
+   * writes.
+   */
+  replaced: PastItemState[];
+  settled: number;
+  readonly counts: { -readonly [Name in keyof SearchQualityCounts]: SearchQualityCounts[Name] };
+  readonly own: OwnReadsState;
+}
+
+export function createAnswerCounts(): AnswerCountState {
+  const faults = { outdated: 0, missing: 0, ghost: 0, skipped: 0 };
+  const nobody = { right: 0, wrong: 0, ...faults, empty: 0, stale: 0 };
+  return {
+    open: new Map(),
+    reads: new Map(),
+    replaced: [],
+    settled: 0,
+    counts: { ...nobody, lastRightAt: undefined },
+    own: new Map(),
+  };
+}
+
+/** Processes one client event: a request, an acknowledgement or an answer. */
+export function countClientAnswers(
+  known: AnswererState,
+  customers: AnswerCountState,
+  { cluster }: RunConfig,
+  client: ClientId,
+  { at, input, effects }: ClientRecord,
+): void {
+  const { own } = customers;
+  for (const effect of effects) {
+    if (effect.kind === "send") {
+      if (input.kind !== "ask") continue;
+      const { message } = effect;
+      if (message.kind !== "readRequest") continue;
+      recordQuestion(own, client, message, at);
+      recordQuery(known.truth, customers, message.requestId, message.question);
+      continue;
+    }
+    const { event } = effect;
+    if (event.kind === "writeAcknowledged") recordOwnWrite(known.truth, own, client, event, at);
+    else if (event.kind === "unanswered") {
+      recordUnanswered(own, client, event.requestId);
+      recordTimeout(customers, event.requestId);
+    } else if (event.kind === "answered" && input.kind === "message" && input.message.kind === "clientReply") {
+      const { requestId, by, appliedTo, unsearchableTo } = event;
+      const shown = checkAnswer(known, customers, cluster, client, input.message, at);
+      recordOwnAnswer(known.truth, own, client, { requestId, at, by, appliedTo, unsearchableTo, shown });
+    }
+  }
+}
+
+function recordQuery(truth: GroundTruth, customers: AnswerCountState, requestId: RequestId, question: ReadQuery): void {
+  if (question.kind === "get") {
+    customers.reads.set(requestId, { id: question.id, stood: truthNow(truth, question.id) });
+    return;
+  }
+  const { query, k } = question;
+  const changes = customers.settled + customers.replaced.length;
+  customers.open.set(requestId, { best: bestOfTruth(truth, query, k), k, changes });
+}
+
+/** Keeps an item's newest acknowledged version for open searches. Call this before each write is acknowledged. */
+export function keepReplacedTruth(truth: GroundTruth, customers: AnswerCountState, { id }: WriteOperation): void {
+  if (customers.open.size === 0) customers.settled += 1;
+  else customers.replaced.push({ id, stood: truthNow(truth, id) });
+}
+
+/** Removes an open search, and the item states that only it needed. */
+function close(customers: AnswerCountState, requestId: RequestId): void {
+  if (!customers.open.delete(requestId)) return;
+  // Searches are in the order in which they were asked.
+  const oldest = customers.open.values().next().value?.changes ?? customers.settled + customers.replaced.length;
+  if (oldest > customers.settled) {
+    customers.replaced = customers.replaced.slice(oldest - customers.settled);
+    customers.settled = oldest;
+  }
+}
+
+function recordTimeout(customers: AnswerCountState, requestId: RequestId): void {
+  customers.reads.delete(requestId);
+  close(customers, requestId);
+}
+
+/** An item's newest acknowledged version when a search began. `later` lists the changes since then. */
+function stoodAt(acknowledged: GroundTruth, later: readonly PastItemState[], id: string): TruthAtRequest | undefined {
+  const change = later.find((replaced) => replaced.id === id);
+  return change === undefined ? truthNow(acknowledged, id) : change.stood;
+}
+
+/** Judges an answer and counts it. Returns the items in which the answer may lack one of the client's own writes. */
+function checkAnswer(
+  known: AnswererState,
+  customers: AnswerCountState,
+  cluster: ClusterConfig,
+  client: ClientId,
+  { requestId, answer }: ClientReply,
+  at: Micros,
+): readonly ShownItem[] {
+  if (answer.kind !== "answered") return [];
+  const { counts } = customers;
+  if (answer.answer.kind === "item") {
+    const read = customers.reads.get(requestId);
+    customers.reads.delete(requestId);
+    if (read !== undefined && isStaleRead(known, read.id, read.stood, answer.answer, answer)) counts.stale += 1;
+    return shownByRead(customers.own, client, requestId, answer.answer);
+  }
+  const search = customers.open.get(requestId);
+  if (search === undefined) return [];
+  const { neighbours } = answer.answer;
+  const later = customers.replaced.slice(search.changes - customers.settled);
+  const { best, k } = search;
+  const standing = (id: string) => stoodAt(known.truth, later, id);
+  const judged = checkSearch(known, cluster, { best, k, standing }, neighbours, answer);
+  close(customers, requestId);
+  if (isStale(judged)) counts.stale += 1;
+  count(counts, judged, neighbours.length === 0 && best.length > 0, at);
+  const old = [...judged.outdated, ...judged.ghosts].map(({ id, version }) => ({ id, versions: [version] }));
+  return [...old, ...judged.missing.map(({ id }) => ({ id, versions: [] }))];
+}
+
+function count(counts: AnswerCountState["counts"], judged: JudgedAnswer, isEmpty: boolean, at: Micros): void {
+  const isSkipped = judged.skipped.length > 0;
+  if (isEmpty) counts.empty += 1;
+  else if (isStale(judged) || isSkipped) {
+    counts.wrong += 1;
+    if (judged.outdated.length > 0) counts.outdated += 1;
+    if (judged.missing.length > 0) counts.missing += 1;
+    if (judged.ghosts.length > 0) counts.ghost += 1;
+    if (isSkipped) counts.skipped += 1;
+  } else {
+    counts.right += 1;
+    counts.lastRightAt = at;
+  }
+}

@@ -1,0 +1,169 @@
+/** Incrementally maintains the nearest items to a few fixed queries as the set of items changes. */
+import type { Embedding, Item } from "../../protocol/item.ts";
+import { createKernel, KERNEL_LANES, type Kernel } from "../../vector/dotProductKernel.ts";
+import type { ItemChange } from "../replication/itemChangeLog.ts";
+
+/** Number of spare items in a list. When deletions have used them up, the list is made again. */
+const SPARE_ITEMS = 16;
+
+/** Fixed queries, and the score of every embedding against each of them, equal to a search's score to the bit. */
+export class FixedQueries {
+  readonly count: number;
+  readonly #kernel: Kernel = createKernel();
+  readonly #stride: number;
+  readonly #numbers: Float32Array;
+  readonly #scores = new WeakMap<Embedding, Float32Array>();
+
+  constructor(queries: readonly Embedding[]) {
+    this.count = queries.length;
+    const longest = queries.reduce((length, { values }) => Math.max(length, values.length), 0);
+    this.#stride = Math.max(KERNEL_LANES, Math.ceil(longest / KERNEL_LANES) * KERNEL_LANES);
+    this.#numbers = this.#kernel.memory(this.#stride * (this.count + 1) + this.count);
+    for (const [at, { values }] of queries.entries()) this.#numbers.set(values, this.#stride * (at + 1));
+  }
+
+  /** The score of an embedding for each query. */
+  scoresOf(embedding: Embedding): Float32Array {
+    const known = this.#scores.get(embedding);
+    if (known !== undefined) return known;
+    const values = embedding.values.subarray(0, this.#stride);
+    this.#numbers.set(values);
+    this.#numbers.fill(0, values.length, this.#stride);
+    const end = this.#stride * (this.count + 1);
+    this.#kernel.score(0, this.#stride, this.#stride, this.count, end);
+    const scores = this.#numbers.slice(end, end + this.count);
+    this.#scores.set(embedding, scores);
+    return scores;
+  }
+}
+
+/** The nearest items to one query, best first; items with equal scores by id. */
+class TopList {
+  readonly items: Item[] = [];
+  readonly #scores: number[] = [];
+  readonly #length: number;
+  /** True while the list holds every item of the set. */
+  #isWhole = true;
+
+  constructor(length: number) {
+    this.#length = length;
+  }
+
+  /** True if the list can name the `k` nearest items, or all items of a smaller set. */
+  has(k: number): boolean {
+    return this.#isWhole || this.items.length >= k;
+  }
+
+  /** Removes an item. Returns true if the item was in the list. */
+  remove(id: string, score: number): boolean {
+    if (!this.#isWhole && score < this.#last) return false;
+    const place = this.#placeOf(id, score);
+    if (this.items[place]?.id !== id) return false;
+    this.items.splice(place, 1);
+    this.#scores.splice(place, 1);
+    return true;
+  }
+
+  /** Adds an item. Returns true if the item is in the list now. */
+  insert(item: Item, score: number): boolean {
+    if (!this.#isWhole && score < this.#last) return false;
+    const place = this.#placeOf(item.id, score);
+    // Beyond the last item of an incomplete list, there may be better items that the list does not hold.
+    if (!this.#isWhole && place === this.items.length) return false;
+    this.#putAt(place, item, score);
+    if (this.items.length <= this.#length) return true;
+    this.items.pop();
+    this.#scores.pop();
+    this.#isWhole = false;
+    return place < this.#length;
+  }
+
+  /** Inserts an item at `place`. In lists as short as these a loop is quicker than `splice`. */
+  #putAt(place: number, item: Item, score: number): void {
+    const { items } = this;
+    for (let at = items.length; at > place; at -= 1) {
+      items[at] = items[at - 1] ?? item;
+      this.#scores[at] = this.#scores[at - 1] ?? score;
+    }
+    items[place] = item;
+    this.#scores[place] = score;
+  }
+
+  get #last(): number {
+    return this.#scores[this.#scores.length - 1] ?? Number.POSITIVE_INFINITY;
+  }
+
+  #placeOf(id: string, score: number): number {
+    let [low, high] = [0, this.items.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const there = this.#scores[middle] ?? 0;
+      if (there > score || (there === score && (this.items[middle]?.id ?? "") < id)) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+export class IncrementalTopK {
+  readonly #queries: FixedQueries;
+  readonly #k: number;
+  readonly #lists: TopList[];
+  /** For each query, 1 if its nearest items may have changed since the last {@link untouch}. */
+  readonly touched: Uint8Array;
+  /** True if any query is {@link touched}. */
+  isTouched = true;
+
+  constructor(queries: FixedQueries, k: number, items: Iterable<Item>) {
+    this.#queries = queries;
+    this.#k = k;
+    this.#lists = Array.from({ length: queries.count }, () => new TopList(k + SPARE_ITEMS));
+    this.touched = new Uint8Array(queries.count).fill(1);
+    for (const item of items) {
+      const scores = queries.scoresOf(item.embedding);
+      for (let query = 0; query < queries.count; query += 1) this.#lists[query]?.insert(item, scores[query] ?? 0);
+    }
+  }
+
+  /** Applies `changes`, after which the set holds `items`. */
+  follow(changes: readonly ItemChange[], items: () => Iterable<Item>): void {
+    if (changes.length === 0) return;
+    for (const change of changes) this.#change(change);
+    for (const [query, list] of this.#lists.entries()) if (!list.has(this.#k)) this.#renew(query, items());
+  }
+
+  /** The nearest items to a query, best first. Only the first `k` count; the others are spare. */
+  nearest(query: number): readonly Item[] {
+    return this.#lists[query]?.items ?? [];
+  }
+
+  /** Marks all queries as unchanged. The probe calls this after it has read the changed ones. */
+  untouch(): void {
+    if (this.isTouched) this.touched.fill(0);
+    this.isTouched = false;
+  }
+
+  #change({ id, before, after }: ItemChange): void {
+    const gone = before === undefined ? undefined : this.#queries.scoresOf(before.embedding);
+    const come = after === undefined ? undefined : this.#queries.scoresOf(after.embedding);
+    for (let query = 0; query < this.#lists.length; query += 1) {
+      const list = this.#lists[query];
+      if (list === undefined) continue;
+      const wasThere = gone !== undefined && list.remove(id, gone[query] ?? 0);
+      const isThere = come !== undefined && after !== undefined && list.insert(after, come[query] ?? 0);
+      if (wasThere || isThere) this.#touch(query);
+    }
+  }
+
+  #renew(query: number, items: Iterable<Item>): void {
+    const list = new TopList(this.#k + SPARE_ITEMS);
+    for (const item of items) list.insert(item, this.#queries.scoresOf(item.embedding)[query] ?? 0);
+    this.#lists[query] = list;
+    this.#touch(query);
+  }
+
+  #touch(query: number): void {
+    this.touched[query] = 1;
+    this.isTouched = true;
+  }
+}

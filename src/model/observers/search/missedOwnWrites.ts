@@ -1,0 +1,159 @@
+/** Finds out if the last answer to a client lacked one of the client's own acknowledged writes. */
+import type { ClientId, ReplicaId } from "../../../base/ids.ts";
+import { between, type Micros } from "../../../base/units.ts";
+import type { MissedWrite } from "../../protocol/frame.ts";
+import { compareVersions, type Version } from "../../protocol/item.ts";
+import type { ReadRequest, StoreAnswer } from "../../protocol/network/messages.ts";
+import type { RequestId } from "../../protocol/replication/log.ts";
+import { compareToTruth, type GroundTruth } from "../groundTruth.ts";
+import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
+import { isReplacedBy } from "../writes/writeDurability.ts";
+import { awaitedRefresh, isForgotten, type TruthAtRequest } from "./staleAnswers.ts";
+
+/** An acknowledged write, and the time at which its client heard of it. */
+export interface OwnWrite extends TruthAtRequest {
+  readonly at: Micros;
+}
+
+interface OpenRead {
+  readonly at: Micros;
+  /** The item that is read; undefined for a search. */
+  readonly id: string | undefined;
+}
+
+interface OwnReads {
+  /** The newest write of each item, in the order in which these writes were acknowledged. */
+  readonly saved: Map<string, OwnWrite>;
+  readonly asked: Map<RequestId, OpenRead>;
+  missed: MissedWrite | undefined;
+}
+
+/** Each client's own writes and open reads, as plain data. */
+export type OwnReadsState = Map<ClientId, OwnReads>;
+
+/** Number of own writes that are remembered for each client. A client looks only for something recent. */
+const MAX_OWN_WRITES = 64;
+
+/** Versions that an answer shows of one item. */
+export interface ShownItem {
+  readonly id: string;
+  /** Several versions if they conflict; none if the answer does not show the item. */
+  readonly versions: readonly Version[];
+}
+
+interface ReceivedAnswer {
+  readonly requestId: RequestId;
+  readonly at: Micros;
+  readonly by: ReplicaId;
+  readonly appliedTo: Version;
+  readonly unsearchableTo?: Version | undefined;
+  /** Items in which the answer may lack a write of the client. */
+  readonly shown: readonly ShownItem[];
+}
+
+type ReadAnswer = Extract<StoreAnswer, { readonly kind: "item" }>;
+
+function readsOf(state: OwnReadsState, client: ClientId): OwnReads {
+  const known = state.get(client);
+  if (known !== undefined) return known;
+  const reads: OwnReads = { saved: new Map(), asked: new Map(), missed: undefined };
+  state.set(client, reads);
+  return reads;
+}
+
+/** Remembers an acknowledged write of `client`, for which its later reads and searches will be checked. */
+export function recordOwnWrite(
+  { peers }: GroundTruth,
+  state: OwnReadsState,
+  client: ClientId,
+  { requestId, operation: { id, kind }, version }: Pick<AcknowledgedWrite, "requestId" | "operation" | "version">,
+  at: Micros,
+): void {
+  const { saved } = readsOf(state, client);
+  const before = saved.get(id);
+  if (before !== undefined && compareVersions(before.version, version) > 0) return;
+  saved.delete(id);
+  saved.set(id, { version, outdatedAt: peers?.began.get(requestId), at, deleted: kind === "delete" });
+  const oldest = saved.keys().next().value;
+  if (saved.size > MAX_OWN_WRITES && oldest !== undefined) saved.delete(oldest);
+}
+
+/** Remembers a read or search that `client` has begun. */
+export function recordQuestion(
+  state: OwnReadsState,
+  client: ClientId,
+  { requestId, question }: ReadRequest,
+  at: Micros,
+): void {
+  readsOf(state, client).asked.set(requestId, { at, id: question.kind === "get" ? question.id : undefined });
+}
+
+/** Forgets a read that timed out. */
+export function recordUnanswered(state: OwnReadsState, client: ClientId, requestId: RequestId): void {
+  readsOf(state, client).asked.delete(requestId);
+}
+
+/** The client's own write of `id`, if it was acknowledged before the read `requestId` began. */
+function acknowledgedBefore({ saved, asked }: OwnReads, requestId: RequestId, id: string): OwnWrite | undefined {
+  const [own, question] = [saved.get(id), asked.get(requestId)];
+  return own !== undefined && question !== undefined && own.at <= question.at ? own : undefined;
+}
+
+/** Versions that the answer to a read shows of the item that `client` asked for. */
+export function shownByRead(
+  state: OwnReadsState,
+  client: ClientId,
+  requestId: RequestId,
+  { item, siblings = [] }: ReadAnswer,
+): readonly ShownItem[] {
+  const id = readsOf(state, client).asked.get(requestId)?.id;
+  if (id === undefined) return [];
+  return [{ id, versions: item === undefined ? [] : [item, ...siblings].map(({ version }) => version) }];
+}
+
+/** True if an answer lacks the write `own`, and nothing newer replaces that write. */
+function missesOwnWrite(
+  truth: GroundTruth,
+  { id, versions }: ShownItem,
+  own: OwnWrite,
+  appliedTo: Version,
+  isSearch: boolean,
+): boolean {
+  const isOlder = (version: Version) => compareToTruth(truth, id, version, own) < 0;
+  if (versions.length > 0) return versions.every(isOlder);
+  if (own.deleted) return false;
+  if (truth.peers === undefined) return !isReplacedBy(truth, id, own.version, appliedTo);
+  // The answer to a read of a single item carries the version of a delete, unless the delete is forgotten.
+  return isSearch || (!isForgotten(truth.peers, id, own, appliedTo) && isOlder(appliedTo));
+}
+
+/** Checks an answer to `client`. The newest own write that it lacks is kept as `missed` until the next answer. */
+export function recordOwnAnswer(
+  truth: GroundTruth,
+  state: OwnReadsState,
+  client: ClientId,
+  answer: ReceivedAnswer,
+): void {
+  const { requestId, at, by, appliedTo, shown } = answer;
+  const reads = readsOf(state, client);
+  const isSearch = reads.asked.get(requestId)?.id === undefined;
+  const missed = shown
+    .flatMap((item) => {
+      const own = acknowledgedBefore(reads, requestId, item.id);
+      return own !== undefined && missesOwnWrite(truth, item, own, appliedTo, isSearch) ? [{ ...item, own }] : [];
+    })
+    .sort((a, b) => b.own.at - a.own.at)[0];
+  reads.asked.delete(requestId);
+  reads.missed =
+    missed === undefined
+      ? undefined
+      : {
+          id: missed.id,
+          deleted: missed.own.deleted,
+          age: between(missed.own.at, at),
+          by,
+          behind: compareVersions(missed.own.version, appliedTo) > 0,
+          ...(awaitedRefresh(truth, answer, missed.own.version) && { isUnsearchable: true }),
+          outstamped: missed.versions.some((version) => compareVersions(version, missed.own.version) > 0),
+        };
+}

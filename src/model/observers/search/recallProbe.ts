@@ -1,0 +1,259 @@
+/**
+ * Measures every live replica's recall once per virtual second with a few fixed queries. The queries run on the
+ * replicas' mirrors, so they do not affect the run.
+ */
+import type { Micros } from "../../../base/units.ts";
+import { type CatalogueItem, modelInUse } from "../../client/workload.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { Member } from "../../cluster/world.ts";
+import type { Embedding, Item, Neighbour } from "../../protocol/item.ts";
+import { type EmbeddingModel, embedWithModel } from "../../vector/embeddingModels.ts";
+import { compareToCurrentTruth, type GroundTruth, isNewerThanTruth, itemIn, itemsIn } from "../groundTruth.ts";
+import { type ChangeLog, changesOf } from "../replication/itemChangeLog.ts";
+import type { ReplicaMirror } from "../replication/mirrorInterface.ts";
+import { tryMirrorOf, trySearchableMirrorOf } from "../replication/replicaMirror.ts";
+import { bufferRecallSample, type Outbox, reportToAll } from "../viewOutbox.ts";
+import { displacedByNewerWrites, versionPresenceNow } from "../writes/unacknowledgedWrites.ts";
+import { FixedQueries, IncrementalTopK } from "./incrementalTopK.ts";
+
+/** Maximum number of queries in a probe. */
+export const PROBE_QUERIES = 32;
+
+/** The queries for each catalogue, by embedding model and the catalogue's first item, which copies of a run share. */
+const queryCaches = { 1: new WeakMap<CatalogueItem, FixedQueries>(), 2: new WeakMap<CatalogueItem, FixedQueries>() };
+
+/** Queries for a catalogue: the initial embeddings of items at equal distances in the catalogue. */
+export function pickProbeQueries(catalogue: readonly CatalogueItem[]): readonly Embedding[] {
+  const count = Math.min(PROBE_QUERIES, catalogue.length);
+  const chosen = Array.from({ length: count }, (_, at) => catalogue[Math.floor((at * catalogue.length) / count)]);
+  return chosen.flatMap((item) => item?.drafts[0]?.embedding ?? []);
+}
+
+function queriesFor(catalogue: readonly CatalogueItem[], model: EmbeddingModel = 1): FixedQueries {
+  const first = catalogue[0];
+  if (first === undefined) return new FixedQueries([]);
+  let queries = queryCaches[model].get(first);
+  if (queries === undefined) {
+    queries = new FixedQueries(pickProbeQueries(catalogue).map((query) => embedWithModel(query, model)));
+    queryCaches[model].set(first, queries);
+  }
+  return queries;
+}
+
+/** The nearest items of a changing set, and the number of the set's changes that are included. */
+class TrackedTopK {
+  readonly lists: IncrementalTopK;
+  readonly #log: ChangeLog;
+  readonly #items: () => Iterable<Item>;
+  readonly #asShown: (item: Item) => Item;
+  #changes: number;
+
+  constructor(
+    queries: FixedQueries,
+    k: number,
+    log: ChangeLog,
+    items: () => Iterable<Item>,
+    asShown: (item: Item) => Item = (item) => item,
+  ) {
+    this.#asShown = asShown;
+    this.#log = log;
+    this.#items = items;
+    this.#changes = log.count;
+    this.lists = new IncrementalTopK(queries, k, items());
+  }
+
+  /** Includes the latest changes. Returns false if too many have passed, and a new object is needed. */
+  follow(): boolean {
+    if (this.#log.count === this.#changes) return true;
+    const changes = this.#log.since(this.#changes);
+    if (changes === undefined) return false;
+    const shown = changes.map(({ id, before, after }) => {
+      return { id, before: before && this.#asShown(before), after: after && this.#asShown(after) };
+    });
+    this.lists.follow(shown, this.#items);
+    this.#changes = this.#log.count;
+    return true;
+  }
+}
+
+/** The last result of the probe for one replica. */
+interface ReplicaProbeResult {
+  readonly mirror: ReplicaMirror;
+  readonly followed: TrackedTopK;
+  /** For each query, the number of acknowledged items that the replica found, or lacks only because of newer writes. */
+  readonly hits: Uint32Array;
+  /** For each query, 1 if the replica lacked acknowledged items. It is then counted again: the reason can change. */
+  readonly lacking: Uint8Array;
+  /** Share of the acknowledged items nearest to all queries that the replica found, from 0 to 1. */
+  recall: number;
+}
+
+/** Number of the first `k` items of `truth` that are among the first `k` of `found`, in the same or a newer version. */
+function hitsAmong(state: GroundTruth, truth: readonly Item[], found: readonly Item[], k: number): number {
+  let hits = 0;
+  for (let at = 0; at < k; at += 1) {
+    const item = truth[at];
+    if (item !== undefined && isAmong(state, item, found, k)) hits += 1;
+  }
+  return hits;
+}
+
+function isAmong(state: GroundTruth, { id, version }: Item, found: readonly Item[], k: number): boolean {
+  for (let at = 0; at < k; at += 1) {
+    const there = found[at];
+    if (there?.id === id) return compareToCurrentTruth(state, id, there.version, version) >= 0;
+  }
+  return false;
+}
+
+/** What replicas find now, or what they would find right after a refresh. */
+type ProbedItems = "searchable" | "applied";
+
+/** The probe of a run. It remembers the last results, and counts again only where something has changed. */
+class Probe {
+  readonly #queries: FixedQueries;
+  readonly k: number;
+  readonly model: EmbeddingModel;
+  readonly #mirrorOf: typeof tryMirrorOf;
+  #truth: TrackedTopK;
+  readonly #asked: (ReplicaProbeResult | undefined)[] = [];
+
+  constructor({ workload, config }: ClusterView, truth: GroundTruth, items: ProbedItems) {
+    this.#mirrorOf = items === "applied" ? tryMirrorOf : trySearchableMirrorOf;
+    this.model = modelInUse(workload, config.workload.clients);
+    this.#queries = queriesFor(workload.catalogue, this.model);
+    this.k = config.workload.k;
+    this.#truth = this.#ofTruth(truth);
+  }
+
+  /** Recall by slot, as {@link recallNow} returns it. */
+  ask({ members }: ClusterView, truth: GroundTruth): readonly number[] {
+    if (!this.#truth.follow()) this.#truth = this.#ofTruth(truth);
+    const recall = members.map((member, slot) => this.#askOne(member, slot, truth));
+    this.#truth.lists.untouch();
+    return recall;
+  }
+
+  #ofTruth(acknowledged: GroundTruth): TrackedTopK {
+    const { model } = this;
+    const inThis = (item: Item) => itemIn(item, model);
+    return new TrackedTopK(
+      this.#queries,
+      this.k,
+      changesOf(acknowledged.truth),
+      () => itemsIn(acknowledged, model),
+      inThis,
+    );
+  }
+
+  #askOne(member: Member, slot: number, truth: GroundTruth): number {
+    const mirror = this.#mirrorOf(member);
+    if (mirror === undefined) {
+      this.#asked[slot] = undefined;
+      return Number.NaN;
+    }
+    const known = this.#asked[slot];
+    const asked = known?.mirror === mirror && known.followed.follow() ? known : this.#newlyAsked(mirror);
+    this.#asked[slot] = asked;
+    const found = asked.followed.lists;
+    if (this.#truth.lists.isTouched || found.isTouched || asked.lacking.includes(1)) {
+      asked.recall = this.#recall(asked, member, truth);
+    }
+    found.untouch();
+    return asked.recall;
+  }
+
+  /** Recall over all queries. Only queries whose nearest items may have changed are counted again. */
+  #recall(asked: ReplicaProbeResult, member: Member, acknowledged: GroundTruth): number {
+    const truth = this.#truth.lists;
+    const found = asked.followed.lists;
+    const { hits, lacking } = asked;
+    let [sought, sum] = [0, 0];
+    for (let query = 0; query < hits.length; query += 1) {
+      const best = truth.nearest(query);
+      const wanted = Math.min(this.k, best.length);
+      if (truth.touched[query] === 1 || found.touched[query] === 1 || lacking[query] === 1) {
+        const answered = hitsAmong(acknowledged, best, found.nearest(query), this.k);
+        lacking[query] = Number(answered < wanted);
+        hits[query] = answered < wanted ? answered + this.#unconfirmed(query, asked, member, acknowledged) : answered;
+      }
+      sought += wanted;
+      sum += hits[query] ?? 0;
+    }
+    return sought === 0 ? 1 : sum / sought;
+  }
+
+  /** Number of acknowledged items that a replica lacks only because of newer writes. */
+  #unconfirmed(query: number, { mirror, followed }: ReplicaProbeResult, { disk }: Member, truth: GroundTruth): number {
+    const neighboursIn = (lists: IncrementalTopK): readonly Neighbour[] =>
+      lists
+        .nearest(query)
+        .slice(0, this.k)
+        .map(({ id, version, embedding }) => {
+          return { id, version, score: this.#queries.scoresOf(embedding)[query] ?? 0 };
+        });
+    return displacedByNewerWrites({
+      best: neighboursIn(this.#truth.lists),
+      k: this.k,
+      neighbours: neighboursIn(followed.lists),
+      isUnconfirmed: (neighbour) => isNewerThanTruth(truth, neighbour),
+      held: (item) => versionPresenceNow(truth, mirror, disk, item),
+    }).length;
+  }
+
+  #newlyAsked(mirror: ReplicaMirror): ReplicaProbeResult {
+    const followed = new TrackedTopK(this.#queries, this.k, mirror.changes, () => mirror.items.values());
+    const { count } = this.#queries;
+    return { mirror, followed, hits: new Uint32Array(count), lacking: new Uint8Array(count), recall: 1 };
+  }
+}
+
+/** The probe of each run, by the run's acknowledged items. Each copy of a run has its own. */
+const probes: Readonly<Record<ProbedItems, WeakMap<GroundTruth, Probe>>> = {
+  searchable: new WeakMap(),
+  applied: new WeakMap(),
+};
+
+/**
+ * Recall of each replica, by slot: the share of the nearest acknowledged items, from 0 to 1, that it finds, or lacks
+ * only because of newer writes. NaN for a stopped replica, and if a store differs from its disk. The status of all
+ * replicas must be up to date.
+ */
+export function recallNow(
+  state: ClusterView,
+  truth: GroundTruth,
+  items: ProbedItems = "searchable",
+): readonly number[] {
+  let probe = probes[items].get(truth);
+  const { k, clients } = state.config.workload;
+  if (probe?.k !== k || probe.model !== modelInUse(state.workload, clients)) {
+    probe = new Probe(state, truth, items);
+    probes[items].set(truth, probe);
+  }
+  return probe.ask(state, truth);
+}
+
+/** Live replicas whose `recall` is NaN: their stores differ from their disks. */
+export function replicasThatDiffer({ members }: ClusterView, recall: readonly number[]): readonly Member[] {
+  return members.filter(({ alive }, slot) => alive && Number.isNaN(recall[slot]));
+}
+
+/** For each replica, the incarnation for which a mismatch between its items and its disk was last reported. */
+const reportedIncarnations = new WeakMap<Member, number>();
+
+/** Adds a sample of every replica's recall, and reports live replicas without one: their store and disk differ. */
+export function takeRecall(outbox: Outbox, truth: GroundTruth, cluster: ClusterView, at: Micros): void {
+  if (at <= outbox.known.sampleAt) return;
+  const recall = recallNow(cluster, truth);
+  bufferRecallSample(outbox, { at, recall });
+  for (const member of replicasThatDiffer(cluster, recall)) {
+    if (reportedIncarnations.get(member) === member.incarnation) continue;
+    reportedIncarnations.set(member, member.incarnation);
+    reportToAll(outbox, cluster, at, { kind: "storeDiffers", replicaId: member.id });
+  }
+}
+
+/** Number of queries in the probe of `state`. */
+export function probeQueries({ workload }: ClusterView): number {
+  return queriesFor(workload.catalogue).count;
+}

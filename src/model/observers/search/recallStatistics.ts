@@ -1,0 +1,98 @@
+/** Results of the continuous probe: the quality of searches on every replica, for each virtual second. */
+
+import { InvariantError } from "../../../base/assert.ts";
+import { nameOf, replicaId } from "../../../base/ids.ts";
+import { toSeconds } from "../../../base/units.ts";
+import { membershipOf } from "../../cluster/membership.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import type { Observer } from "../combineObservers.ts";
+import { monitorOf } from "../monitor.ts";
+import { probeQueries, recallNow, replicasThatDiffer } from "./recallProbe.ts";
+
+/** Mean and minimum of samples from 0 to 1; null if there are no samples. */
+interface RecallSummary {
+  readonly mean: number | null;
+  readonly least: number | null;
+}
+
+/** Recall over every virtual second and every replica that was live then. */
+interface RecallReport extends RecallSummary {
+  /** Number of items that each query asks for. */
+  readonly k: number;
+  /** Number of queries that each replica gets once per virtual second. */
+  readonly queries: number;
+  /** Only with a refresh interval: the recall if every applied write were searchable. */
+  readonly ifRefreshed?: RecallSummary;
+  readonly replicas: Readonly<Record<string, RecallSummary>>;
+}
+
+class Tally {
+  #count = 0;
+  #sum = 0;
+  #least = Number.POSITIVE_INFINITY;
+
+  note(recall: number): void {
+    this.#count += 1;
+    this.#sum += recall;
+    this.#least = Math.min(this.#least, recall);
+  }
+
+  summary(): RecallSummary {
+    if (this.#count === 0) return { mean: null, least: null };
+    return { mean: this.#sum / this.#count, least: this.#least };
+  }
+}
+
+/** Observes a run from now on. Throws if a replica's store differs from its log, since its recall is then unknown. */
+export class RecallProbe {
+  readonly #state: ClusterState;
+  readonly #all = new Tally();
+  readonly #ifRefreshed: Tally | undefined;
+  readonly #replicas: Tally[] = [];
+  /** Lowest recall of the last virtual second; null before the first second, and while no replica is live. */
+  latest: number | null = null;
+
+  constructor(state: ClusterState) {
+    this.#state = state;
+    this.#ifRefreshed = state.config.cluster.refreshInterval ? new Tally() : undefined;
+  }
+
+  readonly observer: Observer = {
+    second: (at) => {
+      this.latest = null;
+      const { truth } = monitorOf(this.#state);
+      const sample = recallNow(this.#state, truth);
+      const refreshed = this.#ifRefreshed === undefined ? sample : recallNow(this.#state, truth, "applied");
+      for (const { id } of [sample, refreshed].flatMap((one) => replicasThatDiffer(this.#state, one))) {
+        const when = `at ${toSeconds(at)} s, seed ${this.#state.config.seed}`;
+        throw new InvariantError(`the data on ${nameOf(id)} differs from its log (${when}): its recall is unknown`);
+      }
+      for (const [slot, recall] of sample.entries()) {
+        // Only voters answer searches.
+        if (Number.isNaN(recall) || membershipOf(this.#state, replicaId(slot + 1)) !== "voter") continue;
+        this.latest = Math.min(this.latest ?? 1, recall);
+        this.#all.note(recall);
+        this.#ifRefreshed?.note(refreshed[slot] ?? recall);
+        this.#replicas[slot] ??= new Tally();
+        this.#replicas[slot].note(recall);
+      }
+    },
+  };
+
+  summary(): RecallSummary {
+    return this.#all.summary();
+  }
+
+  report(): RecallReport {
+    const { members, config } = this.#state;
+    return {
+      k: config.workload.k,
+      queries: probeQueries(this.#state),
+      ...this.#all.summary(),
+      ...(this.#ifRefreshed && { ifRefreshed: this.#ifRefreshed.summary() }),
+      replicas: Object.fromEntries(
+        members.map(({ id }, slot) => [nameOf(id), this.#replicas[slot]?.summary() ?? { mean: null, least: null }]),
+      ),
+    };
+  }
+}

@@ -1,0 +1,31 @@
+/** Finds the writes that replication has delivered to a replica, but that still await its refresh. */
+
+import type { Member } from "../../cluster/world.ts";
+import { compareVersions, isWrite } from "../../protocol/item.ts";
+import type { Entry } from "../../protocol/replication/log.ts";
+import { versionOf } from "../../replica/log.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import { trySearchableMirrorOf } from "../replication/replicaMirror.ts";
+
+/** The applied entries that searches on `member` do not reflect yet. */
+function listUnsearchableEntries({ alive, status: { refresh, lastApplied }, disk }: Member): readonly Entry[] {
+  if (!alive || refresh === undefined) return [];
+  const base = disk.snapshot.lastIncludedIndex;
+  return disk.entries.slice(refresh.searchableIndex - base, lastApplied - base);
+}
+
+export function countUnsearchableWrites(member: Member): number {
+  return listUnsearchableEntries(member).filter(({ operation }) => isWrite(operation)).length;
+}
+
+/** The ids of the items whose newest acknowledged write `member` has applied, but does not show in searches yet. */
+export function listUnsearchableIds(member: Member, { truth }: GroundTruth): readonly string[] {
+  return listUnsearchableEntries(member).flatMap((entry) => {
+    if (!isWrite(entry.operation)) return [];
+    const { id, kind } = entry.operation;
+    const known = truth.get(id);
+    if (known === undefined || compareVersions(known.version, versionOf(entry)) !== 0) return [];
+    // Deleting an item that never became searchable changes no result.
+    return kind === "delete" && trySearchableMirrorOf(member)?.items.has(id) !== true ? [] : [id];
+  });
+}

@@ -1,0 +1,224 @@
+/** Tracks the user's searches: which replicas took part, and how good the answer was. This data is not hashed. */
+import { type ClientId, isReplica, type ReplicaId } from "../../../base/ids.ts";
+import { between, type Micros } from "../../../base/units.ts";
+import type { ClientEffect } from "../../client/stepContext.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { ClientRecord, InFlightMessage } from "../../cluster/world.ts";
+import { kindOfCluster } from "../../protocol/config/config.ts";
+import { effectiveReadPolicy } from "../../protocol/config/effectiveConfig.ts";
+import type { Embedding, Neighbour } from "../../protocol/item.ts";
+import type { Message, ReadQuery } from "../../protocol/network/messages.ts";
+import type { RequestId } from "../../protocol/replication/log.ts";
+import type { Effect } from "../../protocol/replication/step.ts";
+import type { UserSearch, UserSearchHit } from "../../protocol/requests/receipt.ts";
+import { logEnd } from "../../replica/log.ts";
+import { bestOfTruth, type GroundTruth, isNewerThanTruth } from "../groundTruth.ts";
+import { type AnswererState, checkSearch, type JudgedAnswer, type TruthAtRequest, truthNow } from "./staleAnswers.ts";
+
+/** Number of latest searches that are kept. */
+const MAX_SEARCHES = 4;
+
+type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
+type Part = UserSearch["parts"][number];
+
+export interface UserSearchState extends Writable<UserSearch> {
+  readonly query: Embedding;
+  /** The nearest acknowledged items when the search was asked, best first. */
+  readonly best: readonly Neighbour[];
+  /** The newest acknowledged versions, when the search was asked, of items that have changed since, by item id. */
+  readonly stood: Map<string, TruthAtRequest | undefined>;
+  readonly sentTo: ReplicaId[];
+  /** The request id of the attempt that the client is waiting for; undefined between a timeout and its retry. */
+  attemptId: RequestId | undefined;
+  /** The coordinator's id of the quorum read that answers the search. */
+  readId: number;
+  readonly parts: Part[];
+}
+
+/** The user's searches, and the acknowledged writes by which their answers are judged. */
+export interface UserSearchTracking extends AnswererState {
+  readonly searches: UserSearchState[];
+}
+
+/** Adds a search that a client is about to send as `requestId`. */
+export function trackUserSearch(
+  { searches, truth }: UserSearchTracking,
+  cluster: ClusterView,
+  { requestId, clientId, query, k }: Pick<UserSearchState, "requestId" | "clientId" | "query" | "k">,
+): void {
+  const settings = cluster.config.cluster;
+  searches.push({
+    requestId,
+    clientId,
+    query,
+    k,
+    policy: settings.readPolicy,
+    kind: kindOfCluster(settings),
+    wanted: effectiveReadPolicy(settings) === "quorum" ? settings.readQuorum : 1,
+    askedAt: cluster.now,
+    best: bestOfTruth(truth, query, k),
+    stood: new Map(),
+    outcome: "pending",
+    sentTo: [],
+    attemptId: requestId,
+    coordinator: undefined,
+    readId: 0,
+    parts: [],
+    waitedFor: undefined,
+    answeredBy: undefined,
+    appliedTo: undefined,
+    latency: undefined,
+    neighbours: [],
+    missing: [],
+    recall: undefined,
+  });
+  if (searches.length > MAX_SEARCHES) searches.shift();
+}
+
+function addPart(search: UserSearchState, part: Part): void {
+  const isKnown = search.parts.some(({ replicaId }) => replicaId === part.replicaId);
+  if (!isKnown && search.parts.length < search.wanted) search.parts.push(part);
+}
+
+/** True if a query between replicas belongs to this search. Such messages carry no client request id. */
+function matchesQuery({ query, k }: UserSearchState, question: ReadQuery): boolean {
+  if (question.kind !== "search" || question.k !== k) return false;
+  return question.query.digestLow === query.digestLow && question.query.digestHigh === query.digestHigh;
+}
+
+function followSent(cluster: ClusterView, search: UserSearchState, id: ReplicaId, message: Message): void {
+  const isOpen = search.coordinator === undefined && search.sentTo.includes(id);
+  if (message.kind === "readProbe" && isOpen && matchesQuery(search, message.question)) {
+    search.coordinator = id;
+    search.readId = message.readId;
+    const own = cluster.members.find((member) => member.id === id);
+    if (own !== undefined) addPart(search, { replicaId: id, logEnd: logEnd(own.disk), applied: undefined });
+  } else if (message.kind === "readWait" && search.coordinator === id && search.readId === message.readId) {
+    search.waitedFor = message.target;
+  }
+}
+
+/** Follows one event of a replica, which may coordinate the user's search by quorum or answer a part of it. */
+export function trackSearchAtReplica(
+  { searches }: UserSearchTracking,
+  cluster: ClusterView,
+  id: ReplicaId,
+  effects: readonly Effect[],
+  flight: InFlightMessage | undefined,
+): void {
+  for (const search of searches) {
+    if (search.outcome !== "pending") continue;
+    for (const effect of effects) if (effect.kind === "send") followSent(cluster, search, id, effect.message);
+    if (flight === undefined || search.coordinator !== id || !isReplica(flight.from)) continue;
+    const { message, from } = flight;
+    if (message.kind !== "readProbeReply" || message.readId !== search.readId) continue;
+    addPart(search, { replicaId: from, logEnd: message.result.logEnd, applied: message.result.applied });
+  }
+}
+
+function recordAnswer(
+  known: AnswererState,
+  cluster: ClusterView,
+  search: UserSearchState,
+  message: Message,
+  at: Micros,
+): void {
+  if (message.kind !== "clientReply" || message.requestId !== search.attemptId) return;
+  const { answer } = message;
+  if (answer.kind !== "answered" || answer.answer.kind !== "neighbours") return;
+  const { truth } = known;
+  const { neighbours } = answer.answer;
+  search.outcome = neighbours.length === 0 ? "empty" : "answered";
+  search.answeredBy = answer.answeredBy;
+  search.appliedTo = answer.appliedTo;
+  search.latency = between(search.askedAt, at);
+  const { best, k, stood } = search;
+  const standing = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(truth, id));
+  const judged = checkSearch(known, cluster.config.cluster, { best, k, standing }, neighbours, answer);
+  const named = (found: Neighbour, fault: UserSearchHit["fault"]) => ({
+    id: found.id,
+    name: nameIn(truth, cluster, found.id),
+    fault,
+    ...(isFault(fault) && isLost(truth, search, found.id) ? { isLost: true as const } : {}),
+    ...(judged.unsearchable.includes(found) ? { isUnsearchable: true as const } : {}),
+  });
+  search.recall = judged.recall;
+  search.neighbours = neighbours.map((found) => named(found, faultOf(judged, truth, found)));
+  search.missing = [
+    ...judged.missing.map((lacked) => named(lacked, "missing")),
+    ...judged.skipped.map((passed) => named(passed, "skipped")),
+  ];
+}
+
+/** True for a fault that a replica with every acknowledged write would not show. */
+function isFault(fault: UserSearchHit["fault"]): boolean {
+  return fault === "missing" || fault === "outdated" || fault === "ghost";
+}
+
+/** True if the newest acknowledged write of the item `id` is lost, and was acknowledged before the search was asked. */
+function isLost({ truth }: GroundTruth, { askedAt }: UserSearchState, id: string): boolean {
+  const write = truth.get(id)?.write;
+  return write?.lost === true && write.acknowledgedAt <= askedAt;
+}
+
+/** Keeps an item's newest acknowledged version for open searches. Call this before a newer one is acknowledged. */
+export function preserveTruthForUserSearches({ searches, truth }: UserSearchTracking, id: string): void {
+  for (const { outcome, stood } of searches) {
+    if (outcome === "pending" && !stood.has(id)) stood.set(id, truthNow(truth, id));
+  }
+}
+
+/** Follows one event of a client: the searches that it sends, and how they end. */
+export function trackSearchAtClient(
+  known: UserSearchTracking,
+  cluster: ClusterView,
+  id: ClientId,
+  { at, input, effects }: ClientRecord,
+): void {
+  for (const search of known.searches) {
+    if (search.clientId !== id || search.outcome !== "pending") continue;
+    if (input.kind === "message") recordAnswer(known, cluster, search, input.message, at);
+    const isRetry =
+      input.kind === "ask" && input.ask.kind === "read" && input.ask.firstAttempt?.requestId === search.requestId;
+    for (const effect of effects) followClientEffect(search, effect, isRetry);
+  }
+}
+
+/** `isRetry` is true if the effect belongs to the start of another attempt at this search. */
+function followClientEffect(search: UserSearchState, effect: ClientEffect, isRetry: boolean): void {
+  if (effect.kind === "send") {
+    const { message, to } = effect;
+    if (message.kind !== "readRequest") return;
+    if (isRetry)
+      Object.assign(search, { attemptId: message.requestId, coordinator: undefined, parts: [], waitedFor: undefined });
+    if (message.requestId === search.attemptId) search.sentTo.push(to);
+    return;
+  }
+  const { kind, requestId } = effect.event;
+  if (!isRetry && requestId !== search.attemptId) return;
+  if (effect.willRetry) search.attemptId = undefined;
+  else if (kind === "unanswered" || kind === "skipped") search.outcome = isRetry ? "unanswered" : kind;
+}
+
+/** Name of an item, from its newest acknowledged version or else from the initial data. */
+function nameIn({ truth }: GroundTruth, { workload }: ClusterView, id: string): string {
+  const known = truth.get(id)?.item;
+  const payload = known?.payload ?? workload.catalogue.find((item) => item.id === id)?.drafts[0]?.payload;
+  return payload?.name ?? id;
+}
+
+function faultOf(judged: JudgedAnswer, truth: GroundTruth, found: Neighbour): UserSearchHit["fault"] {
+  const isIt = ({ id }: Neighbour) => id === found.id;
+  if (judged.ghosts.some(isIt)) return "ghost";
+  if (judged.outdated.some(isIt)) return "outdated";
+  return isNewerThanTruth(truth, found) ? "unconfirmed" : undefined;
+}
+
+/** The searches as a frame shows them, newest first. */
+export function listUserSearches(searches: readonly UserSearchState[]): readonly UserSearch[] {
+  return searches
+    .toReversed()
+    .map(({ query: _query, best: _best, stood: _stood, readId: _readId, attemptId: _id, ...search }) => {
+      return { ...search, sentTo: search.sentTo.slice(), parts: search.parts.slice() };
+    });
+}

@@ -1,0 +1,75 @@
+/** Adds writes to a monitor's counts at the moment when they are lost for good, and reports them. */
+
+import type { Micros } from "../../../base/units.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import { type DiscardedWrites, recheckDisks } from "../backups/discardedWrites.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import type { Verdicts } from "../guarantees/activeGuarantees.ts";
+import { withoutDepartedReplicas } from "../guarantees/membershipTracking.ts";
+import { hasCheckers, isAllowedResurrection, reportLostWrite, reportResurrection } from "../guarantees/violations.ts";
+import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
+import { markLostPredecessors, winnerOver } from "../leaderless/leaderlessTruth.ts";
+import { type Outbox, reportToAll } from "../viewOutbox.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { computeLosses, dropLostSettledWrites } from "./lostWrites.ts";
+import { type ReceiptRecord, recordLoss, recordRestoreOutcomes } from "./writeReceipts.ts";
+import { addTallies, tallyWrites, type WriteTally } from "./writeTally.ts";
+
+/** The parts of a run's monitor that a loss reads or changes. */
+interface LossCounter {
+  readonly truth: GroundTruth;
+  readonly verdicts: Verdicts | undefined;
+  readonly peers: DivergenceState | undefined;
+  readonly discarded: DiscardedWrites;
+  readonly receipts: ReceiptRecord[];
+  readonly outbox: Outbox;
+  lostTally: WriteTally;
+}
+
+/** Counts the settled writes that no member has any more. Call this when a disk loses data or the members change. */
+export function countSettledLosses(monitor: LossCounter, cluster: ClusterView): void {
+  const { newest, older } = dropLostSettledWrites(cluster, monitor.truth);
+  countLosses(monitor, older);
+  recordLostWrites(monitor, cluster, cluster.now, newest);
+  countLosses(monitor, recheckDisks(monitor.discarded, cluster));
+  recordRestoreOutcomes(monitor.receipts, monitor.discarded);
+}
+
+export function countLosses(monitor: LossCounter, lost: WriteTally): void {
+  monitor.lostTally = addTallies(monitor.lostTally, lost);
+}
+
+/** Counts and reports the acknowledged writes that are now lost. */
+export function recordLostWrites(
+  monitor: LossCounter,
+  cluster: ClusterView,
+  at: Micros,
+  lost: readonly AcknowledgedWrite[],
+): void {
+  for (const write of lost) {
+    // If the tombstone lasted for its whole grace period, a returning item is a resurrection and not a lost write.
+    if (isAllowedResurrection(write, cluster, at)) {
+      if (hasCheckers(monitor)) reportResurrection(monitor, cluster, at, write);
+      continue;
+    }
+    const { requestId, version, operation } = write;
+    const { peers } = monitor.truth;
+    const predecessors = peers && markLostPredecessors(peers, withoutDepartedReplicas(cluster), operation.id);
+    countLosses(monitor, tallyWrites([write], predecessors));
+    recordLoss(monitor.receipts, requestId);
+    const to = monitor.peers && winnerOver(withoutDepartedReplicas(cluster), operation.id, version);
+    const loss = { kind: "writeLost", id: operation.id, version, requestId } as const;
+    reportToAll(monitor.outbox, cluster, at, to === undefined ? loss : { ...loss, to });
+    if (hasCheckers(monitor)) reportLostWrite(monitor, cluster, at, write, to);
+  }
+}
+
+/**
+ * With a controller, a write stays doomed for as long as a disk has it, because another unclean election could bring it
+ * back. The old leader may never return, so the verdict cannot wait until the write is lost for good.
+ */
+export function reportFirstDoomedWrite(monitor: LossCounter, cluster: ClusterView, at: Micros): void {
+  if (!hasCheckers(monitor) || monitor.verdicts.standings.get("AcknowledgedWritesKept")?.count !== 0) return;
+  const oldest = [...computeLosses(cluster, monitor).doomed].at(-1);
+  if (oldest !== undefined) reportLostWrite(monitor, cluster, at, oldest);
+}

@@ -1,0 +1,168 @@
+/**
+ * Acknowledged writes that a cluster has lost: those that are gone permanently, and doomed ones. A doomed write is
+ * still on some disk, but the log of the current or next leader will replace it: within seconds, or when the replica
+ * that has it is back.
+ */
+import { slotOf } from "../../../base/ids.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { Member } from "../../cluster/world.ts";
+import type { UserWriteOutcome } from "../../protocol/requests/receipt.ts";
+import { versionOf } from "../../replica/log.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import { itemsWritten, writesAbsentFrom } from "../leaderless/leaderlessTruth.ts";
+import { createSurvivalTest, hasEntry } from "../replication/logSurvival.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { countSettledUnless, dropSettledUnless, removeSettledWrite, type VersionTest } from "./settledWrites.ts";
+import { holdersOf, isHeldBy, unsettledAt, unsettledWrites } from "./writeDurability.ts";
+import type { ReceiptRecord } from "./writeReceipts.ts";
+import { addTallies, NO_WRITES, tallyGroups, tallyWrites, type WriteTally } from "./writeTally.ts";
+
+/** The parts of a run's {@link RunMonitor} that losses are computed from. */
+export interface LossTracking {
+  readonly truth: GroundTruth;
+  /** The writes that are gone permanently. */
+  readonly lostTally: WriteTally;
+}
+
+/** The doomed writes of `member`, from the end of its log back to the last entry that can survive. */
+function doomedIn(truth: GroundTruth, canSurvive: VersionTest, member: Member): readonly AcknowledgedWrite[] {
+  const { entries } = member.disk;
+  const lastSurvivor = entries.findLastIndex((entry) => canSurvive(versionOf(entry)));
+  const logged = entries
+    .slice(lastSurvivor + 1)
+    .reverse()
+    .flatMap(({ index, term }) => unsettledAt(truth, index).find((write) => write.version.term === term) ?? []);
+  return lastSurvivor < 0 ? [...logged, ...doomedInSnapshot(truth, canSurvive, member)] : logged;
+}
+
+/** The doomed writes that `member` has only as part of its snapshot, newest first. */
+function doomedInSnapshot(truth: GroundTruth, canSurvive: VersionTest, member: Member): readonly AcknowledgedWrite[] {
+  const { lastIncludedTerm: term, lastIncludedIndex: logIndex } = member.disk.snapshot;
+  if (logIndex <= 0 || canSurvive({ term, logIndex })) return [];
+  return unsettledWrites(truth)
+    .filter(({ version }) => version.logIndex <= logIndex && hasEntry(truth, member, version) && !canSurvive(version))
+    .sort((a, b) => b.version.logIndex - a.version.logIndex);
+}
+
+/** For each replica, the acknowledged writes that it will have to roll back. */
+export function doomedByReplica(
+  cluster: ClusterView,
+  { truth }: LossTracking,
+): readonly (readonly AcknowledgedWrite[])[] {
+  if (truth.unsettled.size === 0) return cluster.members.map(() => []);
+  const canSurvive = createSurvivalTest(cluster, truth);
+  return cluster.members.map((member) => doomedIn(truth, canSurvive, member));
+}
+
+/**
+ * Forgets the settled writes that no member has any more. Returns the writes that were the newest of their item, and
+ * the number of older writes, of which nothing else is known.
+ */
+export function dropLostSettledWrites(
+  { members }: ClusterView,
+  truth: GroundTruth,
+): { readonly newest: readonly AcknowledgedWrite[]; readonly older: WriteTally } {
+  const current = members.filter(({ id }) => truth.slots.includes(slotOf(id)));
+  const isKept: VersionTest = (version) => current.some((member) => hasEntry(truth, member, version));
+  if (!truth.areSettledAtRisk || tallySettledUnless(truth, isKept).count === 0) return { newest: [], older: NO_WRITES };
+  const newest: AcknowledgedWrite[] = [];
+  for (const { write } of truth.truth.values()) {
+    if (write?.lost !== false || isKept(write.version) || !removeSettledWrite(truth.settled[write.mode], write.version))
+      continue;
+    removeSettledWrite(truth.settled.late, write.version);
+    write.lost = true;
+    newest.push(write);
+  }
+  const older = tallyGroups((group) => dropSettledUnless(truth.settled[group], isKept));
+  return { newest, older };
+}
+
+function tallySettledUnless({ settled }: GroundTruth, isKept: VersionTest): WriteTally {
+  return tallyGroups((group) => countSettledUnless(settled[group], isKept));
+}
+
+function tallyDoomedSettled(cluster: ClusterView, truth: GroundTruth): WriteTally {
+  return truth.areSettledAtRisk ? tallySettledUnless(truth, createSurvivalTest(cluster, truth)) : NO_WRITES;
+}
+
+/** The acknowledged writes that are lost or doomed. */
+export interface Losses extends WriteTally {
+  /** The doomed writes, each once. */
+  readonly doomed: ReadonlySet<AcknowledgedWrite>;
+  /** The lost or doomed writes that are shown as only at risk. */
+  readonly pending: readonly AcknowledgedWrite[];
+}
+
+/**
+ * Decides for every view which losses are still only at risk. The writes that a replica will roll back count as lost
+ * together, as soon as one is gone for good, unless that replica still acts as leader and so still serves them.
+ */
+function listPendingLosses(
+  { members }: ClusterView,
+  byReplica: readonly (readonly AcknowledgedWrite[])[],
+): readonly AcknowledgedWrite[] {
+  const pending = byReplica.filter(
+    (writes, slot) =>
+      (members[slot]?.alive && members[slot].status.role === "leader") || !writes.some(({ lost }) => lost),
+  );
+  return [...new Set(pending.flat())];
+}
+
+/** The lost and doomed writes of a cluster. */
+export function computeLosses(
+  cluster: ClusterView,
+  followed: LossTracking,
+  byReplica = doomedByReplica(cluster, followed),
+): Losses {
+  const doomed = new Set(byReplica.flat().filter(({ lost }) => !lost));
+  const tally = tallyWrites([...doomed], tallyDoomedSettled(cluster, followed.truth));
+  return { doomed, pending: listPendingLosses(cluster, byReplica), ...addTallies(followed.lostTally, tally) };
+}
+
+/** The outcome of the newest user-issued write of each item, by the id of the item. */
+export function userWriteOutcomes(
+  cluster: ClusterView,
+  followed: LossTracking & { readonly receipts: readonly ReceiptRecord[] },
+): ReadonlyMap<string, UserWriteOutcome> {
+  const { doomed, pending } = computeLosses(cluster, followed);
+  const gone = new Set([...doomed].map(({ requestId }) => requestId));
+  const atRisk = new Set(pending.map(({ requestId }) => requestId));
+  return new Map(
+    followed.receipts.map(({ write: { operation, requestId, outcome }, isLost, isDiscarded }) => [
+      operation.id,
+      atRisk.has(requestId) ? "atRisk" : isLost || gone.has(requestId) ? "lost" : isDiscarded ? "discarded" : outcome,
+    ]),
+  );
+}
+
+/** Slots (numbers from 0) of the replicas that have or had any of `writes`. */
+export function holdersOfAll(truth: GroundTruth, writes: Iterable<AcknowledgedWrite>): ReadonlySet<number> {
+  const slots = new Set<number>();
+  for (const write of writes) for (const slot of holdersOf(truth, write)) slots.add(slot);
+  return slots;
+}
+
+/** Number of acknowledged writes that are on no live replica, but not lost: they come back with their replicas. */
+export function missingWrites(cluster: ClusterView, followed: LossTracking, acknowledged: number): number {
+  const { truth } = followed;
+  const { count, doomed } = computeLosses(cluster, followed);
+  const live = cluster.members.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
+  if (live.length === 0) return acknowledged - count;
+  if (truth.peers !== undefined) {
+    const { peers } = truth;
+    return itemsWritten(peers).flatMap((id) => writesAbsentFrom(peers, live, id)).length;
+  }
+  const slots = live.map(({ id }) => slotOf(id));
+  const canSurvive = createSurvivalTest(cluster, truth);
+  const isOnline: VersionTest = (version) =>
+    canSurvive(version) && live.some((member) => hasEntry(truth, member, version));
+  const settled = truth.areSettledAtRisk
+    ? tallySettledUnless(truth, isOnline).count - tallyDoomedSettled(cluster, truth).count
+    : 0;
+  return (
+    settled +
+    unsettledWrites(truth).filter(
+      (write) => !write.lost && !doomed.has(write) && !slots.some((slot) => isHeldBy(write, slot)),
+    ).length
+  );
+}

@@ -1,0 +1,108 @@
+/** Assigns each write to a replication mode, by the rules of {@link ModeCounts}. */
+import { present } from "../../../base/assert.ts";
+import { type Micros, ZERO } from "../../../base/units.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { ReplicationMode } from "../../protocol/config/config.ts";
+import type { RequestId } from "../../protocol/replication/log.ts";
+import { type FailureStep, NO_FAILURES, type RequestEvent } from "../../protocol/requests/requests.ts";
+import type { ModeCounts } from "../../protocol/writes/modeCounts.ts";
+import { type DiscardedWrites, tallyEntries } from "../backups/discardedWrites.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import type { Losses } from "./lostWrites.ts";
+import { tallyWrites, type WriteTally } from "./writeTally.ts";
+
+interface ModeOutcomes {
+  acknowledged: number;
+  readonly failures: Record<FailureStep, number>;
+}
+
+export interface ModeAccount {
+  /** Oldest first. The limit on a run's commands bounds this list. */
+  readonly periods: { readonly from: Micros; readonly mode: ReplicationMode }[];
+  /** In the order of their last use. */
+  readonly outcomes: Map<ReplicationMode, ModeOutcomes>;
+  /** The acknowledgements that no client has received yet, with the mode in which their leader sent them. */
+  readonly inFlight: Map<RequestId, ReplicationMode>;
+}
+
+export function createModeAccount(mode: ReplicationMode): ModeAccount {
+  const account: ModeAccount = { periods: [], outcomes: new Map(), inFlight: new Map() };
+  beginPeriod(account, ZERO, mode);
+  return account;
+}
+
+function beginPeriod({ periods, outcomes }: ModeAccount, from: Micros, mode: ReplicationMode): void {
+  const known = outcomes.get(mode) ?? { acknowledged: 0, failures: { ...NO_FAILURES } };
+  periods.push({ from, mode });
+  outcomes.delete(mode);
+  outcomes.set(mode, known);
+}
+
+function findModeAt({ periods }: ModeAccount, at: Micros): ReplicationMode {
+  return present(
+    periods.findLast(({ from }) => from <= at),
+    "the mode at some time",
+  ).mode;
+}
+
+function getOutcomes({ outcomes }: ModeAccount, mode: ReplicationMode): ModeOutcomes {
+  return present(outcomes.get(mode), "a mode that the run has used");
+}
+
+/** Call this when the settings may have changed. */
+export function recordMode(account: ModeAccount, { config: { cluster }, now }: ClusterView): void {
+  if (findModeAt(account, now) !== cluster.mode) beginPeriod(account, now, cluster.mode);
+}
+
+/** Lost acknowledgements never arrive, so the oldest are forgotten. One that still arrives counts for the mode at that time. */
+const MAX_ACKNOWLEDGEMENTS_IN_FLIGHT = 2_000;
+
+export function recordSentAcknowledgement(
+  { inFlight }: ModeAccount,
+  requestId: RequestId,
+  mode: ReplicationMode,
+): void {
+  inFlight.set(requestId, mode);
+  if (inFlight.size > MAX_ACKNOWLEDGEMENTS_IN_FLIGHT) inFlight.delete(inFlight.keys().next().value ?? requestId);
+}
+
+/** Counts an acknowledgement that a client has received, and returns its mode. */
+export function countAcknowledgement(account: ModeAccount, requestId: RequestId, at: Micros): ReplicationMode {
+  const mode = account.inFlight.get(requestId) ?? findModeAt(account, at);
+  account.inFlight.delete(requestId);
+  getOutcomes(account, mode).acknowledged += 1;
+  return mode;
+}
+
+export function countFailedWrite(account: ModeAccount, { kind, step, startedAt }: RequestEvent): void {
+  if (kind !== "writes" || step === "started" || step === "attempted" || step === "succeeded") return;
+  const { failures } = getOutcomes(account, findModeAt(account, startedAt));
+  if (step === "reopened" || step === "succeededLate") failures.unknown -= 1;
+  if (step !== "reopened") failures[step] += 1;
+}
+
+interface ModeTracking {
+  readonly modes: ModeAccount;
+  readonly lostTally: WriteTally;
+  readonly discarded: DiscardedWrites;
+}
+
+export function buildModeCounts(
+  { modes, lostTally, discarded }: ModeTracking,
+  losses: Losses,
+  strandedWrites: readonly AcknowledgedWrite[],
+): readonly ModeCounts[] {
+  const recovered = tallyEntries(discarded, discarded.recovered);
+  const doomed = tallyWrites([...losses.doomed]);
+  const pending = tallyWrites(losses.pending);
+  const stranded = tallyWrites(strandedWrites);
+  return [...modes.outcomes].map(([mode, { acknowledged, failures }]) => ({
+    mode,
+    acknowledged,
+    failures: { ...failures },
+    counters: { acknowledgedWritesLost: lostTally[mode], writesRecovered: recovered[mode] },
+    doomedWrites: doomed[mode],
+    pendingLosses: pending[mode],
+    stranded: stranded[mode],
+  }));
+}

@@ -1,0 +1,70 @@
+/**
+ * Acknowledged writes that are not doomed yet, but that a failover would lose: every replica that has them is down,
+ * paused, or cut off from the replicas that could take over without them. A follower that merely lags strands nothing.
+ */
+import { slotOf } from "../../../base/ids.ts";
+import { readControllerFacts } from "../../cluster/controllerFacts.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import { filterReachable, listRunningReplicas } from "../../cluster/quorumHealth.ts";
+import { liveLeader, type Member } from "../../cluster/world.ts";
+import { hasLeader } from "../../protocol/config/clusterTraits.ts";
+import type { Frame } from "../../protocol/frame.ts";
+import { meetsQuorum, quorumRulesOf } from "../../protocol/replication/quorumRules.ts";
+import type { GroundTruth } from "../groundTruth.ts";
+import { findContenders } from "../replication/logSurvival.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import type { Losses } from "./lostWrites.ts";
+import { isHeldBy, unsettledWrites } from "./writeDurability.ts";
+
+/** The running replicas that can keep leading or take over, so that their writes are safe. */
+function findViableLeaders(cluster: ClusterView, truth: GroundTruth, leader: Member | undefined): readonly Member[] {
+  const controller = readControllerFacts(cluster);
+  const rules = quorumRulesOf(cluster.config.cluster, truth.members, { controller });
+  const running = listRunningReplicas(cluster);
+  return cluster.members.filter((member) => {
+    if (!running.includes(member.id)) return false;
+    const side = filterReachable(cluster, member.id, running);
+    if (member.id !== (controller?.assignment.leader ?? leader?.id)) return rules.canFailOver(member.id, side);
+    // The controller may find a successor on any side of a partition.
+    const isKept = rules.canKeepLeading(side, member.id) && rules.canKeepLeading(running, member.id);
+    return isKept && meetsQuorum(rules.electionQuorum(), side);
+  });
+}
+
+function listMembers({ members }: ClusterView, { slots }: GroundTruth): readonly Member[] {
+  return members.filter(({ id }) => slots.includes(slotOf(id)));
+}
+
+export function listStrandedWrites(
+  cluster: ClusterView,
+  truth: GroundTruth,
+  { doomed }: Losses,
+): readonly AcknowledgedWrite[] {
+  if (truth.unsettled.size === 0 || !hasLeader(cluster.config.cluster)) return [];
+  const leader = liveLeader(cluster);
+  const viable = findViableLeaders(cluster, truth, leader);
+  if (leader !== undefined && viable.includes(leader)) return [];
+  const contenders = findContenders(cluster, truth, leader);
+  const members = listMembers(cluster, truth);
+  const running = listRunningReplicas(cluster);
+  return unsettledWrites(truth).filter((write) => {
+    if (write.lost || doomed.has(write)) return false;
+    const rivals = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
+    const protects = (one: Member): boolean =>
+      viable.includes(one) || (running.includes(one.id) && filterReachable(cluster, one.id, rivals).length > 0);
+    return rivals.length > 0 && !members.some((one) => isHeldBy(write, slotOf(one.id)) && protects(one));
+  });
+}
+
+/** The frame's part about stranded writes; empty if there are none. */
+export function buildStrandedPart(
+  cluster: ClusterView,
+  truth: GroundTruth,
+  writes: readonly AcknowledgedWrite[],
+): Pick<Frame, "stranded"> {
+  if (writes.length === 0) return {};
+  const holders = listMembers(cluster, truth)
+    .map(({ id }) => id)
+    .filter((id) => writes.some((write) => isHeldBy(write, slotOf(id))));
+  return { stranded: { count: writes.length, holders } };
+}

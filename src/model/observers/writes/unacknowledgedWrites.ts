@@ -1,0 +1,80 @@
+/**
+ * Replicas that are ahead of the truth, which is the newest acknowledged version of every item. An item is not missing
+ * on a replica if a newer write, which is not acknowledged yet, has replaced the item there.
+ */
+import { compareVersions, type Item, type Neighbour } from "../../protocol/item.ts";
+import type { Disk } from "../../protocol/replication/log.ts";
+import { compareToCurrentTruth, type GroundTruth } from "../groundTruth.ts";
+import type { ReplicaMirror } from "../replication/mirrorInterface.ts";
+import { deletedSince } from "./writeDurability.ts";
+
+/** State on a replica of an item's newest acknowledged version: held, replaced by a newer write, or lacking. */
+export type VersionPresence = "held" | "ahead" | "lacking";
+
+/** An answer to a search, and the true answer with which it is compared. */
+export interface AnswerWithTruth {
+  /** The nearest acknowledged items, best first; `k` were asked for. */
+  readonly best: readonly Neighbour[];
+  readonly k: number;
+  readonly neighbours: readonly Neighbour[];
+  /** True if an item of the answer is newer than its newest acknowledged version. */
+  isUnconfirmed(neighbour: Neighbour): boolean;
+  /** State of an acknowledged item on the replica that answered. */
+  held(neighbour: Neighbour): VersionPresence;
+}
+
+/** True if `one` comes before `other` in an answer: the higher score first, at equal scores the lower id. */
+function isNearer(one: Neighbour, other: Neighbour): boolean {
+  return one.score > other.score || (one.score === other.score && one.id < other.id);
+}
+
+/** True if an answer with room for `k` items has a place for `item`: it has fewer items, or a worse last one. */
+export function hasPlaceFor(neighbours: readonly Neighbour[], k: number, item: Neighbour): boolean {
+  const last = neighbours[neighbours.length - 1];
+  return last === undefined || neighbours.length < k || isNearer(item, last);
+}
+
+/** Acknowledged items that an answer lacks only because newer writes replaced or deleted them, or took their places. */
+export function displacedByNewerWrites({
+  best,
+  k,
+  neighbours,
+  isUnconfirmed,
+  held,
+}: AnswerWithTruth): readonly Neighbour[] {
+  const answered = new Set(neighbours.map(({ id }) => id));
+  const newer = neighbours.filter(isUnconfirmed);
+  const found: Neighbour[] = [];
+  /** Number of nearer acknowledged items that no newer write has changed on the replica. They fill places. */
+  let above = 0;
+  for (const item of best) {
+    const standing = held(item);
+    const isAbsent = !answered.has(item.id);
+    if (standing === "ahead") {
+      if (isAbsent) found.push(item);
+      continue;
+    }
+    const isFilled = above + newer.filter((one) => isNearer(one, item)).length >= k;
+    if (isAbsent && standing === "held" && isFilled && !hasPlaceFor(neighbours, k, item)) found.push(item);
+    above += 1;
+  }
+  return found;
+}
+
+/** Present state of an acknowledged item on the replica with this `mirror` and `disk`. */
+export function versionPresenceNow(
+  truth: GroundTruth,
+  mirror: ReplicaMirror,
+  { snapshot }: Disk,
+  { id, version }: Pick<Item, "id" | "version">,
+): VersionPresence {
+  const here = mirror.items.get(id);
+  if (here !== undefined) {
+    const order = compareToCurrentTruth(truth, id, here.version, version);
+    return order === 0 ? "held" : order > 0 ? "ahead" : "lacking";
+  }
+  const deletion = mirror.deletionOf(id);
+  const isDeleted = deletion !== undefined && compareVersions(deletion, version) > 0;
+  // A mirror that was made later does not know the deletes that are part of the snapshot.
+  return isDeleted || deletedSince(truth, snapshot, id, version) ? "ahead" : "lacking";
+}

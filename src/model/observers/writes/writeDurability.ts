@@ -1,0 +1,374 @@
+/**
+ * Acknowledged writes and the replicas that hold them. A write is lost when a majority of disks has an entry of a later
+ * term at its index, or no disk has it any more. Every item is checked only when a whole disk is replaced.
+ */
+
+import { present } from "../../../base/assert.ts";
+import { type LogIndex, replicaId, slotOf } from "../../../base/ids.ts";
+import { LogAncestry } from "../../checkers/logAncestry.ts";
+import { electsLeader } from "../../protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../protocol/config/config.ts";
+import { compareVersions, type Item, isWrite, type Version } from "../../protocol/item.ts";
+import {
+  allMembersOf,
+  initialMembers,
+  isMajorityOf,
+  type Members,
+  voterSetsOf,
+} from "../../protocol/membership/membership.ts";
+import type { Disk, DiskChange, Entry, Snapshot } from "../../protocol/replication/log.ts";
+import { type Log, termAt } from "../../replica/log.ts";
+import { type GroundTruth, type ItemTruth, type LoggedWrite, putTruth } from "../groundTruth.ts";
+import type { LeaderlessTruth } from "../leaderless/leaderlessTruth.ts";
+import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { addSettledWrite, removeSettledWrite } from "./settledWrites.ts";
+import { mapWriteGroups } from "./writeTally.ts";
+
+/**
+ * State of one acknowledged write on one disk. It is `replaced` on a disk that got a later state of its item in a
+ * snapshot, and perhaps never had the write itself.
+ */
+const WriteState = { absent: 0, held: 1, overwritten: 2, replaced: 3 } as const;
+/** A flag in a write's state, set once the disk has held the write itself. */
+const EVER_HELD_FLAG = 4;
+
+/** The {@link WriteState} of a write on the disk at `slot`. */
+function stateOn({ copies }: Pick<AcknowledgedWrite, "copies">, slot: number): number {
+  return (copies[slot] ?? WriteState.absent) & ~EVER_HELD_FLAG;
+}
+
+/** Number of latest writes that are remembered for each item. An older version than theirs counts as replaced. */
+const MAX_LOGGED_WRITES_PER_ITEM = 16;
+
+/** Maximum number of log indexes with writes that only some disks hold; beyond it the oldest are no longer checked. */
+const MAX_UNSETTLED_INDEXES = 20_000;
+
+/** The ground truth before a run's first write: the items in `snapshot`. */
+export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, peers?: LeaderlessTruth): GroundTruth {
+  const { replicaCount } = cluster;
+  const members = initialMembers(replicaCount);
+  const truth = new Map<string, ItemTruth>();
+  for (const item of snapshot.items) truth.set(item.id, { version: item.version, item, write: undefined });
+  return {
+    members,
+    slots: members.voters.map(slotOf),
+    peers,
+    electsLeader: electsLeader(cluster),
+    isMixed: false,
+    unsettled: new Map(),
+    settled: mapWriteGroups(() => new Map()),
+    areSettledAtRisk: false,
+    truth,
+    logged: new Map(),
+    lineage: new LogAncestry(),
+  };
+}
+
+/** True if a log that ends with `end` has a newer write of the item `id` than `version`; with `byDelete`, a delete. */
+function isSuperseded(
+  { logged, lineage }: GroundTruth,
+  id: string,
+  version: Version,
+  end: Version,
+  byDelete: boolean,
+): boolean {
+  const writes = logged.get(id) ?? [];
+  const oldest = writes[0];
+  if (oldest === undefined || compareVersions(end, version) <= 0) return false;
+  if (writes.length >= MAX_LOGGED_WRITES_PER_ITEM && compareVersions(version, oldest) < 0) return true;
+  return writes.some(
+    (write) => (write.deletes || !byDelete) && compareVersions(write, version) > 0 && lineage.contains(end, write),
+  );
+}
+
+/** True if a replica that has applied everything up to `applied` may have replaced or deleted `version` of `id`. */
+export function isReplacedBy(state: GroundTruth, id: string, version: Version, applied: Version): boolean {
+  return isSuperseded(state, id, version, applied, false);
+}
+
+/** True if `snapshot` may rightly lack `version` of `id`, since a later write is acknowledged or deleted the item. */
+export function deletedSince(state: GroundTruth, snapshot: Snapshot, id: string, version: Version): boolean {
+  const newest = state.truth.get(id);
+  if (newest !== undefined && compareVersions(newest.version, version) > 0) return true;
+  const end = { term: snapshot.lastIncludedTerm, logIndex: snapshot.lastIncludedIndex };
+  return isSuperseded(state, id, version, end, true);
+}
+
+type ItemOf = (id: string) => Item | undefined;
+
+/** Returns a function that finds a snapshot's item by id. It needs no preparation, which suits a single write. */
+function linearLookup({ items }: Snapshot): ItemOf {
+  return (id) => items.find((item) => item.id === id);
+}
+
+/** Returns a function that finds a snapshot's items by id. It makes a table at the first call, for many writes. */
+function itemsById({ items }: Snapshot): ItemOf {
+  let byId: ReadonlyMap<string, Item> | undefined;
+  return (id) => {
+    byId ??= new Map(items.map((item) => [item.id, item]));
+    return byId.get(id);
+  };
+}
+
+/** State of `write` in `snapshot`, which covers its log index. A write that was applied and later replaced is not lost. */
+function stateInSnapshot(state: GroundTruth, snapshot: Snapshot, itemOf: ItemOf, write: AcknowledgedWrite): number {
+  const { operation, version } = write;
+  if (!state.lineage.isFolded(snapshot, version)) return WriteState.overwritten;
+  const item = itemOf(operation.id);
+  if (item === undefined) {
+    const isDeleted = operation.kind === "delete" || deletedSince(state, snapshot, operation.id, version);
+    return isDeleted ? WriteState.replaced : WriteState.overwritten;
+  }
+  const order = compareVersions(item.version, version);
+  if (order === 0) return WriteState.held;
+  return order > 0 ? WriteState.replaced : WriteState.overwritten;
+}
+
+/** The {@link WriteState} of `write` in `log`. */
+function stateInLog(
+  state: GroundTruth,
+  log: Log,
+  write: AcknowledgedWrite,
+  itemOf = linearLookup(log.snapshot),
+): number {
+  const { term, logIndex } = write.version;
+  const there = termAt(log, logIndex);
+  if (there === undefined) {
+    if (logIndex > log.snapshot.lastIncludedIndex) return WriteState.absent;
+    return stateInSnapshot(state, log.snapshot, itemOf, write);
+  }
+  if (there === term) return WriteState.held;
+  return there > term ? WriteState.overwritten : WriteState.absent;
+}
+
+/** True if the disk has the write, or a later state of its item. */
+function isPreserved(copy: number): boolean {
+  return copy === WriteState.held || copy === WriteState.replaced;
+}
+
+function countHeld(write: AcknowledgedWrite, slots: readonly number[]): number {
+  let found = 0;
+  for (const slot of slots) if (isPreserved(stateOn(write, slot))) found += 1;
+  return found;
+}
+
+/** True if a majority of the voters has another entry in the place of `write`, so that nobody can lead with it. */
+function isOverwritten({ members, slots, electsLeader }: GroundTruth, write: AcknowledgedWrite): boolean {
+  const isIt = (slot: number) => stateOn(write, slot) === WriteState.overwritten;
+  if (!electsLeader || !slots.some(isIt)) return false;
+  return isMajorityOf(
+    voterSetsOf(members),
+    slots.filter(isIt).map((slot) => replicaId(slot + 1)),
+  );
+}
+
+function loggedAs({ logged }: GroundTruth, { operation, version }: AcknowledgedWrite): LoggedWrite | undefined {
+  return logged.get(operation.id)?.find((write) => compareVersions(write, version) === 0);
+}
+
+/** There are up to 50 slots, and a shift has only 32 bits. */
+function bitOf(slot: number): number {
+  return slot < 30 ? 1 << slot : (1 << 30) * (1 << (slot - 30));
+}
+
+function hasSlot(bits: number, slot: number): boolean {
+  return Math.floor(bits / bitOf(slot)) % 2 === 1;
+}
+
+/** Slots (numbers from 0) of the replicas that have or had `write`, even if they removed it when a leader told them. */
+export function holdersOf(state: GroundTruth, write: AcknowledgedWrite): readonly number[] {
+  const known = loggedAs(state, write)?.by ?? 0;
+  return [...write.copies.keys()].filter(
+    (slot) => ((write.copies[slot] ?? 0) & EVER_HELD_FLAG) !== 0 || hasSlot(known, slot),
+  );
+}
+
+/** True if the replica at `slot` has `write`, or something newer in its place. */
+export function isHeldBy(write: AcknowledgedWrite, slot: number): boolean {
+  return isPreserved(stateOn(write, slot));
+}
+
+/** Sets the state of a write on one disk, and remembers whether the disk ever had the write. */
+function setWriteState(write: AcknowledgedWrite, slot: number, copy: number): void {
+  if (slot >= write.copies.length)
+    write.copies = Uint8Array.from({ length: slot + 1 }, (_, at) => write.copies[at] ?? 0);
+  const { copies } = write;
+  copies[slot] =
+    copy | (copy === WriteState.held ? EVER_HELD_FLAG : (copies[slot] ?? WriteState.absent) & EVER_HELD_FLAG);
+}
+
+function checkForLoss(state: GroundTruth, write: AcknowledgedWrite): boolean {
+  if (write.lost) return false;
+  const held = countHeld(write, state.slots);
+  write.lost = held === 0 || isOverwritten(state, write);
+  const update = held < state.slots.length ? removeSettledWrite : addSettledWrite;
+  update(state.settled[write.mode], write.version);
+  if (write.isLate) update(state.settled.late, write.version);
+  return write.lost;
+}
+
+/** True if every member holds the write, or none does: then only the replacement of a whole disk can change that. */
+function isSettled(state: GroundTruth, write: AcknowledgedWrite): boolean {
+  const held = countHeld(write, state.slots);
+  return held === state.slots.length || held === 0;
+}
+
+function trackUnsettled(state: GroundTruth, write: AcknowledgedWrite): void {
+  const { logIndex } = write.version;
+  const others = state.unsettled.get(logIndex);
+  if (others === undefined) state.unsettled.set(logIndex, [write]);
+  else others.push(write);
+  if (state.unsettled.size <= MAX_UNSETTLED_INDEXES) return;
+  const oldest = state.unsettled.keys().next().value;
+  if (oldest !== undefined) state.unsettled.delete(oldest);
+}
+
+/** Adds a write whose client has heard that it is acknowledged. Returns it in a list if it is lost already. */
+export function recordAcknowledgedWrite(
+  state: GroundTruth,
+  acknowledged: Omit<AcknowledgedWrite, "copies" | "lost">,
+  members: readonly { readonly disk: Disk }[],
+): readonly AcknowledgedWrite[] {
+  // The spread comes last, because V8 gives a separate shape to each object that starts with a spread and then gains
+  // fields.
+  const write: AcknowledgedWrite = { copies: new Uint8Array(members.length), lost: false, ...acknowledged };
+  for (const [slot, { disk }] of members.entries()) setWriteState(write, slot, stateInLog(state, disk, write));
+  putTruth(state, write);
+  const lostNow = checkForLoss(state, write) ? [write] : [];
+  if (!isSettled(state, write)) trackUnsettled(state, write);
+  return lostNow;
+}
+
+/** Checks the writes at `index` again after the disk at `slot` has changed there. Returns those that are now lost. */
+function revisit(
+  state: GroundTruth,
+  index: LogIndex,
+  slot: number,
+  disk: Disk,
+  itemOf?: ItemOf,
+): readonly AcknowledgedWrite[] {
+  const writes = state.unsettled.get(index);
+  if (writes === undefined) return [];
+  for (const write of writes) setWriteState(write, slot, stateInLog(state, disk, write, itemOf));
+  const lostNow = writes.filter((write) => checkForLoss(state, write));
+  const open = writes.filter((write) => !isSettled(state, write));
+  if (open.length === 0) state.unsettled.delete(index);
+  else if (open.length < writes.length) state.unsettled.set(index, open);
+  return lostNow;
+}
+
+function revisitAll(state: GroundTruth, slot: number, disk: Disk, itemOf: ItemOf): readonly AcknowledgedWrite[] {
+  return [...state.unsettled.keys()].flatMap((index) => revisit(state, index, slot, disk, itemOf));
+}
+
+/** Adds the entries that the replica at `slot` has logged to the known writes of their items. */
+function recordLogged({ logged }: GroundTruth, entries: readonly Entry[], slot: number): void {
+  for (const { operation, term, index: logIndex } of entries) {
+    if (!isWrite(operation)) continue;
+    const writes = logged.get(operation.id);
+    const write = { term, logIndex, deletes: operation.kind === "delete", by: bitOf(slot) };
+    if (writes === undefined) logged.set(operation.id, [write]);
+    else insert(writes, write, slot);
+  }
+}
+
+function insert(writes: LoggedWrite[], write: LoggedWrite, slot: number): void {
+  let place = writes.length;
+  for (; place > 0; place -= 1) {
+    const before = writes[place - 1];
+    const order = before === undefined ? -1 : compareVersions(before, write);
+    if (before !== undefined && order === 0) {
+      // Copies of the run share the old object.
+      const { term, logIndex, deletes, by } = before;
+      if (!hasSlot(by, slot)) writes[place - 1] = { term, logIndex, deletes, by: by + write.by };
+      return;
+    }
+    if (order < 0) break;
+  }
+  writes.splice(place, 0, write);
+  if (writes.length > MAX_LOGGED_WRITES_PER_ITEM) writes.shift();
+}
+
+/** Updates which disks have which writes after `change` of the disk at `slot`. Returns the writes that are now lost. */
+export function afterDiskChange(
+  state: GroundTruth,
+  change: DiskChange,
+  removed: readonly Entry[],
+  slot: number,
+  disk: Disk,
+): readonly AcknowledgedWrite[] {
+  switch (change.kind) {
+    case "append":
+      recordLogged(state, change.entries, slot);
+      if (state.unsettled.size === 0) return [];
+      return change.entries.flatMap((entry) => revisit(state, entry.index, slot, disk));
+    case "truncate":
+      return removed.flatMap((entry) => revisit(state, entry.index, slot, disk));
+    case "snapshot":
+      return change.keepTail ? [] : revisitAll(state, slot, disk, itemsById(disk.snapshot));
+    case "vote":
+    case "settled":
+    case "caughtUp":
+    case "quarantineEnded":
+    case "versions":
+    case "letters":
+      return [];
+  }
+}
+
+/**
+ * Updates which disks have which writes after the disk at `slot` was wiped, or rolled back by a crash. Returns the
+ * writes that are now lost, perhaps also some that every disk had held.
+ */
+export function afterDiskReplaced(
+  state: GroundTruth,
+  slot: number,
+  members: readonly { readonly disk: Disk }[],
+): readonly AcknowledgedWrite[] {
+  const disks = members.map(({ disk }) => ({ disk, itemOf: itemsById(disk.snapshot) }));
+  state.areSettledAtRisk = true;
+  const replaced = present(disks[slot], "the disk that was replaced");
+  const lostNow = [...revisitAll(state, slot, replaced.disk, replaced.itemOf)];
+  for (const { write } of state.truth.values()) {
+    if (write === undefined || write.lost || !isPreserved(stateOn(write, slot))) continue;
+    // Writes that only some disks held were already checked above.
+    if (isPreserved(stateInLog(state, replaced.disk, write, replaced.itemOf))) continue;
+    for (const [at, { disk, itemOf }] of disks.entries()) {
+      setWriteState(write, at, stateInLog(state, disk, write, itemOf));
+    }
+    if (checkForLoss(state, write)) lostNow.push(write);
+    if (!isSettled(state, write)) trackUnsettled(state, write);
+  }
+  return lostNow;
+}
+
+/** Rechecks the writes against the new members' disks. Returns the writes that are now lost. */
+export function recheckAfterMembershipChange(
+  state: GroundTruth,
+  members: Members,
+  replicas: readonly { readonly disk: Disk }[],
+): readonly AcknowledgedWrite[] {
+  state.areSettledAtRisk = true;
+  state.members = members;
+  state.slots = allMembersOf(members).map(slotOf);
+  const disks = replicas.map(({ disk }) => ({ disk, itemOf: itemsById(disk.snapshot) }));
+  const newest = [...state.truth.values()].flatMap(({ write }) => (write?.lost === false ? [write] : []));
+  const writes = [...new Set([...unsettledWrites(state), ...newest])];
+  state.unsettled.clear();
+  return writes.filter((write) => {
+    for (const [slot, { disk, itemOf }] of disks.entries())
+      setWriteState(write, slot, stateInLog(state, disk, write, itemOf));
+    if (!isSettled(state, write)) trackUnsettled(state, write);
+    return checkForLoss(state, write);
+  });
+}
+
+/** Acknowledged writes that some disks hold and others do not, including lost writes that a log still shows. */
+export function unsettledWrites({ unsettled }: GroundTruth): readonly AcknowledgedWrite[] {
+  return [...unsettled.values()].flat();
+}
+
+/** The acknowledged writes at a log index that only some disks hold. */
+export function unsettledAt(state: GroundTruth, index: LogIndex): readonly AcknowledgedWrite[] {
+  return state.unsettled.get(index) ?? [];
+}

@@ -1,0 +1,146 @@
+/** Receipts of the user's writes: the replicas that hold the entry, those that have rolled it back, and the latency. */
+import type { ReplicaId } from "../../../base/ids.ts";
+import { isInRanges } from "../../../base/rangeSet.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { LogAncestry } from "../../checkers/logAncestry.ts";
+import { MAX_USER_WRITES, type Member, predatesRestore, type UserWrite, type World } from "../../cluster/world.ts";
+import type { ClientEvent } from "../../protocol/events/events.ts";
+import { compareVersions, type Version } from "../../protocol/item.ts";
+import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import type { Disk, DiskChange, Entry, LeaderlessDisk, RequestId } from "../../protocol/replication/log.ts";
+import type { Receipt } from "../../protocol/requests/receipt.ts";
+import { termAt } from "../../replica/log.ts";
+import type { DiscardedWrites } from "../backups/discardedWrites.ts";
+
+/** The part of a receipt that the run itself does not keep. A receipt tells the user what became of a write. */
+export interface ReceiptRecord {
+  readonly write: UserWrite;
+  isLost: boolean;
+  /** True if the write was acknowledged, but is not part of the restored data. */
+  isDiscarded?: boolean;
+  /** The id of the log entry that was acknowledged (see `entryIds.ts`). */
+  entryId?: number | undefined;
+  lacksMetadata?: true | undefined;
+  redirects: number;
+  version: Version | undefined;
+  latency: Micros | undefined;
+  readonly rolledBack: Set<ReplicaId>;
+}
+
+/** Adds the receipt of a `write` that a client is about to send. */
+export function openReceipt(receipts: ReceiptRecord[], write: UserWrite): void {
+  receipts.push({ write, isLost: false, redirects: 0, version: undefined, latency: undefined, rolledBack: new Set() });
+  if (receipts.length > MAX_USER_WRITES) receipts.shift();
+}
+
+function receiptOf(receipts: readonly ReceiptRecord[], requestId: RequestId): ReceiptRecord | undefined {
+  return receipts.find(({ write }) => write.requestId === requestId);
+}
+
+/** Updates the receipt that a client's report belongs to, if there is one. */
+export function recordClientFact(receipts: readonly ReceiptRecord[], fact: ClientEvent): void {
+  const receipt = receiptOf(receipts, fact.requestId);
+  if (receipt === undefined) return;
+  if (fact.kind === "writeFailed") receipt.lacksMetadata = fact.lacksMetadata;
+  if (fact.kind === "redirected") receipt.redirects += 1;
+  if (fact.kind === "writeAcknowledged") Object.assign(receipt, { version: fact.version, latency: fact.latency });
+}
+
+export function recordEntryId(
+  receipts: readonly ReceiptRecord[],
+  requestId: RequestId,
+  entryId: number | undefined,
+): void {
+  const receipt = receiptOf(receipts, requestId);
+  if (receipt !== undefined) receipt.entryId = entryId;
+}
+
+/** Marks the receipts of discarded writes. A write is not shown as lost while a restore has brought it back. */
+export function recordRestoreOutcomes(
+  receipts: readonly ReceiptRecord[],
+  { givenUp, lost, recovered }: DiscardedWrites,
+): void {
+  for (const receipt of receipts) {
+    const { entryId } = receipt;
+    if (entryId === undefined) continue;
+    receipt.isDiscarded = isInRanges(givenUp, entryId);
+    if (isInRanges(lost, entryId)) receipt.isLost = !isInRanges(recovered, entryId);
+  }
+}
+
+/** Marks the receipt of a lost write, if there is one. */
+export function recordLoss(receipts: readonly ReceiptRecord[], requestId: RequestId): void {
+  const receipt = receiptOf(receipts, requestId);
+  if (receipt !== undefined) receipt.isLost = true;
+}
+
+/** Updates the receipts after a change of a replica's disk. `undone` are removed entries that its snapshot lacks. */
+export function recordCopies(
+  receipts: readonly ReceiptRecord[],
+  id: ReplicaId,
+  change: DiskChange,
+  undone: readonly Entry[],
+): void {
+  for (const receipt of receipts) {
+    const { write } = receipt;
+    if (undone.some((entry) => entry.requestId === write.requestId)) receipt.rolledBack.add(id);
+    if (change.kind !== "append") continue;
+    const entry = change.entries.find((candidate) => candidate.requestId === write.requestId);
+    if (entry === undefined) continue;
+    receipt.rolledBack.delete(id);
+    if (write.outcome === "pending") receipt.version = { term: entry.term, logIndex: entry.index };
+  }
+}
+
+/** Updates the receipts of writes that wait for their acknowledgement, if a disk now holds their versions. */
+export function recordStored(receipts: readonly ReceiptRecord[], held: readonly StoredVersion[]): void {
+  for (const { requestId, version } of held) {
+    const receipt = receiptOf(receipts, requestId);
+    if (receipt?.write.outcome === "pending") receipt.version = version;
+  }
+}
+
+/** True if a disk has a write, or a newer one of the same item in its place. */
+function hasStored({ versions }: LeaderlessDisk, id: string, version: Version): boolean {
+  return (versions.get(id) ?? []).some((held) => compareVersions(held.version, version) >= 0);
+}
+
+/** True if a disk has a lost write itself. A later stamp in its place proves nothing: it may be of an older write. */
+function hasExactVersion({ versions }: LeaderlessDisk, id: string, version: Version): boolean {
+  return (versions.get(id) ?? []).some((held) => compareVersions(held.version, version) === 0);
+}
+
+/** True if `disk` has the entry of `version`, in its log or as part of its snapshot. */
+function hasEntry(lineage: LogAncestry, disk: Disk, version: Version): boolean {
+  return termAt(disk, version.logIndex) === version.term || lineage.isFolded(disk.snapshot, version);
+}
+
+/** True if `disk` has the write of the item `id` that became `version`. */
+export function hasWrite(lineage: LogAncestry, disk: Disk, id: string, version: Version): boolean {
+  return disk.peerDisk === undefined ? hasEntry(lineage, disk, version) : hasStored(disk.peerDisk, id, version);
+}
+
+/** The receipt of a write as a frame shows it, with the replicas that have the write now. */
+export function receiptFrame(
+  state: Pick<World, "members" | "backups">,
+  lineage: LogAncestry,
+  receipt: ReceiptRecord,
+): Receipt {
+  const { write, isLost, redirects, version, latency, rolledBack } = receipt;
+  const { requestId, clientId, operation, askedAt, outcome } = write;
+  const isThere = ({ disk }: Member) => {
+    if (version === undefined) return false;
+    const { peerDisk } = disk;
+    return isLost && peerDisk !== undefined
+      ? hasExactVersion(peerDisk, operation.id, version)
+      : hasWrite(lineage, disk, operation.id, version);
+  };
+  return {
+    ...{ requestId, clientId, operation, askedAt, redirects, version, latency },
+    outcome: isLost ? "lost" : receipt.isDiscarded ? "discarded" : outcome,
+    copies: state.members.filter(isThere).map(({ id }) => id),
+    rolledBack: [...rolledBack].sort((a, b) => a - b),
+    ...(outcome === "failed" && receipt.lacksMetadata && { lacksMetadata: true }),
+    ...(predatesRestore(state, write) && { predatesRestore: true }),
+  };
+}

@@ -1,0 +1,169 @@
+/** Records how each write of a cluster or shard ended, in order to name the writes that the monitor only counts. */
+import { present } from "../../../base/assert.ts";
+import { type ClientId, slotOf } from "../../../base/ids.ts";
+import { isInRanges } from "../../../base/rangeSet.ts";
+import { between, type Micros } from "../../../base/units.ts";
+import type { LocalCluster } from "../../cluster/run.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import type { ClusterEvent } from "../../protocol/events/events.ts";
+import { compareVersions, type Version, type WriteOperation } from "../../protocol/item.ts";
+import type { RequestId } from "../../protocol/replication/log.ts";
+import type { OutagePhase, PhaseKind } from "../../protocol/requests/causes.ts";
+import type { RequestEvent } from "../../protocol/requests/requests.ts";
+import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../protocol/writes/writeList.ts";
+import { findAcknowledgedId } from "../backups/discardedWrites.ts";
+import { addObserver } from "../combineObservers.ts";
+import { monitorOf } from "../monitor.ts";
+import { hasEntry } from "../replication/logSurvival.ts";
+import { ObstacleRecorder } from "../requests/obstacleRecorder.ts";
+import { LossRecorder } from "./lossRecorder.ts";
+import { computeLosses } from "./lostWrites.ts";
+import { listStrandedWrites } from "./strandedWrites.ts";
+
+/** Beyond this many acknowledged writes, or failed ones, the oldest can no longer be named. */
+const MAX_REMEMBERED_WRITES = 50_000;
+
+interface Acknowledgement {
+  readonly write: ListedWrite;
+  readonly version: Version;
+  readonly sentAt: Micros;
+  readonly isLate: boolean;
+  /** Identifies the write across restores. */
+  readonly entryId: number | undefined;
+  loss?: { readonly moment: WriteMoment | undefined; readonly isOverwritten: boolean } | undefined;
+}
+
+function remember<Value>(writes: Map<RequestId, Value>, requestId: RequestId, value: Value): void {
+  writes.set(requestId, value);
+  if (writes.size > MAX_REMEMBERED_WRITES) writes.delete(writes.keys().next().value ?? requestId);
+}
+
+/** These phases explain a failure only if there is no other. Each explains less than the one before it. */
+const MINOR_PHASES: readonly PhaseKind[] = ["findingLeader", "writeInFlight", "nextWrite", "unknown"];
+
+/** A write that went to a failed leader times out long after a quick failover, which is still its cause. */
+function findMainObstacle(phases: readonly OutagePhase[]): PhaseKind {
+  const rank = ({ kind }: OutagePhase): number => MINOR_PHASES.indexOf(kind);
+  return phases.toSorted((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from))[0]?.kind ?? "unknown";
+}
+
+/** Follows one cluster or shard from its first event on. */
+export class WriteRecorder {
+  readonly #state: ClusterState;
+  readonly #shard: number;
+  readonly #obstacles: ObstacleRecorder;
+  readonly #losses: LossRecorder;
+  readonly #acknowledged = new Map<RequestId, Acknowledgement>();
+  readonly #failed = new Map<RequestId, FailedWrite>();
+  /** The writes that the current client step has given up. The step's request events follow its facts. */
+  readonly #givenUp = new Map<RequestId, ListedWrite>();
+  /** The write that the current client step was asked for. The fact about a skipped write does not name it. */
+  #asked: WriteOperation | undefined;
+  /** The part of the monitor's count of lost writes that has been traced to writes. */
+  #tracedLosses = 0;
+
+  constructor(cluster: LocalCluster, shard: number) {
+    this.#state = cluster.state;
+    this.#shard = shard;
+    this.#obstacles = new ObstacleRecorder(cluster);
+    this.#losses = new LossRecorder(cluster.state);
+    addObserver(cluster.state, this.#obstacles.observer, this.#losses.observer, {
+      client: (_, { input }) => {
+        this.#givenUp.clear();
+        this.#asked = input.kind === "ask" && input.ask.kind === "write" ? input.ask.operation : undefined;
+      },
+      fact: (event) => this.#noteFact(event),
+      request: (event) => this.#noteRequest(event),
+    });
+  }
+
+  listFailed(): readonly FailedWrite[] {
+    return [...this.#failed.values()];
+  }
+
+  /** The lost, doomed and stranded writes, without those that a restore has recovered. */
+  listLost(): readonly LostWrite[] {
+    this.#traceUnreportedLosses();
+    const monitor = monitorOf(this.#state);
+    const losses = computeLosses(this.#state, monitor);
+    const fates = new Map<RequestId, LostWrite["fate"]>();
+    for (const { requestId } of losses.doomed) fates.set(requestId, "doomed");
+    for (const { requestId } of listStrandedWrites(this.#state, monitor.truth, losses))
+      fates.set(requestId, "stranded");
+    return [...this.#acknowledged].flatMap(([requestId, { write, isLate, entryId, loss }]) => {
+      const isRecovered = entryId !== undefined && isInRanges(monitor.discarded.recovered, entryId);
+      const fate = loss === undefined || isRecovered ? fates.get(requestId) : "lost";
+      if (fate === undefined) return [];
+      const cause = loss?.isOverwritten ? "overwritten" : this.#losses.explainWrite(requestId);
+      return { ...write, fate, lost: fate === "lost" ? loss?.moment : undefined, isLate, cause };
+    });
+  }
+
+  #describe(client: ClientId, operation: WriteOperation, ended: WriteMoment): ListedWrite {
+    const payload = operation.kind === "put" ? operation.payload : undefined;
+    return { shard: this.#shard, client, item: operation.id, payload, ended, config: this.#state.config };
+  }
+
+  /** The monitor reports the newest lost write of an item, but may only count the older writes that are lost with it. */
+  #traceUnreportedLosses(reported?: Acknowledgement): void {
+    const { lostWrites, truth, discarded } = monitorOf(this.#state);
+    const count = lostWrites - this.#tracedLosses;
+    if (count <= 0) return;
+    this.#tracedLosses = lostWrites;
+    const kept = [...this.#acknowledged.values()].filter(({ loss }) => loss === undefined);
+    if (truth.peers !== undefined) {
+      if (reported === undefined) return;
+      // The writes that overlap the newest one are reported one by one.
+      const newest = truth.peers.writes.get(reported.write.item) ?? [];
+      const older = kept
+        .filter(({ write }) => write.item === reported.write.item)
+        .filter(({ version }) => newest.every((other) => compareVersions(other.version, version) !== 0));
+      for (const one of older.sort((a, b) => b.sentAt - a.sentAt).slice(0, count)) one.loss = reported.loss;
+      return;
+    }
+    const members = this.#state.members.filter(({ id }) => truth.slots.includes(slotOf(id)));
+    for (const one of kept) {
+      const isDiscarded = one.entryId !== undefined && isInRanges(discarded.givenUp, one.entryId);
+      if (!isDiscarded && !members.some((member) => hasEntry(truth, member, one.version)))
+        one.loss = { moment: undefined, isOverwritten: false };
+    }
+  }
+
+  #noteFact(event: ClusterEvent): void {
+    const { at, sequence, fact } = event;
+    const moment = { at, sequence };
+    if (fact.kind === "writeLost") {
+      const acknowledgement = this.#acknowledged.get(fact.requestId);
+      if (acknowledgement !== undefined) acknowledgement.loss = { moment, isOverwritten: fact.to !== undefined };
+      this.#tracedLosses += 1;
+      this.#traceUnreportedLosses(acknowledgement);
+    } else this.#traceUnreportedLosses();
+    if (event.source !== "client") return;
+    if (fact.kind === "writeAcknowledged") {
+      const { discarded, openRequests } = monitorOf(this.#state);
+      remember(this.#acknowledged, fact.requestId, {
+        write: this.#describe(event.clientId, fact.operation, moment),
+        version: fact.version,
+        sentAt: between(fact.latency, at),
+        isLate: !openRequests.has(fact.requestId),
+        entryId: findAcknowledgedId(discarded.ids, fact, this.#state),
+      });
+    } else if (fact.kind === "writeFailed" || fact.kind === "writeUnknown")
+      this.#givenUp.set(fact.requestId, this.#describe(event.clientId, fact.operation, moment));
+    else if (fact.kind === "skipped" && this.#asked !== undefined)
+      this.#givenUp.set(fact.requestId, this.#describe(event.clientId, this.#asked, moment));
+  }
+
+  #noteRequest({ kind, step, requestId, client, startedAt, at }: RequestEvent): void {
+    if (kind !== "writes" || requestId === undefined) return;
+    if (step === "failed" || step === "unknown" || step === "skipped") {
+      const write = present(this.#givenUp.get(requestId), "the write that has failed");
+      const cause = findMainObstacle(this.#obstacles.split(client, { from: startedAt, to: at }));
+      remember(this.#failed, requestId, { ...write, outcome: step, cause });
+    } else if (step === "reopened") this.#failed.delete(requestId);
+    else if (step === "succeededLate") {
+      const write = this.#failed.get(requestId);
+      if (write !== undefined) this.#failed.set(requestId, { ...write, outcome: step });
+    }
+  }
+}

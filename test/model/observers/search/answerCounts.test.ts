@@ -1,0 +1,315 @@
+// Checks the counts of correct, stale and missing answers against a slow reference that copies the ground truth for
+// every query.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { clientId, replicaId } from "../../../../src/base/ids.ts";
+import { type Micros, seconds } from "../../../../src/base/units.ts";
+import { datasetByName } from "../../../../src/data/dataset.ts";
+import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
+import type { ClusterState } from "../../../../src/model/cluster/state.ts";
+import { copyRun } from "../../../../src/model/history/copyRun.ts";
+import { combineObservers, type Observer } from "../../../../src/model/observers/combineObservers.ts";
+import { monitorOf, PAGE_MONITORING } from "../../../../src/model/observers/monitor.ts";
+import { ReadQuality } from "../../../../src/model/observers/search/readQuality.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import type { SearchQualityCounts } from "../../../../src/model/protocol/frame.ts";
+import { compareVersions, isWrite, type Neighbour, type Version } from "../../../../src/model/protocol/item.ts";
+import type { ReadQuery } from "../../../../src/model/protocol/network/messages.ts";
+import type { Entry } from "../../../../src/model/protocol/replication/log.ts";
+import { termAt } from "../../../../src/model/replica/log.ts";
+import { createEmbedding } from "../../../../src/model/vector/embedding.ts";
+import { findNearest } from "../../../../src/model/vector/exactSearch.ts";
+import { caseCount, isLongSuite } from "../../../support/cases.ts";
+import { dataChurnCommands, dataChurnConfig } from "../../../support/dataChurnRun.ts";
+import { clientFiguresOf, countTimedOutWrites } from "../../../support/requestCounts.ts";
+import { tinyDataset } from "../../../support/tinyDataset.ts";
+import { withMonitor } from "../../../support/withMonitor.ts";
+
+interface Known {
+  readonly best: readonly { readonly id: string; readonly score: number }[];
+  readonly versions: ReadonlyMap<string, Version>;
+  readonly deleted: ReadonlySet<string>;
+  /** The number of neighbours requested, or undefined for a read of `id`. */
+  readonly k: number | undefined;
+  readonly id: string;
+}
+
+/** Keeps a copy of the ground truth for every query. */
+class ReferenceChecker {
+  readonly #state: ClusterState;
+  readonly #asked = new Map<number, Known>();
+  /** Every write that a disk has held. */
+  readonly #writes: Entry[] = [];
+  readonly #seen = new Set<Entry>();
+  /** The term of the entry before each entry, by that one's term and index. */
+  readonly #termBefore = new Map<string, number>();
+  right = 0;
+  wrong = 0;
+  outdated = 0;
+  missing = 0;
+  ghost = 0;
+  empty = 0;
+  unanswered = 0;
+  stale = 0;
+  /** Reads of single items among the stale answers. */
+  staleReads = 0;
+  lastRightAt: Micros | undefined;
+
+  constructor(state: ClusterState) {
+    this.#state = state;
+  }
+
+  readonly observer: Observer = {
+    replica: (id) => {
+      const { disk } = present(this.#state.members[id - 1], "a replica");
+      for (const entry of disk.entries.slice(-100)) {
+        if (this.#seen.has(entry)) continue;
+        this.#termBefore.set(`${entry.term} ${entry.index}`, present(termAt(disk, entry.index - 1), "a term"));
+        this.#seen.add(entry);
+        this.#writes.push(entry);
+      }
+    },
+    client: (_, { at, input, effects }) => {
+      for (const effect of effects) {
+        if (effect.kind === "send" && input.kind === "ask") {
+          const { message } = effect;
+          if (message.kind === "readRequest") this.#ask(message.requestId, message.question);
+        }
+        if (effect.kind !== "report") continue;
+        const { event } = effect;
+        if (event.kind === "unanswered") {
+          const isSearch = this.#asked.get(event.requestId)?.k !== undefined;
+          this.#asked.delete(event.requestId);
+          if (isSearch) this.unanswered += 1;
+        }
+        if (input.kind !== "message" || input.message.kind !== "clientReply" || event.kind !== "answered") continue;
+        const { answer, requestId } = input.message;
+        const known = this.#asked.get(requestId);
+        if (known === undefined || answer.kind !== "answered") continue;
+        this.#asked.delete(requestId);
+        if (answer.answer.kind === "neighbours") this.#judge(known, answer.answer.neighbours, answer.appliedTo, at);
+        else this.#judgeRead(known, answer.answer.item?.version, answer.appliedTo);
+      }
+    },
+  };
+
+  #ask(requestId: number, question: ReadQuery): void {
+    const k = question.kind === "search" ? question.k : undefined;
+    const values = question.kind === "search" ? question.query.values : undefined;
+    const truth = [...monitorOf(this.#state).truth.truth];
+    const items = truth.flatMap(([, { item }]) => (item === undefined ? [] : [item]));
+    this.#asked.set(requestId, {
+      best:
+        values === undefined || k === undefined
+          ? []
+          : findNearest({}, () => items, createEmbedding(values), k).map(({ item: { id }, score }) => ({ id, score })),
+      versions: new Map(truth.map(([id, { version }]) => [id, version])),
+      deleted: new Set(truth.filter(([, { item }]) => item === undefined).map(([id]) => id)),
+      k,
+      id: question.kind === "get" ? question.id : "",
+    });
+  }
+
+  /** Whether a replica that had applied everything up to `appliedTo` may have replaced or deleted `id` since `versions`. */
+  #isExcused(versions: Known["versions"], id: string, appliedTo: Version): boolean {
+    const stood = versions.get(id);
+    return this.#writes.some(({ operation, term, index }) => {
+      if (!isWrite(operation) || operation.id !== id) return false;
+      const written = { term, logIndex: index };
+      return stood !== undefined && compareVersions(written, stood) > 0 && this.#leadsTo(written, appliedTo);
+    });
+  }
+
+  /** True if the log that ends with `end` has `written`; walks back entry by entry. */
+  #leadsTo(written: Version, end: Version): boolean {
+    let term: number | undefined = end.term;
+    for (let index: number = end.logIndex; index > written.logIndex; index -= 1)
+      term = this.#termBefore.get(`${term} ${index}`);
+    return written.logIndex <= end.logIndex && term === written.term;
+  }
+
+  #judgeRead({ id, versions, deleted }: Known, answered: Version | undefined, appliedTo: Version): void {
+    const stood = versions.get(id);
+    if (stood === undefined) return;
+    const isStale =
+      answered === undefined
+        ? !deleted.has(id) && !this.#isExcused(versions, id, appliedTo)
+        : compareVersions(answered, stood) < 0;
+    this.stale += Number(isStale);
+    this.staleReads += Number(isStale);
+  }
+
+  #judge(known: Known, neighbours: readonly Neighbour[], appliedTo: Version, at: Micros): void {
+    const { best, versions, deleted, k = 0 } = known;
+    const old = neighbours.filter(({ id, version }) => {
+      const stood = versions.get(id);
+      return stood !== undefined && compareVersions(version, stood) < 0;
+    });
+    // Whether the item would rank in the top k if added to the answer.
+    const hasPlace = (item: Known["best"][number]) =>
+      [...neighbours, item]
+        .sort((one, other) => other.score - one.score || (one.id < other.id ? -1 : 1))
+        .slice(0, k)
+        .includes(item);
+    const lacks = best.some(
+      (item) =>
+        !neighbours.some((one) => one.id === item.id) &&
+        hasPlace(item) &&
+        !this.#isExcused(versions, item.id, appliedTo),
+    );
+    const ghost = old.some(({ id }) => deleted.has(id));
+    const outdated = old.some(({ id }) => !deleted.has(id));
+    if (ghost || outdated || lacks) this.stale += 1;
+    if (neighbours.length === 0 && best.length > 0) this.empty += 1;
+    else if (ghost || outdated || lacks) {
+      this.wrong += 1;
+      this.ghost += Number(ghost);
+      this.outdated += Number(outdated);
+      this.missing += Number(lacks);
+    } else {
+      this.right += 1;
+      this.lastRightAt = at;
+    }
+  }
+
+  counts(): SearchQualityCounts {
+    const { right, wrong, outdated, missing, ghost, empty, lastRightAt, stale } = this;
+    return { right, wrong, outdated, missing, ghost, skipped: 0, empty, lastRightAt, stale };
+  }
+}
+
+/** A run with many writes, and fifty searches and fifty reads per second. */
+function busyRun(
+  seed: number,
+  counted: boolean,
+): { readonly run: InlineRun; readonly judge: ReferenceChecker; readonly quality: ReadQuality } {
+  const config = dataChurnConfig(seed);
+  const workload = { ...config.workload, searchesPerSecond: 50, readsPerSecond: 50, k: 6 };
+  const run = withMonitor(new InlineRun({ ...config, workload }, tinyDataset), {
+    ...PAGE_MONITORING,
+    customers: counted,
+  });
+  const judge = new ReferenceChecker(run.state);
+  const quality = new ReadQuality(run.state);
+  run.state.observer = combineObservers([judge.observer, quality.observer]);
+  return { run, judge, quality };
+}
+
+describe("answer counts", () => {
+  it("match the reference under random faults", () => {
+    const kinds = { right: 0, outdated: 0, missing: 0, ghost: 0, unanswered: 0 };
+    let staleReads = 0;
+    for (const seed of [2, 3, 4, 6].slice(0, caseCount(4, 2))) {
+      const { run, judge, quality } = busyRun(seed, true);
+      for (const { at, command } of dataChurnCommands(seed, seconds(8))) {
+        run.runUntil(at);
+        if (command.kind !== "aimed") run.command(command);
+      }
+      run.runUntil(seconds(12));
+      const { counts, open, replaced } = present(monitorOf(run.state).customers, "customers");
+      expect(counts).toEqual(judge.counts());
+      const unanswered = clientFiguresOf(run.state).searches.failed;
+      expect(unanswered).toBe(judge.unanswered);
+      const { searches, stale } = quality.report();
+      expect(counts.right + counts.wrong + counts.empty).toBe(searches);
+      expect(counts.stale).toBe(stale);
+      staleReads += judge.staleReads;
+      // Memory is bounded by the open requests.
+      expect(open.size).toBeLessThan(150);
+      expect(replaced.length).toBeLessThan(1_000);
+      for (const [kind, sum] of Object.entries(kinds))
+        Object.assign(kinds, { [kind]: sum + Reflect.get({ ...counts, unanswered }, kind) });
+    }
+    for (const count of [...Object.values(kinds), staleReads]) expect(count).toBeGreaterThan(0);
+  });
+
+  it.runIf(isLongSuite)("continue identically in a copied run and do not affect the hash", () => {
+    const { run } = busyRun(2, true);
+    run.runUntil(seconds(2));
+    const copy = copyRun(run, tinyDataset);
+    run.runUntil(seconds(5));
+    copy.runUntil(seconds(5));
+    expect(monitorOf(copy.state).customers).toEqual(monitorOf(run.state).customers);
+    const { run: uncounted } = busyRun(2, false);
+    uncounted.runUntil(seconds(2));
+    uncounted.runUntil(seconds(5));
+    expect(monitorOf(uncounted.state).customers).toBeUndefined();
+    expect(uncounted.hash()).toBe(run.hash());
+  });
+
+  it("include a missing item that was rewritten after an unacknowledged delete", () => {
+    const config = defaultRun(7);
+    const cluster = { ...DEFAULT_CLUSTER, mode: "asynchronous" as const, initialLeader: replicaId(1) };
+    const workload = { ...DEFAULT_WORKLOAD, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
+    const dataset = datasetByName("products");
+    const run = withMonitor(
+      new InlineRun({ ...config, cluster: { ...cluster, readPolicy: "any" }, workload }, dataset),
+    );
+    const quality = new ReadQuality(run.state);
+    run.state.observer = combineObservers([quality.observer]);
+    const draft = present(present(dataset.items[3], "an item").drafts[0], "a draft");
+    const [first, second, third] = [clientId(1), clientId(2), clientId(3)];
+    run.runUntil(seconds(1));
+    const { embedding: values, payload } = draft;
+    const put = { kind: "write", client: second, draft: { kind: "put", id: "own", values, payload } } as const;
+    run.command({ kind: "partition", groups: [[first], [replicaId(1), replicaId(2), second], [replicaId(3), third]] });
+    run.command(put);
+    run.runUntil(seconds(2));
+    run.command({ kind: "write", client: first, draft: { kind: "delete", id: "own" } });
+    run.runUntil(seconds(6));
+    run.command(put);
+    run.runUntil(seconds(8));
+    expect([run.state.counters.writesAcknowledged, countTimedOutWrites(run.state)]).toEqual([2, 1]);
+    run.command({ kind: "search", client: third, values, k: 5 });
+    run.runUntil(seconds(10));
+    expect(monitorOf(run.state).customers?.counts).toMatchObject({ wrong: 1, missing: 1 });
+    expect(quality.report()).toMatchObject({ searches: 1, stale: 1 });
+  });
+
+  it("do not treat the misses of an approximate index as stale", () => {
+    for (const seed of [7, 47].slice(0, caseCount(2, 1))) {
+      const config = defaultRun(seed);
+      const searchIndex = { kind: "hnsw", m: 4, efConstruction: 16, ef: 5, replicas: "all" } as const;
+      // The leader is asked, and has applied all that it has acknowledged.
+      const cluster = { ...DEFAULT_CLUSTER, readPolicy: "linearizable" as const, searchIndex };
+      const workload = { ...DEFAULT_WORKLOAD, writesPerSecond: 20, searchesPerSecond: 50, readsPerSecond: 20 };
+      const run = withMonitor(new InlineRun({ ...config, cluster, workload }, datasetByName("products")));
+      const quality = new ReadQuality(run.state);
+      run.state.observer = combineObservers([quality.observer]);
+      run.runUntil(seconds(6));
+      const { counts } = present(monitorOf(run.state).customers, "customers");
+      expect(counts).toMatchObject({ stale: 0, missing: 0, outdated: 0, ghost: 0 });
+      expect(counts.skipped).toBeGreaterThan(0);
+      expect(counts.wrong).toBe(counts.skipped);
+      expect(quality.report()).toMatchObject({ stale: 0 });
+    }
+  });
+
+  it("record empty answers after a wipe and unanswered searches after a crash", () => {
+    const config = defaultRun(7);
+    const cluster = { ...DEFAULT_CLUSTER, replicaCount: 1, writeQuorum: 1, readQuorum: 1, initialLeader: replicaId(1) };
+    const workload = { ...DEFAULT_WORKLOAD, clients: 1, writesPerSecond: 0, searchesPerSecond: 10 };
+    const run = withMonitor(new InlineRun({ ...config, cluster, workload }, datasetByName("products")));
+    run.runUntil(seconds(2));
+    const before = present(monitorOf(run.state).customers, "customers").counts;
+    expect(before).toMatchObject({ wrong: 0, empty: 0 });
+    expect(clientFiguresOf(run.state).searches.failed).toBe(0);
+    expect(before.right).toBeGreaterThan(15);
+    expect(before.lastRightAt).toBeGreaterThan(seconds(1.8));
+    run.command({ kind: "wipe", replicaId: replicaId(1) });
+    const since = monitorOf(run.state).customers?.counts.lastRightAt;
+    run.runUntil(seconds(6));
+    const after = present(monitorOf(run.state).customers, "customers").counts;
+    expect(after.empty).toBeGreaterThan(15);
+    expect(after.lastRightAt).toBe(since);
+    run.command({ kind: "crash", replicaId: replicaId(1) });
+    run.runUntil(seconds(12));
+    expect(clientFiguresOf(run.state).searches.failed).toBeGreaterThan(15);
+  });
+
+  it("cannot start in the middle of a run", () => {
+    const run = new InlineRun(defaultRun(7), datasetByName("products"));
+    run.runUntil(seconds(1));
+    expect(() => withMonitor(run)).toThrow("from its beginning");
+  });
+});

@@ -1,0 +1,70 @@
+// Detects when a client's answer misses its own write.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { clientId, replicaId } from "../../../../src/base/ids.ts";
+import { after, type Micros, millis, seconds } from "../../../../src/base/units.ts";
+import { datasetByName } from "../../../../src/data/dataset.ts";
+import { loadBuiltInScenario } from "../../../../src/data/scenarios/loadBuiltIn.ts";
+import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
+import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
+import type { Command } from "../../../../src/model/protocol/commands.ts";
+import type { MissedWrite } from "../../../../src/model/protocol/frame.ts";
+import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leaderlessRuns.ts";
+import { withMonitor } from "../../../support/withMonitor.ts";
+
+function missedIn(run: InlineRun, client: number): MissedWrite | undefined {
+  const travelled = { end: run.state.now, fact: run.state.facts.last, branch: 0 };
+  const playback = { runId: 1, playing: true, playbackRate: 1, reachedRate: 1, failure: undefined, travelled };
+  return buildFrame(run.state, playback).clients[client - 1]?.missed;
+}
+
+/** The write that c3 misses at each given time in the read-your-writes scenario. */
+function missedBy(instants: readonly Micros[]): readonly (MissedWrite | undefined)[] {
+  const found = loadBuiltInScenario("read-your-writes");
+  if (!found.ok) throw new Error(found.problem);
+  const { config, commands } = found.value.inputs;
+  const run = withMonitor(new InlineRun(config, datasetByName(config.workload.dataset)));
+  const left = [...commands];
+  return instants.map((at) => {
+    for (let next = left[0]; next !== undefined && next.at <= at; next = left[0]) {
+      left.shift();
+      run.runUntil(next.at);
+      run.take(next);
+    }
+    run.runUntil(at);
+    return missedIn(run, 3);
+  });
+}
+
+describe("a client that reads its own write", () => {
+  it("misses it where any replica may answer, and finds it under the session policy", () => {
+    const [stale, session] = missedBy([seconds(7.5), after(seconds(24), millis(500))]);
+    expect(stale).toMatchObject({ id: "p-001", deleted: false, behind: true, by: 3 });
+    expect(stale?.age).toBeLessThan(seconds(0.5));
+    expect(session).toBeUndefined();
+  });
+
+  it("misses it when clock skew lets an older write win", () => {
+    const { payload, embedding: values } = present(CONTENDED_DATASET.items[9]?.drafts[0], "a draft");
+    const config = leaderlessTestConfig({ seed: 1, cluster: { replicaCount: 3, writeQuorum: 1, readQuorum: 1 } });
+    const rates = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
+    const run = withMonitor(
+      new InlineRun({ ...config, workload: { ...config.workload, ...rates } }, CONTENDED_DATASET),
+    );
+    const asks = (command: Command) => {
+      run.command(command);
+      run.runFor(millis(300));
+    };
+    asks({ kind: "clock", replicaId: replicaId(3), offset: seconds(1), drift: 0 });
+    // The later write of c1 has the lower stamp, and no replica keeps it.
+    for (const client of [3, 1].map(clientId))
+      asks({ kind: "write", client, draft: { kind: "put", id: "one", values, payload } });
+    for (const client of [3, 1].map(clientId)) asks({ kind: "search", client, values, k: 3 });
+    expect(missedIn(run, 3)).toBeUndefined();
+    expect(missedIn(run, 1)).toMatchObject({ id: "one", deleted: false, by: 1, outstamped: true });
+    // What another client has deleted since is not missed.
+    asks({ kind: "write", client: clientId(3), draft: { kind: "delete", id: "one" } });
+    asks({ kind: "search", client: clientId(1), values, k: 3 });
+    expect(missedIn(run, 1)).toBeUndefined();
+  });
+});
