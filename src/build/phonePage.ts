@@ -35,7 +35,7 @@ export const phonePagePlugin: Plugin = {
 /** Modules that the phones' worker imports but does not need, and the file that replaces each. */
 export const PHONE_WORKER_REPLACEMENTS = {
   "src/data/link/legacyScript.ts": "src/phone/run/replacements/legacyScript.ts",
-  "src/data/scenarios/crossValidation.ts": "src/phone/run/replacements/crossValidation.ts",
-  "src/data/scenarios/warnings.ts": "src/phone/run/replacements/warnings.ts",
+  "src/data/scenarios/validation/crossValidation.ts": "src/phone/run/replacements/crossValidation.ts",
+  "src/data/scenarios/validation/warnings.ts": "src/phone/run/replacements/warnings.ts",
   "src/data/databases/presets.ts": "src/phone/run/replacements/presets.ts",
 };

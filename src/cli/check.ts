@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { errorMessage } from "../base/formatText.ts";
 import { hasSignature } from "../data/readers/bytes.ts";
 import { GZIP_SIGNATURE } from "../data/readers/gzip.ts";
-import { decodeTextFile } from "../data/scenarios/fileText.ts";
+import { decodeTextFile } from "../data/scenarios/parsing/fileText.ts";
 import { checkHistory } from "../model/checkers/offlineLinearizability.ts";
 import { CHECK_HELP, readCheckOptions } from "./checkOptions.ts";
 import { InputError, runCommand } from "./exit.ts";

@@ -1,5 +1,5 @@
 /** Reads the command line of `npm run experiment`. */
-import { suggestWord } from "../data/scenarios/didYouMean.ts";
+import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
 import { InputError } from "./exit.ts";
 import type { ExperimentPart } from "./experimentParts.ts";
 import type { Experiment, ExperimentFlags } from "./experiments/experiment.ts";

@@ -1,5 +1,5 @@
 /** Implements `--part` and `--merge`, which split an experiment across computers and combine the results. */
-import { decodeTextFile } from "../data/scenarios/fileText.ts";
+import { decodeTextFile } from "../data/scenarios/parsing/fileText.ts";
 import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { InputError } from "./exit.ts";
 import type { Trial } from "./experiments/experiment.ts";

@@ -7,11 +7,11 @@ import { lessonNames } from "../data/lessons/catalog.ts";
 import { findLessonFile } from "../data/lessons/lessonIndex.ts";
 import { registerLoadedTable } from "../data/loadedDatasets.ts";
 import { findPuzzleFile, puzzleNames } from "../data/puzzles/puzzles.ts";
-import type { ActionFile } from "../data/scenarios/actionSchema.ts";
+import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
 import { builtInNames, builtInScenario } from "../data/scenarios/builtInScenarios.ts";
-import { suggestWord } from "../data/scenarios/didYouMean.ts";
-import { decodeTextFile } from "../data/scenarios/fileText.ts";
-import type { ParsedWithWarnings } from "../data/scenarios/lenientJson.ts";
+import { decodeTextFile } from "../data/scenarios/parsing/fileText.ts";
+import type { ParsedWithWarnings } from "../data/scenarios/parsing/lenientJson.ts";
+import { parseScenarioText } from "../data/scenarios/parsing/scenarioText.ts";
 import {
   describeFileMismatch,
   describeParsingChange,
@@ -25,8 +25,8 @@ import {
   type ScenarioOverrides,
   type ScenarioResult,
 } from "../data/scenarios/scenario.ts";
-import { parseScenarioText } from "../data/scenarios/scenarioText.ts";
 import type { ScenarioFile } from "../data/scenarios/schema.ts";
+import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
 import { choicesIn, type RequiredDataset } from "../model/protocol/dataset.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";
 import { tryReadFile } from "./readFile.ts";

@@ -1,7 +1,7 @@
 /** Formats the warning for a scenario action that could not be applied. */
 import { type Micros, toSeconds } from "../base/units.ts";
-import { currentSpelling } from "../data/scenarios/aliases.ts";
-import { commandsToActions } from "../data/scenarios/commandsToActions.ts";
+import { commandsToActions } from "../data/scenarios/actions/commandsToActions.ts";
+import { currentSpelling } from "../data/scenarios/parsing/aliases.ts";
 import type { Command, CommandProblem, SelectorCommand } from "../model/protocol/commands.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 

@@ -2,9 +2,9 @@
 import { formatList } from "../base/formatText.ts";
 import { MAX_DRILL_SEEDS, planDrill } from "../data/drill/drillPlan.ts";
 import { runTrial } from "../data/drill/runTrial.ts";
-import { durationTextProblem, parseDuration } from "../data/scenarios/duration.ts";
+import { durationTextProblem, parseDuration } from "../data/scenarios/parsing/duration.ts";
+import { parseScenarioText } from "../data/scenarios/parsing/scenarioText.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
-import { parseScenarioText } from "../data/scenarios/scenarioText.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { createInThreadPool } from "../host/workerPool.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";

@@ -1,6 +1,6 @@
 /** The `replicascope` executable. Dispatches to a subcommand, or serves the app if none is given. */
 import { dirname } from "node:path";
-import { suggestWord } from "../data/scenarios/didYouMean.ts";
+import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
 import { reportProblem, runCommand } from "./exit.ts";
 import { SERVE_HELP, serve } from "./serve.ts";
 

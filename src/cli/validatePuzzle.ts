@@ -1,6 +1,6 @@
 /** Checks, for `sim`, that a puzzle's scripted solution reaches its goal. */
 import { datasetByName } from "../data/dataset.ts";
-import { withoutSolution, withSolution } from "../data/scenarios/puzzleFile.ts";
+import { withoutSolution, withSolution } from "../data/scenarios/lessons/puzzleFile.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { meetsRequirement, type Requirement, subjectOf } from "../model/protocol/guarantees/requirement.ts";

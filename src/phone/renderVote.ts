@@ -1,6 +1,6 @@
 /** Renders the voting screen into `phone.html`. */
 import { present } from "../base/assert.ts";
-import { CURVE_VIEW_BOX } from "../data/scenarios/curveViewBox.ts";
+import { CURVE_VIEW_BOX } from "../data/scenarios/lessons/curveViewBox.ts";
 import { createHtmlElement, createSvgElement, renderIfChanged, requireElement } from "./dom.ts";
 import type { AnswerButton, VoterScreen } from "./voterScreen.ts";
 

@@ -16,7 +16,7 @@ import { summariseLosses } from "../../src/cli/experiments/lossOnFailover.ts";
 import { applySweptSettings, expandCombinations } from "../../src/cli/experiments/parameterSweep.ts";
 import { shortenOptions } from "../../src/cli/experiments/shortLabels.ts";
 import { splitIntoBatches } from "../../src/cli/trialMessages.ts";
-import { formatSweptValue } from "../../src/data/scenarios/applySettings.ts";
+import { formatSweptValue } from "../../src/data/scenarios/config/applySettings.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";
 import { quantilesOf, toHistogram } from "../../src/model/observers/quantiles.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";

@@ -13,8 +13,8 @@ import {
   formatGuess,
   formatSceneAnswer,
   isCorrectGuess,
-} from "../../src/data/scenarios/lessonAnswers.ts";
-import { compileButtonActions } from "../../src/data/scenarios/lessonButtons.ts";
+} from "../../src/data/scenarios/lessons/lessonAnswers.ts";
+import { compileButtonActions } from "../../src/data/scenarios/lessons/lessonButtons.ts";
 import { checkScenario, compileScenario, type Scenario } from "../../src/data/scenarios/scenario.ts";
 import type { Guess, SceneQuestion } from "../../src/model/protocol/lessons/lessonScenes.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";

@@ -6,7 +6,7 @@ import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts"
 import { runSeeds } from "../../src/cli/runSeeds.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { findPuzzleFile, puzzleNames } from "../../src/data/puzzles/puzzles.ts";
-import { withSolution } from "../../src/data/scenarios/puzzleFile.ts";
+import { withSolution } from "../../src/data/scenarios/lessons/puzzleFile.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../src/data/scenarios/schema.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";

@@ -4,8 +4,8 @@ import { present } from "../../src/base/assert.ts";
 import { validateLesson } from "../../src/cli/validateLesson.ts";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
-import { lessonToScenario } from "../../src/data/scenarios/lessonFile.ts";
-import { formatWhatIfResult } from "../../src/data/scenarios/whatIfRuns.ts";
+import { lessonToScenario } from "../../src/data/scenarios/lessons/lessonFile.ts";
+import { formatWhatIfResult } from "../../src/data/scenarios/lessons/whatIfRuns.ts";
 import { lessonNamed } from "../support/lessonStops.ts";
 import { readScenario } from "../support/scenarioText.ts";
 

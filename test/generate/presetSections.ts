@@ -4,7 +4,7 @@ import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
 import { findFixed, listRows } from "../../src/data/databases/settings/settingTable.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
-import { listClientOptions } from "../../src/data/scenarios/presetOptions.ts";
+import { listClientOptions } from "../../src/data/scenarios/databases/presetOptions.ts";
 
 /** The options as `path: value`, so that two presets can be compared. */
 export function listOptions(path: string, value: unknown): readonly string[] {

@@ -6,7 +6,7 @@ import { clientId, replicaId } from "../../src/base/ids.ts";
 import { micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { builtInNames, builtInScenario } from "../../src/data/scenarios/builtInScenarios.ts";
-import type { DefaultsEra } from "../../src/data/scenarios/legacyDefaults.ts";
+import type { DefaultsEra } from "../../src/data/scenarios/config/legacyDefaults.ts";
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../src/model/history/replay.ts";

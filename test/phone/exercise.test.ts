@@ -6,7 +6,7 @@ import type { ExercisePress, OfferedExercise, Roster } from "../../src/data/clas
 import { lecturerRequestSchema } from "../../src/data/classroom/classMessages.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
-import { buildPressReplay, inputsWithPress, toMeasurementPlan } from "../../src/data/scenarios/exerciseRuns.ts";
+import { buildPressReplay, inputsWithPress, toMeasurementPlan } from "../../src/data/scenarios/lessons/exerciseRuns.ts";
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { buildExerciseScreen } from "../../src/phone/exerciseScreen.ts";

@@ -6,7 +6,7 @@ import { after, micros, millis, seconds } from "../../src/base/units.ts";
 import { whyPhonesCannotFollow } from "../../src/data/classroom/followedRun.ts";
 import { MAX_FOLLOWED_EVENTS, MAX_FOLLOWED_LINK_LENGTH } from "../../src/data/classroom/limits.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
-import { compileButtonActions } from "../../src/data/scenarios/lessonButtons.ts";
+import { compileButtonActions } from "../../src/data/scenarios/lessons/lessonButtons.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";

@@ -11,8 +11,8 @@ import type { ValueFormat } from "../../src/data/databases/settings/settingValue
 import { checkSetup, configOfSetup } from "../../src/data/drill/clusterSetup.ts";
 import { chooseFaultLength } from "../../src/data/drill/drillTiming.ts";
 import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
-import { DURATION_PATTERN } from "../../src/data/scenarios/duration.ts";
-import { withOption } from "../../src/data/scenarios/optionPaths.ts";
+import { withOption } from "../../src/data/scenarios/config/optionPaths.ts";
+import { DURATION_PATTERN } from "../../src/data/scenarios/parsing/duration.ts";
 import { buildJsonSchema } from "../../src/data/scenarios/schema.ts";
 import { hasLeader } from "../../src/model/protocol/config/clusterTraits.ts";
 import { memberCount } from "../../src/model/protocol/config/config.ts";

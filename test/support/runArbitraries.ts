@@ -4,7 +4,12 @@ import { type Address, clientId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { embedProduct, embedQuery } from "../../src/data/embedQuery.ts";
-import { isMessageKind, MESSAGE_KINDS, READ_POLICIES, RULE_NAMES } from "../../src/data/scenarios/modelNames.ts";
+import {
+  isMessageKind,
+  MESSAGE_KINDS,
+  READ_POLICIES,
+  RULE_NAMES,
+} from "../../src/data/scenarios/parsing/modelNames.ts";
 import type { Command, RandomFault, SelectorCommand, WriteDraft } from "../../src/model/protocol/commands.ts";
 import {
   DEFAULT_RULES,

@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { formatCount, formatList } from "../../base/formatText.ts";
 import { createHash, feedText, hashText } from "../../base/hash.ts";
 import { type Conclusion, concludeComparison, formatFindings } from "../../data/comparisonSummary.ts";
-import { formatSweptValue, type SweptSetting } from "../../data/scenarios/applySettings.ts";
+import { formatSweptValue, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { compileScenario, type Scenario } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
 import { InputError } from "../exit.ts";

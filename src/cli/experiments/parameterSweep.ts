@@ -1,14 +1,14 @@
 /** Expands flags such as `--set cluster.writeQuorum=1,2,3` into combinations. */
 
 import { PRESETS } from "../../data/databases/presets.ts";
-import { currentSpelling, otherSpellingAt } from "../../data/scenarios/aliases.ts";
-import { applySettings, isByHash, type SweptSetting } from "../../data/scenarios/applySettings.ts";
-import { formatSuggestion, suggestWord } from "../../data/scenarios/didYouMean.ts";
+import { applySettings, isByHash, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
+import { listSettingNames } from "../../data/scenarios/databases/settingNames.ts";
+import { AssignmentError, findSettingName } from "../../data/scenarios/databases/settingOverrides.ts";
+import { currentSpelling, otherSpellingAt } from "../../data/scenarios/parsing/aliases.ts";
 import type { ScenarioResult } from "../../data/scenarios/scenario.ts";
 import { formatJsonSchema, type ScenarioFile } from "../../data/scenarios/schema.ts";
-import { listSettingNames } from "../../data/scenarios/settingNames.ts";
-import { AssignmentError, findSettingName } from "../../data/scenarios/settingOverrides.ts";
-import { findSynonym } from "../../data/scenarios/synonyms.ts";
+import { formatSuggestion, suggestWord } from "../../data/scenarios/validation/didYouMean.ts";
+import { findSynonym } from "../../data/scenarios/validation/synonyms.ts";
 import { InputError } from "../exit.ts";
 import { invalidFlagError } from "../flags.ts";
 

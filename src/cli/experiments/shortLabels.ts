@@ -1,5 +1,5 @@
 /** Short names for the options and values of a comparison. JSON and CSV output use the full names instead. */
-import { formatSweptValue, type SweptSetting } from "../../data/scenarios/applySettings.ts";
+import { formatSweptValue, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 
 const MAX_VALUE_CHARACTERS = 14;
 

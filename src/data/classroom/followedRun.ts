@@ -10,7 +10,7 @@ import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { RunInputs, RunProgress } from "../../model/protocol/session.ts";
 import { linkFragment } from "../link/link.ts";
 import { createPausedRunContent } from "../link/runContent.ts";
-import { clearScriptMarks } from "../scenarios/scriptedCommands.ts";
+import { clearScriptMarks } from "../scenarios/actions/scriptedCommands.ts";
 import type { CommitMark } from "./classMessages.ts";
 import { MAX_FOLLOWED_EVENTS } from "./limits.ts";
 

@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { listControllerMembers, listMemberMachines } from "../../model/protocol/controller/controllerMembers.ts";
-import { withOption } from "../scenarios/optionPaths.ts";
+import { withOption } from "../scenarios/config/optionPaths.ts";
 import { configOfSetup, nameMember } from "./clusterSetup.ts";
 import type { ClusterSetup, FailureTask } from "./drillTypes.ts";
 import { findFollowerTarget, findLeaderTarget, listInitialRoles } from "./faultTargets.ts";

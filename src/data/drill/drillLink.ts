@@ -2,11 +2,18 @@
 import * as z from "zod/mini";
 import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import { packFragment, unpackFragment } from "../link/fragment.ts";
-import { eraOfModel } from "../scenarios/legacyDefaults.ts";
+import { eraOfModel } from "../scenarios/config/legacyDefaults.ts";
+import {
+  flag,
+  integerWithin,
+  listSchema,
+  nonEmptyString,
+  oneOf,
+  strictRecord,
+} from "../scenarios/parsing/validators.ts";
 import { checkScenario, type ScenarioResult } from "../scenarios/scenario.ts";
-import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/scenarioProblem.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../scenarios/schema.ts";
-import { flag, integerWithin, listSchema, nonEmptyString, oneOf, strictRecord } from "../scenarios/validators.ts";
+import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/validation/scenarioProblem.ts";
 import { setupOfScenario } from "./clusterSetup.ts";
 import { MAX_DRILL_CLUSTERS } from "./drillPlan.ts";
 import type { DrillCluster } from "./drillTypes.ts";

@@ -10,9 +10,9 @@ import {
   type WorkloadConfig,
 } from "../../model/protocol/config/config.ts";
 import { LIMITS } from "../../model/protocol/config/limits.ts";
-import { workloadRates } from "../scenarios/defaults.ts";
+import { workloadRates } from "../scenarios/config/defaults.ts";
 import type { WorkloadFile } from "../scenarios/schema.ts";
-import { zonesAsRegions } from "../scenarios/shardsSchema.ts";
+import { zonesAsRegions } from "../scenarios/shards/shardsSchema.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
 

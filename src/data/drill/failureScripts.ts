@@ -12,7 +12,7 @@ import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { Hazard } from "../dataLossRisk.ts";
-import type { ActionFile } from "../scenarios/actionSchema.ts";
+import type { ActionFile } from "../scenarios/actions/actionSchema.ts";
 import { listPreferredVictims } from "./controllerVariants.ts";
 import { chooseBothDownTime } from "./drillTiming.ts";
 import type { FailureTask } from "./drillTypes.ts";

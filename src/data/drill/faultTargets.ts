@@ -12,7 +12,7 @@ import { listMemberMachines } from "../../model/protocol/controller/controllerMe
 import { computePlacement, machinesOfShard } from "../../model/protocol/shards/placement.ts";
 import { machineName } from "../../model/protocol/shards/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
-import type { ActionFile } from "../scenarios/actionSchema.ts";
+import type { ActionFile } from "../scenarios/actions/actionSchema.ts";
 import { nameMember } from "./clusterSetup.ts";
 import type { MemberRole } from "./drillTypes.ts";
 

@@ -7,7 +7,7 @@ import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { measureClients } from "../../model/report/clientMeter.ts";
 import { measureInitialItems } from "../../model/report/initialItemMeter.ts";
-import type { ActionFile } from "../scenarios/actionSchema.ts";
+import type { ActionFile } from "../scenarios/actions/actionSchema.ts";
 import { chooseAbsenceWithinLag, chooseStepInterval, chooseView } from "./drillTiming.ts";
 import type { LossStep, MemberRole, SequenceTask, SequenceTrial } from "./drillTypes.ts";
 import { aimAt, createIsolation, findClientBeside, listRoles } from "./faultTargets.ts";

@@ -9,13 +9,13 @@ import {
   readSettings,
   type SettingValues,
 } from "../databases/settings/settingTable.ts";
-import { currentSpelling } from "../scenarios/aliases.ts";
-import { expandSettings } from "../scenarios/databaseSettings.ts";
-import { readOption, withOption } from "../scenarios/optionPaths.ts";
-import { findMatchingPreset } from "../scenarios/presetConfig.ts";
-import { expandPreset, findAppliedPreset } from "../scenarios/presetOptions.ts";
-import { encodeEveryOption, listOptions } from "../scenarios/setupOfConfig.ts";
-import { workloadCodec } from "../scenarios/workloadSchema.ts";
+import { readOption, withOption } from "../scenarios/config/optionPaths.ts";
+import { encodeEveryOption, listOptions } from "../scenarios/config/setupOfConfig.ts";
+import { workloadCodec } from "../scenarios/config/workloadSchema.ts";
+import { expandSettings } from "../scenarios/databases/databaseSettings.ts";
+import { findMatchingPreset } from "../scenarios/databases/presetConfig.ts";
+import { expandPreset, findAppliedPreset } from "../scenarios/databases/presetOptions.ts";
+import { currentSpelling } from "../scenarios/parsing/aliases.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
 import { describeOption } from "./optionLabels.ts";

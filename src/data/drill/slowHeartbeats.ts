@@ -6,7 +6,7 @@
 import { deepEqual } from "../../base/equality.ts";
 import { millis } from "../../base/units.ts";
 import { presetNamed } from "../databases/presets.ts";
-import { serializeDuration } from "../scenarios/duration.ts";
+import { serializeDuration } from "../scenarios/parsing/duration.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { chooseRestartTime } from "./drillTiming.ts";
 import type { ClusterSetup } from "./drillTypes.ts";

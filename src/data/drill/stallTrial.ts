@@ -5,9 +5,9 @@ import { after, later, type Micros, micros, millis, toSeconds, ZERO } from "../.
 import { liveLeader } from "../../model/cluster/world.ts";
 import { addObserver } from "../../model/observers/combineObservers.ts";
 import { electionTimeoutOf } from "../../model/protocol/config/effectiveConfig.ts";
-import { expandSettings } from "../scenarios/databaseSettings.ts";
-import { serializeDuration } from "../scenarios/duration.ts";
-import { withOption } from "../scenarios/optionPaths.ts";
+import { withOption } from "../scenarios/config/optionPaths.ts";
+import { expandSettings } from "../scenarios/databases/databaseSettings.ts";
+import { serializeDuration } from "../scenarios/parsing/duration.ts";
 import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
 import { chooseFaultTime, chooseSettlingTime, findFailureTimeout } from "./drillTiming.ts";
 import type { ClusterSetup, StallTask, StallTrial } from "./drillTypes.ts";

@@ -1,8 +1,8 @@
 /** Upgrades legacy documents, which do not distinguish a lesson's scripted commands from the user's. */
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { commandsToActions } from "../scenarios/commandsToActions.ts";
+import { commandsToActions } from "../scenarios/actions/commandsToActions.ts";
+import { clearScriptMarks } from "../scenarios/actions/scriptedCommands.ts";
 import { loadBuiltInScenario } from "../scenarios/loadBuiltIn.ts";
-import { clearScriptMarks } from "../scenarios/scriptedCommands.ts";
 
 /** The first model version whose documents mark the commands that belong to a lesson's script. */
 const FIRST_MODEL_WITH_SCRIPT_MARKS = 4;

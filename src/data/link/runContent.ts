@@ -6,7 +6,7 @@ import type { Guess } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { RunInputs, RunMoment } from "../../model/protocol/session.ts";
 import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
-import type { LessonDefinition } from "../scenarios/lessonFile.ts";
+import type { LessonDefinition } from "../scenarios/lessons/lessonFile.ts";
 import type { SavedSelection } from "./savedSelection.ts";
 
 /** A branch other than the open one. */

@@ -6,16 +6,13 @@ import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../model/protocol/session.ts";
 import { CHOICE_ORDER, upgradeGuesses } from "../lessons/choiceOrder.ts";
-import { actionCodec } from "../scenarios/actionSchema.ts";
-import { commandsToActions } from "../scenarios/commandsToActions.ts";
-import { parseDuration, serializeDuration } from "../scenarios/duration.ts";
+import { actionCodec } from "../scenarios/actions/actionSchema.ts";
+import { commandsToActions } from "../scenarios/actions/commandsToActions.ts";
+import { eraOfModel } from "../scenarios/config/legacyDefaults.ts";
 import { encodeRunConfig, inputsDigest, runToScenario, scenarioToInputs } from "../scenarios/exportScenario.ts";
-import { eraOfModel } from "../scenarios/legacyDefaults.ts";
-import { decodeLesson, encodeLesson } from "../scenarios/lessonFile.ts";
-import { moveCount, puzzleFromFile, puzzleShape, puzzleToFile } from "../scenarios/puzzleFile.ts";
-import { checkScenarioSemantics, type ScenarioResult } from "../scenarios/scenario.ts";
-import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/scenarioProblem.ts";
-import { type ScenarioFile, scenarioFileSchema } from "../scenarios/schema.ts";
+import { decodeLesson, encodeLesson } from "../scenarios/lessons/lessonFile.ts";
+import { moveCount, puzzleFromFile, puzzleShape, puzzleToFile } from "../scenarios/lessons/puzzleFile.ts";
+import { parseDuration, serializeDuration } from "../scenarios/parsing/duration.ts";
 import {
   flag,
   integerWithin,
@@ -25,8 +22,11 @@ import {
   oneOf,
   runHash,
   strictRecord,
-} from "../scenarios/validators.ts";
-import { durationCodec } from "../scenarios/valueCodecs.ts";
+} from "../scenarios/parsing/validators.ts";
+import { durationCodec } from "../scenarios/parsing/valueCodecs.ts";
+import { checkScenarioSemantics, type ScenarioResult } from "../scenarios/scenario.ts";
+import { type ScenarioFile, scenarioFileSchema } from "../scenarios/schema.ts";
+import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/validation/scenarioProblem.ts";
 import { markLegacyScript } from "./legacyScript.ts";
 import {
   type LinkResult,

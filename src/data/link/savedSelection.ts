@@ -2,8 +2,8 @@
 import * as z from "zod/mini";
 import { MAX_REPLICAS } from "../../base/ids.ts";
 import { COMPARISON_BASES, MAX_COMPARISON_COLUMNS } from "../../model/protocol/comparison.ts";
-import { READ_POLICIES } from "../scenarios/modelNames.ts";
-import { flag, integerWithin, oneOf, strictRecord } from "../scenarios/validators.ts";
+import { READ_POLICIES } from "../scenarios/parsing/modelNames.ts";
+import { flag, integerWithin, oneOf, strictRecord } from "../scenarios/parsing/validators.ts";
 
 const count = integerWithin(0, Number.MAX_SAFE_INTEGER);
 const ordinal = integerWithin(1, MAX_REPLICAS);

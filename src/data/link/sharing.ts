@@ -1,6 +1,6 @@
 /** Adjusts which commands count as scripted when one user shares a run and another opens it. */
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { clearScriptMarks, markAllScripted } from "../scenarios/scriptedCommands.ts";
+import { clearScriptMarks, markAllScripted } from "../scenarios/actions/scriptedCommands.ts";
 import type { RunContent } from "./runContent.ts";
 
 function withInputs(content: RunContent, change: (inputs: RunInputs) => RunInputs): RunContent {

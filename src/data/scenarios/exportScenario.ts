@@ -15,19 +15,19 @@ import {
 } from "../../model/protocol/config/config.ts";
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { clusterCodec as clusterForm } from "./clusterSchema.ts";
-import { omitDefaults } from "./codecs.ts";
-import { commandsToActions } from "./commandsToActions.ts";
-import { MACHINE_NAME } from "./controllerOptions.ts";
-import { scenarioEndTime } from "./defaults.ts";
-import { parseDuration, serializeDuration } from "./duration.ts";
-import { ALWAYS_WRITTEN_OPTIONS } from "./legacyDefaults.ts";
-import { toMachineName } from "./modelNames.ts";
-import { explicitLinkQuality, network as networkForm } from "./networkSchema.ts";
+import { commandsToActions } from "./actions/commandsToActions.ts";
+import { clusterCodec as clusterForm } from "./config/clusterSchema.ts";
+import { scenarioEndTime } from "./config/defaults.ts";
+import { ALWAYS_WRITTEN_OPTIONS } from "./config/legacyDefaults.ts";
+import { explicitLinkQuality, network as networkForm } from "./config/networkSchema.ts";
+import { workloadCodec as workloadForm } from "./config/workloadSchema.ts";
+import { MACHINE_NAME } from "./controller/controllerOptions.ts";
+import { omitDefaults } from "./parsing/codecs.ts";
+import { parseDuration, serializeDuration } from "./parsing/duration.ts";
+import { toMachineName } from "./parsing/modelNames.ts";
 import { compileScenario, type ScenarioResult } from "./scenario.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, type WorkloadFile } from "./schema.ts";
-import { shardsCodec as shardsForm } from "./shardsSchema.ts";
-import { workloadCodec as workloadForm } from "./workloadSchema.ts";
+import { shardsCodec as shardsForm } from "./shards/shardsSchema.ts";
 
 interface ExportMetadata {
   readonly title?: string | undefined;

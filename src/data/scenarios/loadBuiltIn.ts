@@ -1,9 +1,9 @@
 /** Compiles built-in scenarios into run inputs. */
 import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
+import { markAllScripted } from "./actions/scriptedCommands.ts";
 import { builtInNames, builtInScenario } from "./builtInScenarios.ts";
 import { checkScenario, compileScenario, type Scenario, type ScenarioResult } from "./scenario.ts";
-import { markAllScripted } from "./scriptedCommands.ts";
 
 export interface CompiledBuiltIn extends Pick<Scenario, "title" | "about" | "view"> {
   readonly name: string;

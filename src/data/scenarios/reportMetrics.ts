@@ -2,7 +2,7 @@
 import type { MetricUnit } from "../../model/protocol/guarantees/requirement.ts";
 import { VERDICT_NAMES } from "../../model/protocol/guarantees/verdict.ts";
 import { shardName, shardNamed } from "../../model/protocol/shards/shards.ts";
-import { nearestWord } from "./didYouMean.ts";
+import { nearestWord } from "./validation/didYouMean.ts";
 
 interface Units {
   readonly [key: string]: MetricUnit | Units;

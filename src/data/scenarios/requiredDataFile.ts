@@ -6,8 +6,8 @@ import {
   type RequiredDataset,
 } from "../../model/protocol/dataset.ts";
 import { describeMissingData, isDatasetInMemory } from "../loadedDatasets.ts";
+import type { DataFile } from "./config/workloadSchema.ts";
 import type { ScenarioFile } from "./schema.ts";
-import type { DataFile } from "./workloadSchema.ts";
 
 /** The description of the file's vectors; undefined when the scenario describes them only in part. */
 function describedData(file: DataFile) {

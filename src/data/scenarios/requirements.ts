@@ -6,19 +6,19 @@ import * as z from "zod/mini";
 import { toMillis, toSeconds } from "../../base/units.ts";
 import type { MetricUnit, Requirement } from "../../model/protocol/guarantees/requirement.ts";
 import { VERDICT_NAMES } from "../../model/protocol/guarantees/verdict.ts";
-import { spellingIn } from "./aliases.ts";
-import { aliasedField, objectCodec } from "./codecs.ts";
-import { nearestWord } from "./didYouMean.ts";
-import { durationTextProblem, parseDuration } from "./duration.ts";
+import { spellingIn } from "./parsing/aliases.ts";
+import { aliasedField, objectCodec } from "./parsing/codecs.ts";
+import { durationTextProblem, parseDuration } from "./parsing/duration.ts";
+import { listSchema, oneOf } from "./parsing/validators.ts";
 import { reportMetricUnit, resolveMetric, type TopologySize } from "./reportMetrics.ts";
+import { nearestWord } from "./validation/didYouMean.ts";
 import {
   findFirstProblem,
   type JsonPath,
   problemAt,
   type ScenarioProblem,
   VALUE_PLACEHOLDER,
-} from "./scenarioProblem.ts";
-import { listSchema, oneOf } from "./validators.ts";
+} from "./validation/scenarioProblem.ts";
 
 const bound = z.optional(
   z.union([z.number(), z.string()], { error: 'must be a number, or a duration such as "100ms"' }),

@@ -12,22 +12,22 @@ import type { Requirement } from "../../model/protocol/guarantees/requirement.ts
 import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import type { LessonMetadata, Scene } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
-import { actionsToCommands } from "./actionsToCommands.ts";
-import { buildRunConfig } from "./buildConfig.ts";
-import { crossValidateScenario } from "./crossValidation.ts";
-import { expandSettings } from "./databaseSettings.ts";
-import { scenarioEndTime } from "./defaults.ts";
-import { parseDuration, serializeDuration } from "./duration.ts";
-import { applyEraDefaults, type DefaultsEra, eraOfFile } from "./legacyDefaults.ts";
-import { validateLessonButtons } from "./lessonButtons.ts";
-import { expandPreset, formatExpandedProblem, warnAboutPreset } from "./presetOptions.ts";
-import { puzzleFromFile } from "./puzzleFile.ts";
+import { actionsToCommands } from "./actions/actionsToCommands.ts";
+import { buildRunConfig } from "./config/buildConfig.ts";
+import { scenarioEndTime } from "./config/defaults.ts";
+import { applyEraDefaults, type DefaultsEra, eraOfFile } from "./config/legacyDefaults.ts";
+import { expandSettings } from "./databases/databaseSettings.ts";
+import { expandPreset, formatExpandedProblem, warnAboutPreset } from "./databases/presetOptions.ts";
+import { validateLessonButtons } from "./lessons/lessonButtons.ts";
+import { puzzleFromFile } from "./lessons/puzzleFile.ts";
+import { lessonCodec as lessonForm, sceneCodec } from "./lessons/sceneSchema.ts";
+import { parseDuration, serializeDuration } from "./parsing/duration.ts";
 import { describeMissingDataFile, findMissingDataFile } from "./requiredDataFile.ts";
 import { decodeRequirements } from "./requirements.ts";
-import { formatScenarioProblem, problemFromZodIssues, valueAt } from "./scenarioProblem.ts";
-import { lessonCodec as lessonForm, sceneCodec } from "./sceneSchema.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, scenarioFileSchema as schema } from "./schema.ts";
-import { scenarioWarnings } from "./warnings.ts";
+import { crossValidateScenario } from "./validation/crossValidation.ts";
+import { formatScenarioProblem, problemFromZodIssues, valueAt } from "./validation/scenarioProblem.ts";
+import { scenarioWarnings } from "./validation/warnings.ts";
 
 export interface ScenarioRun {
   readonly title: string;

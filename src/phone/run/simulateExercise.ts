@@ -7,7 +7,7 @@ import { micros } from "../../base/units.ts";
 import type { ExercisePress, OfferedExercise } from "../../data/classroom/classMessages.ts";
 import { datasetByName } from "../../data/dataset.ts";
 import { readLink } from "../../data/link/link.ts";
-import { inputsWithPress, toMeasurementPlan } from "../../data/scenarios/exerciseRuns.ts";
+import { inputsWithPress, toMeasurementPlan } from "../../data/scenarios/lessons/exerciseRuns.ts";
 import { computeExerciseOutcome } from "../../model/history/exerciseOutcome.ts";
 import type { ExerciseOutcome } from "../../model/protocol/lessons/classExercise.ts";
 import { type ClusterSketch, sketchCluster } from "./clusterSketch.ts";

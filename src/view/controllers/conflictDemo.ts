@@ -4,7 +4,7 @@
  */
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { after, type Micros, millis, ZERO } from "../../base/units.ts";
-import { compileButtonActions } from "../../data/scenarios/lessonButtons.ts";
+import { compileButtonActions } from "../../data/scenarios/lessons/lessonButtons.ts";
 import { loadWordTable } from "../../data/wordVectors/wordTable.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";

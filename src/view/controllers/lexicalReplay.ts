@@ -1,7 +1,7 @@
 /** Replays the open run with lexical embeddings, so that the user can then watch a migration to semantic embeddings. */
 import { deepEqual } from "../../base/equality.ts";
 import { embedProduct } from "../../data/embedQuery.ts";
-import { compileSearchAction, encodeSearchAction } from "../../data/scenarios/requestActions.ts";
+import { compileSearchAction, encodeSearchAction } from "../../data/scenarios/actions/requestActions.ts";
 import { loadWordTable } from "../../data/wordVectors/wordTable.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";

@@ -1,6 +1,7 @@
 /** Opens a scenario file as the user's own run, together with the diagram that explains it. */
+
+import { markAllScripted } from "../../data/scenarios/actions/scriptedCommands.ts";
 import { checkScenario, compileScenario } from "../../data/scenarios/scenario.ts";
-import { markAllScripted } from "../../data/scenarios/scriptedCommands.ts";
 import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { DiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import { REAL_RATE } from "../layout/playbackSpeeds.ts";

@@ -5,7 +5,7 @@
 
 import { plural } from "../../base/formatText.ts";
 import type { Micros } from "../../base/units.ts";
-import { followPresetRouting } from "../../data/scenarios/presetConfig.ts";
+import { followPresetRouting } from "../../data/scenarios/databases/presetConfig.ts";
 import type { ReplicationMode } from "../../model/protocol/config/config.ts";
 import { findOverloadOption } from "../../model/protocol/overload/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";

@@ -1,7 +1,7 @@
 /** Starts a new run with the replication settings of a real database. */
 
 import { type Preset, presetLabel } from "../../data/databases/presets.ts";
-import { applyPreset } from "../../data/scenarios/presetConfig.ts";
+import { applyPreset } from "../../data/scenarios/databases/presetConfig.ts";
 import { firstPageRun } from "../../model/protocol/config/config.ts";
 import { startConvertedRun } from "./failoverSettings.ts";
 import type { AppServices } from "./services.ts";

@@ -1,5 +1,5 @@
 /** Builds the headline that is shown while the user previews a what-if value. */
-import { formatWhatIfQuestion, formatWhatIfResult } from "../../data/scenarios/whatIfRuns.ts";
+import { formatWhatIfQuestion, formatWhatIfResult } from "../../data/scenarios/lessons/whatIfRuns.ts";
 import { getSelectedOutcome, previewKey, type WhatIfState } from "../store/whatIfState.ts";
 
 /**

@@ -4,8 +4,8 @@
  */
 
 import { earlier, type Micros } from "../../base/units.ts";
-import { initialCombination, listCombinations } from "../../data/scenarios/whatIfCombinations.ts";
-import { measuringScenes } from "../../data/scenarios/whatIfRuns.ts";
+import { initialCombination, listCombinations } from "../../data/scenarios/lessons/whatIfCombinations.ts";
+import { measuringScenes } from "../../data/scenarios/lessons/whatIfRuns.ts";
 import type { ChronicleSpan } from "../../model/protocol/events/chronicle.ts";
 import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../model/protocol/lessons/lessonScenes.ts";

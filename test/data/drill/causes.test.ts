@@ -8,7 +8,7 @@ import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
-import { readOption, withOption } from "../../../src/data/scenarios/optionPaths.ts";
+import { readOption, withOption } from "../../../src/data/scenarios/config/optionPaths.ts";
 import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
 import { caseCount } from "../../support/cases.ts";

@@ -5,7 +5,7 @@ import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { listRows } from "../../../src/data/databases/settings/settingTable.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
-import { readOption } from "../../../src/data/scenarios/optionPaths.ts";
+import { readOption } from "../../../src/data/scenarios/config/optionPaths.ts";
 import { caseCount } from "../../support/cases.ts";
 import { failsWithoutFault, listBrokenPromises } from "../../support/lastingVerdicts.ts";
 import { drawSetup, listOptions } from "../../support/randomSetups.ts";

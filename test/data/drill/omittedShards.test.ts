@@ -7,7 +7,7 @@ import type { FailureTask, FailureTrial } from "../../../src/data/drill/drillTyp
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { explainSearches } from "../../../src/data/drill/searches/searchCauseText.ts";
-import { setupOfConfig } from "../../../src/data/scenarios/setupOfConfig.ts";
+import { setupOfConfig } from "../../../src/data/scenarios/config/setupOfConfig.ts";
 import { findTolerance } from "../../real/scoring/scoringRule.ts";
 import { planSetups } from "../../support/drills.ts";
 

@@ -9,8 +9,8 @@ import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
-import type { ActionFile } from "../../../src/data/scenarios/actionSchema.ts";
-import { findMatchingPreset } from "../../../src/data/scenarios/presetConfig.ts";
+import type { ActionFile } from "../../../src/data/scenarios/actions/actionSchema.ts";
+import { findMatchingPreset } from "../../../src/data/scenarios/databases/presetConfig.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { planSetups } from "../../support/drills.ts";
 

@@ -12,7 +12,7 @@ import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup, DrillTable } from "../../../src/data/drill/drillTypes.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
-import { parseDuration } from "../../../src/data/scenarios/duration.ts";
+import { parseDuration } from "../../../src/data/scenarios/parsing/duration.ts";
 import { listControllerMembers } from "../../../src/model/protocol/controller/controllerMembers.ts";
 import { caseCount } from "../../support/cases.ts";
 import { drillSetup, formatCell, planSetups, resultOf } from "../../support/drills.ts";

@@ -20,7 +20,7 @@ import {
   listSetArguments,
 } from "../../../src/data/drill/suggestions/suggestionText.ts";
 import type { SuggestionSearch } from "../../../src/data/drill/suggestions/suggestionTypes.ts";
-import { withWorkloadSection } from "../../../src/data/scenarios/defaults.ts";
+import { withWorkloadSection } from "../../../src/data/scenarios/config/defaults.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { createReversingRunner, drillSetup } from "../../support/drills.ts";
 import { createRandomSetup } from "../../support/randomClusters.ts";

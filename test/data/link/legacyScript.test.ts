@@ -4,7 +4,7 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { RunContent } from "../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../src/data/link/runDocument.ts";
-import { clearScriptMarks } from "../../../src/data/scenarios/scriptedCommands.ts";
+import { clearScriptMarks } from "../../../src/data/scenarios/actions/scriptedCommands.ts";
 import { withUserCommand } from "../../../src/model/history/script.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";

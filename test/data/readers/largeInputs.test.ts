@@ -5,7 +5,7 @@ import { groupsByPrefix } from "../../../src/data/readers/columnNames.ts";
 import { readPreamble } from "../../../src/data/readers/headerDetection.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { MAX_DIMENSION, type ReadResult } from "../../../src/data/readers/vectorTable.ts";
-import { durationTextProblem } from "../../../src/data/scenarios/duration.ts";
+import { durationTextProblem } from "../../../src/data/scenarios/parsing/duration.ts";
 import { npz } from "./binaryFileBuilders.ts";
 import { npyHeader, textFile } from "./fileBuilders.ts";
 

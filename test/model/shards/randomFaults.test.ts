@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
-import { commandsToActions } from "../../../src/data/scenarios/commandsToActions.ts";
+import { commandsToActions } from "../../../src/data/scenarios/actions/commandsToActions.ts";
 import type { Command, RandomFault } from "../../../src/model/protocol/commands.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { convertToUnsharded } from "../../../src/view/store/shardConversion.ts";

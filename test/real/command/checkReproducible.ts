@@ -5,7 +5,7 @@ import { listMismatches } from "../../../src/data/databases/equivalentSettings.t
 import { listMappedOptions } from "../../../src/data/databases/settings/settingTable.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
-import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
 import { memberCount, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { REAL_DATABASES, REAL_PRESETS, type RealDatabase } from "../adapters/realDatabases.ts";
 

@@ -11,7 +11,7 @@ import { InputError } from "../../../src/cli/exit.ts";
 import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
-import { hasSameSettings } from "../../../src/data/scenarios/setupOfConfig.ts";
+import { hasSameSettings } from "../../../src/data/scenarios/config/setupOfConfig.ts";
 import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { predictCell, readVerdict } from "../scoring/predictCell.ts";

@@ -9,7 +9,7 @@ import { listCellTasks, planColumn } from "../../../src/data/drill/drillPlan.ts"
 import { chooseExtendedLength } from "../../../src/data/drill/drillTiming.ts";
 import type { DrillCell, DrillColumn, FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
-import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
 import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { LIMITS } from "../../../src/model/protocol/config/limits.ts";
 import { listMemberMachines } from "../../../src/model/protocol/controller/controllerMembers.ts";

@@ -7,10 +7,10 @@ import { withEveryEligibleMember } from "../../../src/data/drill/controllerVaria
 import { chooseGrace, chooseSettlingTime } from "../../../src/data/drill/drillTiming.ts";
 import type { FailureTrial } from "../../../src/data/drill/drillTypes.ts";
 import { listInitialRoles } from "../../../src/data/drill/faultTargets.ts";
-import type { ActionFile } from "../../../src/data/scenarios/actionSchema.ts";
-import { expandSettings } from "../../../src/data/scenarios/databaseSettings.ts";
-import { parseDuration } from "../../../src/data/scenarios/duration.ts";
-import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import type { ActionFile } from "../../../src/data/scenarios/actions/actionSchema.ts";
+import { expandSettings } from "../../../src/data/scenarios/databases/databaseSettings.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
+import { parseDuration } from "../../../src/data/scenarios/parsing/duration.ts";
 import type { ScenarioFile } from "../../../src/data/scenarios/schema.ts";
 import { memberCount, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";

@@ -8,7 +8,7 @@ import { toSeconds } from "../../../src/base/units.ts";
 import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
-import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
 import { readRepositoryFile } from "../../docs/markdown.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "../../generate/outagePlot.ts";
 import { REAL_SCORES_FILE, renderRealScores } from "../../generate/realScores.ts";

@@ -5,7 +5,7 @@ import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterS
 import { chooseBothDownTime, MIN_BOTH_DOWN_TIME } from "../../../src/data/drill/drillTiming.ts";
 import type { FailureTask } from "../../../src/data/drill/drillTypes.ts";
 import { FAILURES } from "../../../src/data/drill/failureTable.ts";
-import { findAppliedPreset } from "../../../src/data/scenarios/presetOptions.ts";
+import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
 import type { RecordedRun } from "./recording.ts";
 
 /** What a simulated trial may know about a real run. */

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds, toMillis } from "../../../src/base/units.ts";
-import { buildWhatIfInputs } from "../../../src/data/scenarios/whatIfInputs.ts";
+import { buildWhatIfInputs } from "../../../src/data/scenarios/lessons/whatIfInputs.ts";
 import { defaultInputs } from "../../../src/host/firstRun.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { updateWhatIf } from "../../../src/view/controllers/closePreview.ts";

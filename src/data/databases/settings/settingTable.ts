@@ -1,7 +1,7 @@
 /** The format of a database's table of settings, which maps them onto scenario options and back. */
 import { millis } from "../../../base/units.ts";
 import type { RunConfig, WorkloadConfig } from "../../../model/protocol/config/config.ts";
-import { serializeDuration } from "../../scenarios/duration.ts";
+import { serializeDuration } from "../../scenarios/parsing/duration.ts";
 import type { ParsedValue, SettingValue, ValueFormat } from "./settingValues.ts";
 
 export type SettingValues = Readonly<Record<string, SettingValue>>;

@@ -1,5 +1,5 @@
-import { applySettings } from "../../scenarios/applySettings.ts";
-import { withWorkloadSection } from "../../scenarios/defaults.ts";
+import { applySettings } from "../../scenarios/config/applySettings.ts";
+import { withWorkloadSection } from "../../scenarios/config/defaults.ts";
 import { checkSetup, scenarioOfSetup } from "../clusterSetup.ts";
 import type { ClusterSetup } from "../drillTypes.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";

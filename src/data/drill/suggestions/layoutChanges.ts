@@ -5,8 +5,8 @@ import { listControllerMembers } from "../../../model/protocol/controller/contro
 import { spreadOverZones } from "../../../model/protocol/shards/shards.ts";
 import type { Preset } from "../../databases/presets.ts";
 import { findRow } from "../../databases/settings/settingTable.ts";
-import type { SweptSetting } from "../../scenarios/applySettings.ts";
-import { parseDuration } from "../../scenarios/duration.ts";
+import type { SweptSetting } from "../../scenarios/config/applySettings.ts";
+import { parseDuration } from "../../scenarios/parsing/duration.ts";
 import { nameMember } from "../clusterSetup.ts";
 import { nameController } from "../controllerText.ts";
 import type { ClusterSetup } from "../drillTypes.ts";

@@ -15,8 +15,8 @@ import {
   spellValues,
 } from "../../databases/settings/settingTable.ts";
 import type { SettingValue } from "../../databases/settings/settingValues.ts";
-import { formatSweptValue, type SweptSetting } from "../../scenarios/applySettings.ts";
-import { serializeDuration } from "../../scenarios/duration.ts";
+import { formatSweptValue, type SweptSetting } from "../../scenarios/config/applySettings.ts";
+import { serializeDuration } from "../../scenarios/parsing/duration.ts";
 import { shortenOptionPath } from "../setupChanges.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";
 

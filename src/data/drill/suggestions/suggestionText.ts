@@ -5,7 +5,7 @@ import { formatCount, formatList, plural } from "../../../base/formatText.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import { toSeconds } from "../../../base/units.ts";
 import { formatLatencyMs } from "../../metricText.ts";
-import { formatSweptValue } from "../../scenarios/applySettings.ts";
+import { formatSweptValue } from "../../scenarios/config/applySettings.ts";
 import { areSearchesWorse, formatRange } from "../cellResult.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import { formatLostItems, formatOutage } from "../drillText.ts";

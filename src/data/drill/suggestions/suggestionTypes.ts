@@ -1,6 +1,6 @@
 /** The changes that the drill tries for a bad cell, and what it finds. All of them are plain data. */
 import type { Caveat } from "../../databases/settings/settingTable.ts";
-import type { SweptSetting } from "../../scenarios/applySettings.ts";
+import type { SweptSetting } from "../../scenarios/config/applySettings.ts";
 import type { DrillColumn, StallTask } from "../drillTypes.ts";
 
 /** One idea, which may need several assignments to be valid. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { clientId } from "../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/dataset.ts";
-import { formatMeasureValue } from "../../../../src/data/scenarios/lessonAnswers.ts";
+import { formatMeasureValue } from "../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import { checkScenario, compileScenario } from "../../../../src/data/scenarios/scenario.ts";
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";
 import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";

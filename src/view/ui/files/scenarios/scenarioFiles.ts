@@ -2,14 +2,14 @@
 
 import type { Micros } from "../../../../base/units.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
+import { markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import { runToScenario, scenarioToInputs } from "../../../../data/scenarios/exportScenario.ts";
-import { decodeLesson } from "../../../../data/scenarios/lessonFile.ts";
-import { withoutSolution } from "../../../../data/scenarios/puzzleFile.ts";
+import { decodeLesson } from "../../../../data/scenarios/lessons/lessonFile.ts";
+import { withoutSolution } from "../../../../data/scenarios/lessons/puzzleFile.ts";
+import { parseScenarioText } from "../../../../data/scenarios/parsing/scenarioText.ts";
 import { withLoadedDataset } from "../../../../data/scenarios/requiredDataFile.ts";
 import { compileScenario } from "../../../../data/scenarios/scenario.ts";
-import { parseScenarioText } from "../../../../data/scenarios/scenarioText.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
-import { markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
 import { loadWordTable } from "../../../../data/wordVectors/wordTable.ts";
 import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { ImportedDataset, RequiredDataset } from "../../../../model/protocol/dataset.ts";

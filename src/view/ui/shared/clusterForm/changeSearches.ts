@@ -6,8 +6,8 @@ import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
 import { SEARCH_TARGETS } from "../../../../data/drill/optionLabels.ts";
 import { listSearchTargets } from "../../../../data/drill/searchTargets.ts";
 import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
-import { withoutOptions } from "../../../../data/scenarios/optionPaths.ts";
-import { CLIENT_OPTIONS, mergeWorkload } from "../../../../data/scenarios/presetOptions.ts";
+import { withoutOptions } from "../../../../data/scenarios/config/optionPaths.ts";
+import { CLIENT_OPTIONS, mergeWorkload } from "../../../../data/scenarios/databases/presetOptions.ts";
 import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config/config.ts";
 import type { FieldReader } from "./fieldReader.ts";
 

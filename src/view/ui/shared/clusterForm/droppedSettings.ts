@@ -1,7 +1,7 @@
 /** Names the settings that the form does not show and that a change cannot keep. */
 import { deepEqual } from "../../../../base/equality.ts";
-import { controllerShape } from "../../../../data/scenarios/controllerOptions.ts";
-import { readOption } from "../../../../data/scenarios/optionPaths.ts";
+import { readOption } from "../../../../data/scenarios/config/optionPaths.ts";
+import { controllerShape } from "../../../../data/scenarios/controller/controllerOptions.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 
 type HiddenSetting = readonly [name: string, read: (config: RunConfig) => unknown];

@@ -6,11 +6,11 @@ import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../../data/dri
 import { warnAboutMajority } from "../../../../data/drill/controllerText.ts";
 import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
 import { describeMemoryUse } from "../../../../data/memoryEstimate.ts";
-import { expandSettings } from "../../../../data/scenarios/databaseSettings.ts";
-import { workloadRates } from "../../../../data/scenarios/defaults.ts";
-import { serializeDuration } from "../../../../data/scenarios/duration.ts";
-import { encodeEveryOption, encodeTopology, hasSameSettings } from "../../../../data/scenarios/setupOfConfig.ts";
-import { warnAboutDatabase } from "../../../../data/scenarios/warnings.ts";
+import { workloadRates } from "../../../../data/scenarios/config/defaults.ts";
+import { encodeEveryOption, encodeTopology, hasSameSettings } from "../../../../data/scenarios/config/setupOfConfig.ts";
+import { expandSettings } from "../../../../data/scenarios/databases/databaseSettings.ts";
+import { serializeDuration } from "../../../../data/scenarios/parsing/duration.ts";
+import { warnAboutDatabase } from "../../../../data/scenarios/validation/warnings.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { convertConfig } from "../../../../model/protocol/config/convertClusterType.ts";
 import { waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";

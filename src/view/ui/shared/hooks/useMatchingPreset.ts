@@ -6,7 +6,7 @@ import { hasController, hasLeader } from "../../../../model/protocol/config/clus
 import { retryWithBackoff } from "../browser/retry.ts";
 import { useView } from "./appContext.ts";
 
-const presetConfig = lazyModule(() => import("../../../../data/scenarios/presetConfig.ts"));
+const presetConfig = lazyModule(() => import("../../../../data/scenarios/databases/presetConfig.ts"));
 
 /** Undefined if no preset matches, and until the presets have loaded. */
 export function useMatchingPreset(): Preset | undefined {

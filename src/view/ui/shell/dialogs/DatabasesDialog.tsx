@@ -9,7 +9,7 @@ import {
   type NamedSetting,
 } from "../../../../data/databases/equivalentSettings.ts";
 import { type Preset, presetLabel } from "../../../../data/databases/presets.ts";
-import { findMatchingPreset } from "../../../../data/scenarios/presetConfig.ts";
+import { findMatchingPreset } from "../../../../data/scenarios/databases/presetConfig.ts";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import {

@@ -1,6 +1,6 @@
 /** Fields for a custom region layout: locations, replica counts and round-trip times. */
 import { Plus, X } from "lucide-react";
-import { regionPairKey } from "../../../../data/scenarios/buildConfig.ts";
+import { regionPairKey } from "../../../../data/scenarios/config/buildConfig.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";

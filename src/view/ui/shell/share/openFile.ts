@@ -1,7 +1,7 @@
 /** Opens files that the user picks or drops. */
 
 import { detectUnsupportedFormat } from "../../../../data/readers/unsupportedFormats.ts";
-import { decodeTextFile } from "../../../../data/scenarios/fileText.ts";
+import { decodeTextFile } from "../../../../data/scenarios/parsing/fileText.ts";
 import { SCENARIO_FORMAT } from "../../../../data/scenarios/schema.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { MAX_SCENARIO_BYTES } from "../../files/scenarios/scenarioFiles.ts";

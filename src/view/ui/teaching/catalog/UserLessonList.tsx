@@ -1,8 +1,8 @@
 import { Pencil, Play } from "lucide-react";
 import { useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import { decodeLesson } from "../../../../data/scenarios/lessonFile.ts";
-import { parseScenarioText } from "../../../../data/scenarios/scenarioText.ts";
+import { decodeLesson } from "../../../../data/scenarios/lessons/lessonFile.ts";
+import { parseScenarioText } from "../../../../data/scenarios/parsing/scenarioText.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { deleteStoredLesson, loadStoredLessons, type StoredLesson } from "../../../storage/lessonStorage.ts";
 import { Button } from "../../shared/controls/Button.tsx";

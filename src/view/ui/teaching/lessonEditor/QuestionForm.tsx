@@ -6,14 +6,14 @@ import {
   findQuestionProblems,
   formatMeasureValue,
   formatSceneAnswer,
-} from "../../../../data/scenarios/lessonAnswers.ts";
+} from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import {
   answerKindsOf,
   isSameMeasure,
   listQuestionTemplates,
   suggestedAnswerKind,
   suggestedQuestion,
-} from "../../../../data/scenarios/questionTemplates.ts";
+} from "../../../../data/scenarios/lessons/questionTemplates.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type {
   Measure,

@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { useRef } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { formatSceneAnswer } from "../../../../data/scenarios/lessonAnswers.ts";
+import { formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { PlannedScene, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { type LessonDraft, withoutScene, withSceneMoved } from "../../../store/lessonDraft.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";

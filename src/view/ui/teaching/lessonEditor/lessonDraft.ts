@@ -4,10 +4,10 @@
  */
 
 import type { RunContent } from "../../../../data/link/runContent.ts";
-import { commandsToActions } from "../../../../data/scenarios/commandsToActions.ts";
+import { commandsToActions } from "../../../../data/scenarios/actions/commandsToActions.ts";
+import { clearScriptMarks, markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
-import { lessonStartTime, lessonToScenario } from "../../../../data/scenarios/lessonFile.ts";
-import { clearScriptMarks, markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import { lessonStartTime, lessonToScenario } from "../../../../data/scenarios/lessons/lessonFile.ts";
 import { whyUnsupported } from "../../../../model/protocol/config/features.ts";
 import type { ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";

@@ -7,7 +7,7 @@ import {
   filterMeaningfulQuestions,
   listQuestionTemplates,
   measuringScene,
-} from "../../../../data/scenarios/questionTemplates.ts";
+} from "../../../../data/scenarios/lessons/questionTemplates.ts";
 import {
   AWAITABLE_EVENTS,
   type PlannedScene,

@@ -1,7 +1,7 @@
 /** The controls for answering a lesson's question: with a choice, a replica, a number or a curve. */
 import { type ReactNode, useState } from "react";
 import { nameOf } from "../../../../base/ids.ts";
-import { formatGuess } from "../../../../data/scenarios/lessonAnswers.ts";
+import { formatGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { toSeconds } from "../../../../base/units.ts";
-import { widestGap } from "../../../../data/scenarios/lessonAnswers.ts";
+import { widestGap } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { SceneAnswer } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { saveSketch, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { type SketchLane, selectSketchLane } from "../../../store/sketchLane.ts";

@@ -1,4 +1,4 @@
-import { CURVE_VIEW_BOX } from "../../../../data/scenarios/curveViewBox.ts";
+import { CURVE_VIEW_BOX } from "../../../../data/scenarios/lessons/curveViewBox.ts";
 
 interface CurvePlotProps {
   /** SVG paths of the user's curve and the actual curve. Either may be empty. */

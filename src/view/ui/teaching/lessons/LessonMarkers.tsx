@@ -1,6 +1,6 @@
 /** A lesson's markers on the stage: a ring around the replica or client to watch, and labels after an answer. */
 import { type Address, CONTROLLER } from "../../../../base/ids.ts";
-import { explainWrongGuess, explanationHolds } from "../../../../data/scenarios/lessonAnswers.ts";
+import { explainWrongGuess, explanationHolds } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import { type Box, centreOf, inflateBox, type Point } from "../../../layout/geometry.ts";
 import type { StageLayout } from "../../../layout/stageLayout.ts";
 import {

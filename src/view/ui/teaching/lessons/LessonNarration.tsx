@@ -8,7 +8,7 @@ import {
   formatSceneAnswer,
   formatSceneText,
   isCorrectGuess,
-} from "../../../../data/scenarios/lessonAnswers.ts";
+} from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import {
   getCurrentScene,
   getNarratedProgress,

@@ -1,6 +1,6 @@
 /** Offers a question's what-if values once it has been answered. */
 import { useEffect } from "react";
-import { buildWhatIfInputs } from "../../../../data/scenarios/whatIfInputs.ts";
+import { buildWhatIfInputs } from "../../../../data/scenarios/lessons/whatIfInputs.ts";
 import { startWhatIf } from "../../../controllers/whatIfPreviews.ts";
 import { getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -7,7 +7,7 @@ import {
   formatSceneAnswer,
   isCorrectGuess,
   trueChoices,
-} from "../../../../data/scenarios/lessonAnswers.ts";
+} from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { Guess, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";

@@ -1,8 +1,8 @@
 /** Loads the built-in lessons in the form that the app plays. */
 import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { findLessonFile } from "../../../../data/lessons/lessonIndex.ts";
+import { markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
-import { markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
 import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 

@@ -1,7 +1,7 @@
 /** The geometry of a hand-drawn curve: its points, edits by stroke or handle, and its SVG path. */
 
-import { CURVE_VIEW_BOX } from "../../../../data/scenarios/curveViewBox.ts";
-import { curveAt } from "../../../../data/scenarios/lessonAnswers.ts";
+import { CURVE_VIEW_BOX } from "../../../../data/scenarios/lessons/curveViewBox.ts";
+import { curveAt } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 
 /** The unit of the curve that `question` asks for. */

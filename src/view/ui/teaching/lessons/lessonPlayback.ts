@@ -3,8 +3,8 @@
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { Micros } from "../../../../base/units.ts";
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
-import type { NarratedRun } from "../../../../data/scenarios/guessTrial.ts";
-import { formatGuess } from "../../../../data/scenarios/lessonAnswers.ts";
+import type { NarratedRun } from "../../../../data/scenarios/lessons/guessTrial.ts";
+import { formatGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { Guess } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startLesson } from "../../../controllers/runLifecycle.ts";

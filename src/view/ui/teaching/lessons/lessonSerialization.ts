@@ -1,6 +1,6 @@
 /** Converts a lesson to and from the format used by share links and saved lectures. */
 import { createPausedRunContent, type RunContent } from "../../../../data/link/runContent.ts";
-import { clearScriptMarks, markAllScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import { clearScriptMarks, markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import type { GuidedLesson } from "../../../store/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 

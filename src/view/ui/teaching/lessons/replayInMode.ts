@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../../../base/formatText.ts";
 import { earlier } from "../../../../base/units.ts";
-import { formatSceneAnswer } from "../../../../data/scenarios/lessonAnswers.ts";
+import { formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { Measure, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";

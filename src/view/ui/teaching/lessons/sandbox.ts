@@ -5,8 +5,8 @@
 
 import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
 import { type Micros, seconds, toSeconds } from "../../../../base/units.ts";
-import { buildGuessTrialRun } from "../../../../data/scenarios/guessTrial.ts";
-import { compileButtonActions, compileButtonPress } from "../../../../data/scenarios/lessonButtons.ts";
+import { buildGuessTrialRun } from "../../../../data/scenarios/lessons/guessTrial.ts";
+import { compileButtonActions, compileButtonPress } from "../../../../data/scenarios/lessons/lessonButtons.ts";
 import { createKillCommand, type TimedCommand, type UserCommand } from "../../../../model/protocol/commands.ts";
 import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import {

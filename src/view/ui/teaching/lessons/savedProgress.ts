@@ -1,8 +1,8 @@
 /** Saves the user's progress in a lesson together with the run, and restores it. */
 import { deepEqual } from "../../../../base/equality.ts";
 import type { RunContent, SavedLessonProgress } from "../../../../data/link/runContent.ts";
-import { lessonStartTime } from "../../../../data/scenarios/lessonFile.ts";
-import { keepOnlyScripted } from "../../../../data/scenarios/scriptedCommands.ts";
+import { keepOnlyScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
+import { lessonStartTime } from "../../../../data/scenarios/lessons/lessonFile.ts";
 import { searchTextField } from "../../../../model/protocol/commands.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { createLessonProgress, type LessonProgress, selectLessonProgress } from "../../../store/lessonProgress.ts";

@@ -6,7 +6,7 @@ import {
   type ScheduledExercise,
   samplePresses,
   scheduleExercise,
-} from "../../../../data/scenarios/exerciseRuns.ts";
+} from "../../../../data/scenarios/lessons/exerciseRuns.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { type ExerciseResponses, isLessonLoading, type PresenterAction } from "../../../store/lectureState.ts";
 import {

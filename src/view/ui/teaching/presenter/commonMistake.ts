@@ -1,5 +1,5 @@
 /** Finds the class's most popular wrong answer, and the lesson's explanation of why it is wrong. */
-import { explainWrongGuess } from "../../../../data/scenarios/lessonAnswers.ts";
+import { explainWrongGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { GuessReason } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { selectVotes, sumVotes, tallyVotes } from "../../../store/lectureState.ts";
 import { getSceneAnswer, getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";

@@ -2,7 +2,7 @@
 import type { OfferedExercise, Roster } from "../../../../data/classroom/classMessages.ts";
 import { createPhoneRunLink } from "../../../../data/classroom/followedRun.ts";
 import { MAX_EXERCISE_LINK_LENGTH } from "../../../../data/classroom/limits.ts";
-import { inputsWithPress, toMeasurementPlan } from "../../../../data/scenarios/exerciseRuns.ts";
+import { inputsWithPress, toMeasurementPlan } from "../../../../data/scenarios/lessons/exerciseRuns.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";

@@ -6,7 +6,7 @@ import {
   describeExerciseOutcome,
   describePress,
   type ScheduledExercise,
-} from "../../../../data/scenarios/exerciseRuns.ts";
+} from "../../../../data/scenarios/lessons/exerciseRuns.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getSceneSentence } from "../lessons/LessonNarration.tsx";
 import {

@@ -1,6 +1,6 @@
 /** Builds the view model that both lecture windows display. */
-import { explainTemptingAnswer, formatSceneAnswer } from "../../../../data/scenarios/lessonAnswers.ts";
-import { formatWhatIfQuestion } from "../../../../data/scenarios/whatIfRuns.ts";
+import { explainTemptingAnswer, formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
+import { formatWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
 import { describeWhatIfResult } from "../../../controllers/whatIfHeadline.ts";
 import {
   getOtherVotingRound,

@@ -1,7 +1,7 @@
 /** Builds the question message that is sent to the phones. */
 import { createHash, feedText, hashText } from "../../../../base/hash.ts";
 import type { AskedQuestion } from "../../../../data/classroom/classMessages.ts";
-import { explainWrongGuess } from "../../../../data/scenarios/lessonAnswers.ts";
+import { explainWrongGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import { isLessonLoading, questionKey, selectVotes } from "../../../store/lectureState.ts";
 import {
   getNarratedProgress,

@@ -4,7 +4,7 @@
  */
 import { deepEqual } from "../../../../base/equality.ts";
 import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
-import { formatGuess, isCorrectGuess, meanCurveDistance } from "../../../../data/scenarios/lessonAnswers.ts";
+import { formatGuess, isCorrectGuess, meanCurveDistance } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { Guess, Measure, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { curvePath, curveUnit } from "../lessons/drawnCurve.ts";
 

@@ -5,7 +5,7 @@
 
 import { errorMessage } from "../../../../base/formatText.ts";
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
-import { withoutMoves } from "../../../../data/scenarios/puzzleFile.ts";
+import { withoutMoves } from "../../../../data/scenarios/lessons/puzzleFile.ts";
 import type { PuzzleOutcome } from "../../../../model/protocol/lessons/puzzle.ts";
 import { movesIn, type PuzzleMove } from "../../../../model/protocol/lessons/puzzleMoves.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";

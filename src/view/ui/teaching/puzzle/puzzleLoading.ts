@@ -3,10 +3,10 @@
 import { linkFragment } from "../../../../data/link/link.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { findPuzzleFile } from "../../../../data/puzzles/puzzles.ts";
+import { keepOnlyScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
-import { withoutSolution } from "../../../../data/scenarios/puzzleFile.ts";
+import { withoutSolution } from "../../../../data/scenarios/lessons/puzzleFile.ts";
 import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
-import { keepOnlyScripted } from "../../../../data/scenarios/scriptedCommands.ts";
 import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import { createLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { toInitialRunContent } from "../lessons/lessonSerialization.ts";

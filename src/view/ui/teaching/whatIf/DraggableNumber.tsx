@@ -1,7 +1,7 @@
 /** A what-if value that the user changes by dragging, by clicking either end, or with the keyboard. */
 import { ChevronLeft, ChevronRight } from "lucide-react";
 import { type PointerEvent, useRef } from "react";
-import { formatWhatIfValue } from "../../../../data/scenarios/whatIfRuns.ts";
+import { formatWhatIfValue } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
 import { setWhatIfValue } from "../../../store/whatIfState.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -1,5 +1,5 @@
 /** A what-if question with its draggable values. Once a value changes, the headline shows the answer. */
-import { splitWhatIfQuestion } from "../../../../data/scenarios/whatIfRuns.ts";
+import { splitWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
 import { answerWhatIf, resetWhatIf, selectActiveWhatIf } from "../../../store/whatIfState.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";

@@ -13,7 +13,7 @@ import { listFindings, type SearchFinding, toRanges } from "../../../../data/dri
 import { explainSearches } from "../../../../data/drill/searches/searchCauseText.ts";
 import { formatSearchSeconds } from "../../../../data/drill/searches/searchText.ts";
 import { listAgreementWarnings } from "../../../../data/drill/warnedResults.ts";
-import { parseDuration } from "../../../../data/scenarios/duration.ts";
+import { parseDuration } from "../../../../data/scenarios/parsing/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { mayDropFollowers } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";

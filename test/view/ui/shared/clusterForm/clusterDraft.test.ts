@@ -6,7 +6,7 @@ import { millis, seconds } from "../../../../../src/base/units.ts";
 import { PRESETS } from "../../../../../src/data/databases/presets.ts";
 import { checkSetup, configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
-import { hasSameSettings } from "../../../../../src/data/scenarios/setupOfConfig.ts";
+import { hasSameSettings } from "../../../../../src/data/scenarios/config/setupOfConfig.ts";
 import { FIRST_SEED, firstPageRun } from "../../../../../src/model/protocol/config/config.ts";
 import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
 import { MODE_DISPLAY_ORDER } from "../../../../../src/view/narration/replicationModeText.ts";

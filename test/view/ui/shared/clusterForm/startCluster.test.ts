@@ -4,7 +4,7 @@ import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
-import { hasSameSettings } from "../../../../../src/data/scenarios/setupOfConfig.ts";
+import { hasSameSettings } from "../../../../../src/data/scenarios/config/setupOfConfig.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import { readOpenConfig, readOpenSetup } from "../../../../../src/view/controllers/openCluster.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";

@@ -7,7 +7,7 @@ import {
   applyPreset,
   findMatchingPreset,
   followPresetRouting,
-} from "../../../../../src/data/scenarios/presetConfig.ts";
+} from "../../../../../src/data/scenarios/databases/presetConfig.ts";
 import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
 import { inEveryMode } from "../../../../../src/model/protocol/comparison.ts";

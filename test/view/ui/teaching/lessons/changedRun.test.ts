@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { toMillis } from "../../../../../src/base/units.ts";
-import { explanationHolds, formatSceneAnswer } from "../../../../../src/data/scenarios/lessonAnswers.ts";
+import { explanationHolds, formatSceneAnswer } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import { undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import {

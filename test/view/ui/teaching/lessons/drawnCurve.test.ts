@@ -1,7 +1,7 @@
 // Property tests for editing a hand-drawn curve.
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { meanCurveDistance, widestGap } from "../../../../../src/data/scenarios/lessonAnswers.ts";
+import { meanCurveDistance, widestGap } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import {
   applyCurveStroke,
   CURVE_HANDLE_COUNT,

@@ -3,7 +3,7 @@ import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { buildWhatIfInputs } from "../../../../../src/data/scenarios/whatIfInputs.ts";
+import { buildWhatIfInputs } from "../../../../../src/data/scenarios/lessons/whatIfInputs.ts";
 import { getSceneSentence } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
 import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { LessonSearchResults } from "../../../../../src/view/ui/teaching/lessons/LessonSearchResults.tsx";

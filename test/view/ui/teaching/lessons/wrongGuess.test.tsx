@@ -2,7 +2,7 @@
 import { act, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
-import { explainWrongGuess, formatAnswerExplanation } from "../../../../../src/data/scenarios/lessonAnswers.ts";
+import { explainWrongGuess, formatAnswerExplanation } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { tryGuess } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { CONTROLLER, term } from "../../../../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../../../../src/base/units.ts";
 import { presetNamed } from "../../../../../../src/data/databases/presets.ts";
-import { applyPreset } from "../../../../../../src/data/scenarios/presetConfig.ts";
+import { applyPreset } from "../../../../../../src/data/scenarios/databases/presetConfig.ts";
 import {
   type ControllerFrame,
   DEFAULT_CONTROLLER,

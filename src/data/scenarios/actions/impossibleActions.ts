@@ -1,0 +1,89 @@
+/** Checks scenario actions against the model's limits. */
+
+import { replicaId } from "../../../base/ids.ts";
+import { explainUnsupportedCommand } from "../../../model/cluster/unsupportedCommands.ts";
+import type { Command } from "../../../model/protocol/commands.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { validateVector } from "../../../model/vector/embedding.ts";
+import { datasetByName, datasetForWorkload } from "../../dataset.ts";
+import { spellingIn } from "../parsing/aliases.ts";
+import {
+  type JsonPath,
+  problemAt,
+  type ScenarioProblem,
+  VALUE_PLACEHOLDER,
+  valueAt,
+} from "../validation/scenarioProblem.ts";
+import { explainUnsupportedStep } from "../validation/unsupportedFeatures.ts";
+import type { ActionFile } from "./actionSchema.ts";
+import type { ScenarioStep } from "./requestActions.ts";
+
+/** Maps model fields to the scenario options that have a different name. */
+const OPTION_PATHS: ReadonlyMap<string, JsonPath> = new Map<string, JsonPath>([
+  ["electionTimeoutMin", ["electionTimeout", 0]],
+  ["electionTimeoutMax", ["electionTimeout", 1]],
+  ["diskSync", ["fsyncTime"]],
+  ["synchronousDegrades", ["on"]],
+  ["replicaId", ["replica"]],
+  ["jitter", ["latency"]],
+  ["every", ["interval"]],
+]);
+
+/** The command of a step. Replica 1 stands for a replica that the run finds only when the step is due. */
+function commandOf(step: ScenarioStep): Command | undefined {
+  switch (step.kind) {
+    case "leftOut":
+      return undefined;
+    case "aimed":
+      return { ...step.verb, replicaId: replicaId(1) };
+    case "nextMessage":
+      return { kind: "message", flight: 0, action: step.action };
+    default:
+      return step;
+  }
+}
+
+function vectorOf(command: Command): Float32Array | undefined {
+  if (command.kind === "search") return command.missing === undefined ? command.values : undefined;
+  const put = command.kind === "write" && command.draft.kind === "put" ? command.draft.values : undefined;
+  return put?.length === 0 ? undefined : put;
+}
+
+function invalidVectorProblem({ workload }: RunConfig, command: Command) {
+  const values = vectorOf(command);
+  const { dimension } = datasetByName(workload.dataset);
+  // If the run can change to another embedding model, a vector may have the numbers of both models.
+  const both = datasetForWorkload(workload).dimension;
+  const message = values && validateVector(values, values.length === both ? both : dimension);
+  return message === undefined ? undefined : { field: "vector", message };
+}
+
+function randomPauseProblem(config: RunConfig, command: Command) {
+  const fault = command.kind === "setGameDay" ? command.plan?.fault : undefined;
+  if (fault?.kind !== "pause") return undefined;
+  const found = explainUnsupportedCommand(config, { ...fault, replicaId: replicaId(1) });
+  return found && { ...found, field: "pauseLasts" };
+}
+
+/** Reports a command that no run could execute. Without this check, the run would skip the action. */
+export function findImpossibleAction(
+  action: ActionFile,
+  position: number,
+  step: ScenarioStep,
+  config: RunConfig,
+): ScenarioProblem | undefined {
+  const command = commandOf(step);
+  const found =
+    command &&
+    (explainUnsupportedCommand(config, command) ??
+      randomPauseProblem(config, command) ??
+      invalidVectorProblem(config, command));
+  if (found === undefined) return undefined;
+  const { field, message } = found;
+  const keys = OPTION_PATHS.get(field) ?? [spellingIn(action, field)];
+  const value = valueAt(action, keys);
+  const sentence = (explainUnsupportedStep(step, config) ?? message).replace(/\.$/, "");
+  const path = ["actions", position];
+  if (value === undefined) return problemAt(path, sentence);
+  return problemAt([...path, ...keys], `${sentence}. The value is ${VALUE_PLACEHOLDER}.`, value);
+}

@@ -1,0 +1,40 @@
+/** Builds a cluster's configuration from a scenario whose preset and settings are already expanded. */
+import { ZERO } from "../../../base/units.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER } from "../../../model/protocol/config/config.ts";
+import { defaultVisitTime } from "../../../model/protocol/search/searchTime.ts";
+import type { ScenarioFile } from "../schema.ts";
+import { clusterCodec } from "./clusterSchema.ts";
+import { defaultQuorum } from "./defaults.ts";
+
+export function buildCluster(file: ScenarioFile): ClusterConfig {
+  const quorum = defaultQuorum(file);
+  const {
+    quorumCheck = "interval",
+    copying = "pipelined",
+    recovery = "replay",
+    rollingRestart = "safe",
+    restartQuorum = "complete",
+    wipedLeader = "rejoins",
+    predecessorTimeout,
+    fetchGrace,
+    metadata,
+    ...given
+  } = clusterCodec.read(file.cluster ?? {});
+  const { visitTime = defaultVisitTime(given.scanTime) } = given;
+  return {
+    ...DEFAULT_CLUSTER,
+    writeQuorum: quorum,
+    readQuorum: quorum,
+    ...given,
+    ...(Boolean(predecessorTimeout) && { predecessorTimeout }),
+    ...(Boolean(fetchGrace) && { fetchGrace }),
+    ...(metadata && { metadata }),
+    quorumCheck: quorumCheck === "silence" ? undefined : quorumCheck,
+    copying: copying === "repeated" ? undefined : copying,
+    recovery: recovery === "waitForLeader" ? undefined : recovery,
+    rollingRestart: rollingRestart === "unchecked" ? undefined : rollingRestart,
+    restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
+    wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
+    visitTime: visitTime === ZERO ? undefined : visitTime,
+  };
+}

@@ -1,0 +1,153 @@
+/** Builds a run's configuration from a scenario's cluster, network and workload sections. */
+
+import { type Address, CONTROLLER, clientIds, homeReplicaOf, isReplica, replicaIds } from "../../../base/ids.ts";
+import { micros, ZERO } from "../../../base/units.ts";
+import {
+  type ClusterConfig,
+  DEFAULT_EMBEDDING,
+  DEFAULT_NETWORK,
+  DEFAULT_WORKLOAD,
+  type LinkOverride,
+  type LinkQuality,
+  type NetworkConfig,
+  type RunConfig,
+  type WorkloadConfig,
+} from "../../../model/protocol/config/config.ts";
+import type { LatencyModel } from "../../../model/protocol/network/latency.ts";
+import { expandSettings } from "../databases/databaseSettings.ts";
+import { expandPreset } from "../databases/presetOptions.ts";
+import { defaultHedgeDelay, type HedgeDelayInputs } from "../overload/hedgeDelay.ts";
+import { scenarioDataset } from "../requiredDataFile.ts";
+import type { ScenarioFile } from "../schema.ts";
+import { buildShardsConfig, zonesAsRegions } from "../shards/shardsSchema.ts";
+import { buildCluster } from "./buildCluster.ts";
+import { clientCountOf, workloadRates } from "./defaults.ts";
+import { type NetworkOptions, network, overrideLinkQuality } from "./networkSchema.ts";
+import { workloadCodec } from "./workloadSchema.ts";
+
+function linkOverrides(base: LinkQuality, links: NonNullable<NetworkOptions["links"]>): LinkOverride[] {
+  return links.flatMap(({ from, to, both, ...given }) => {
+    const quality = overrideLinkQuality(base, given);
+    const there = { from, to, quality };
+    return both === true ? [there, { from: to, to: from, quality }] : [there];
+  });
+}
+
+type RoundTrip = NonNullable<NetworkOptions["regions"]>[number];
+
+/** The latency in one direction: half of the round trip, plus a random part of up to `jitter`. */
+function oneWay({ roundTrip, jitter }: RoundTrip): LatencyModel {
+  const low = micros(roundTrip / 2);
+  if (jitter === undefined) return { kind: "constant", value: low };
+  return { kind: "uniform", low, high: micros(low + jitter) };
+}
+
+/** The key of a pair of regions, which does not depend on their order. */
+export function regionPairKey(one: string, other: string): string {
+  return JSON.stringify([one, other].sort());
+}
+
+/** All links, grouped by the regions at their ends. A client is in its replica's region. */
+function linksByRegions(
+  { replicaCount, regions }: Pick<ClusterConfig, "replicaCount" | "regions">,
+  clients: number,
+  controllerRegion: string | undefined,
+): ReadonlyMap<string, readonly Pick<LinkOverride, "from" | "to">[]> {
+  const members: readonly Address[] = [...replicaIds(replicaCount), ...clientIds(clients)];
+  const named = members.flatMap((member) => {
+    const region = regions.find((one) => one.replicas.includes(homeReplicaOf(member, replicaCount)));
+    return region === undefined ? [] : [[member, region.name] as const];
+  });
+  if (controllerRegion !== undefined) named.push([CONTROLLER, controllerRegion]);
+  const links = new Map<string, Pick<LinkOverride, "from" | "to">[]>();
+  for (const [from, a] of named) {
+    for (const [to, b] of named) {
+      if (from === to || !(isReplica(from) || isReplica(to))) continue;
+      const key = regionPairKey(a, b);
+      const known = links.get(key);
+      if (known === undefined) links.set(key, [{ from, to }]);
+      else known.push({ from, to });
+    }
+  }
+  return links;
+}
+
+function regionOverrides(
+  given: readonly RoundTrip[],
+  base: LinkQuality,
+  links: ReturnType<typeof linksByRegions>,
+): LinkOverride[] {
+  // If a file names two regions several times, the last entry counts.
+  const roundTrips = new Map(given.map((roundTrip) => [regionPairKey(...roundTrip.between), roundTrip]));
+  return [...roundTrips].flatMap(([key, roundTrip]) => {
+    const quality: LinkQuality = { ...base, latency: oneWay(roundTrip), latencyByClass: undefined };
+    return (links.get(key) ?? []).map(({ from, to }) => ({ from, to, quality }));
+  });
+}
+
+/** Only the last setting for each link, because a file may set a link several times. */
+function lastOfEach(overrides: readonly LinkOverride[]): readonly LinkOverride[] {
+  const byLink = new Map(overrides.map((override) => [`${override.from}>${override.to}`, override]));
+  return [...byLink.values()];
+}
+
+function buildNetwork(file: ScenarioFile, cluster: ClusterConfig): NetworkConfig {
+  const { links = [], regions = [], minimumLatency, ...given } = network.read(file.network ?? {});
+  const quality = overrideLinkQuality(DEFAULT_NETWORK.quality, given);
+  const places = file.shards === undefined ? cluster : zonesAsRegions(buildShardsConfig(file.shards));
+  const ofRegions =
+    regions.length === 0
+      ? []
+      : regionOverrides(regions, quality, linksByRegions(places, clientCountOf(file), cluster.controller?.region));
+  return {
+    quality,
+    overrides: lastOfEach([...ofRegions, ...linkOverrides(quality, links)]),
+    minimumLatency: micros(Math.max(1, minimumLatency ?? DEFAULT_NETWORK.minimumLatency)),
+  };
+}
+
+function buildWorkload(file: ScenarioFile, beside: Omit<HedgeDelayInputs, "clientTimeout" | "k">): WorkloadConfig {
+  const {
+    embedding = DEFAULT_EMBEDDING,
+    findLeaderAfter,
+    leaderProbes = "whenSilent",
+    readFailover = "allReplicas",
+    onLateReply = "keepAvoiding",
+    ...given
+  } = workloadCodec.read(file.workload ?? {});
+  const { clientTimeout = DEFAULT_WORKLOAD.clientTimeout, k = DEFAULT_WORKLOAD.k } = given;
+  const hedgeDelay = defaultHedgeDelay({ ...beside, clientTimeout, k });
+  return {
+    ...DEFAULT_WORKLOAD,
+    askAgainAfter: hedgeDelay,
+    ...given,
+    findLeaderAfter: findLeaderAfter === ZERO ? undefined : (findLeaderAfter ?? hedgeDelay),
+    leaderProbes: leaderProbes === "whenOverdue" ? undefined : leaderProbes,
+    readFailover: readFailover === "once" ? undefined : readFailover,
+    onLateReply: onLateReply === "stopAvoiding" ? undefined : onLateReply,
+    dataset: scenarioDataset(file) ?? DEFAULT_WORKLOAD.dataset,
+    ...(embedding === "onlyLetters" ? {} : { embedding }),
+    ...workloadRates(file),
+  };
+}
+
+/** The configuration of a scenario's run, with another `seed` if given. A vector file must already be loaded. */
+export function buildRunConfig(written: ScenarioFile, seed: number = written.seed ?? 1): RunConfig {
+  const file = expandPreset(expandSettings(written).file);
+  const clocks = file.clocks === "sinceZero" ? { clocks: file.clocks } : {};
+  const faults = file.faults === "together" ? { faults: file.faults } : {};
+  const reach = file.reach === "narrow" ? { reach: file.reach } : {};
+  const cluster = buildCluster(file);
+  const network = buildNetwork(file, cluster);
+  const shards = file.shards === undefined ? {} : { shards: buildShardsConfig(file.shards) };
+  return {
+    seed,
+    cluster,
+    network,
+    workload: buildWorkload(file, { cluster, network, ...shards }),
+    ...shards,
+    ...reach,
+    ...clocks,
+    ...faults,
+  };
+}

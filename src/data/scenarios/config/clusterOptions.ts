@@ -1,0 +1,153 @@
+/** Options shared by a scenario's `cluster` section and the actions that change its settings. */
+
+import { ZERO } from "../../../base/units.ts";
+import { DEFAULT_INDEX, INDEX_LIMITS, type SearchIndexConfig } from "../../../model/protocol/config/config.ts";
+import { LIMITS } from "../../../model/protocol/config/limits.ts";
+import {
+  type ConflictRule,
+  DEFAULT_HINT_WINDOW,
+  DEFAULT_LEADERLESS,
+  DEFAULT_MAX_HINTS,
+  type LeaderlessConfig,
+} from "../../../model/protocol/leaderless/leaderless.ts";
+import { type Decoded, listCodec, mapCodec, objectCodec, renamedField } from "../parsing/codecs.ts";
+import { serializeDuration } from "../parsing/duration.ts";
+import { flag, integerInLimit, oneOf } from "../parsing/validators.ts";
+import { durationCodec, replica } from "../parsing/valueCodecs.ts";
+import { collectNeutralOptions, durationOption, type OptionField, option } from "./optionFields.ts";
+
+/** HNSW index options. Omitted options take the app's defaults. */
+export const indexShape = {
+  kind: renamedField(
+    "index",
+    option(oneOf(["hnsw", "none"]), {
+      default: DEFAULT_INDEX.kind,
+      about: "`none` selects exact search.",
+    }),
+  ),
+  m: option(integerInLimit(INDEX_LIMITS.m), {
+    default: DEFAULT_INDEX.m,
+    about: "The number of links from each item in each layer.",
+  }),
+  efConstruction: option(integerInLimit(INDEX_LIMITS.efConstruction), {
+    default: DEFAULT_INDEX.efConstruction,
+    about: "The number of candidates considered when an item is inserted.",
+  }),
+  ef: option(integerInLimit(INDEX_LIMITS.ef), {
+    default: DEFAULT_INDEX.ef,
+    about: "The number of candidates considered by a search.",
+  }),
+  insertTime: durationOption(LIMITS.insertTime, {
+    default: ZERO,
+    about: "The time per vector that a replica needs to [rebuild its index](#index-rebuilds).",
+  }),
+  replicas: option(listCodec(replica, 1), {
+    type: "list of replicas",
+    ifOmitted: "all",
+    about: "The replicas that use the index. The others search exactly.",
+  }),
+};
+
+const indexKeys = objectCodec(indexShape);
+type IndexOptions = Decoded<typeof indexKeys>;
+
+/** Returns undefined for the kind "none". */
+export function decodeIndexOptions({ index, ...given }: IndexOptions): SearchIndexConfig | undefined {
+  return index === "none" ? undefined : { ...DEFAULT_INDEX, ...given };
+}
+
+export function encodeIndexOptions(config: SearchIndexConfig | undefined): IndexOptions {
+  if (config === undefined) return { index: "none" };
+  const { kind: index, replicas, ...numbers } = config;
+  return { index, ...numbers, ...(replicas === "all" ? {} : { replicas }) };
+}
+
+export const searchIndex = mapCodec(indexKeys, decodeIndexOptions, encodeIndexOptions);
+
+const CONFLICT_RULES = ["lastWrite", "siblings", "newestModel", "mean"] as const satisfies readonly ConflictRule[];
+
+/** Leaderless options. An omitted option takes its default in `cluster`, and keeps its current value in an action. */
+export const leaderlessShape = {
+  conflictRule: option(oneOf(CONFLICT_RULES), {
+    default: DEFAULT_LEADERLESS.conflictRule,
+    about:
+      "Resolves concurrent writes by keeping the later timestamp, showing both versions, showing the newer embedding model's version, or averaging the embeddings.",
+  }),
+  readRepair: option(oneOf(["off", "background", "blocking"]), {
+    default: DEFAULT_LEADERLESS.readRepair,
+    about: "Whether a read updates the stale replicas that it finds, and whether it waits for them.",
+  }),
+  askBeforeWriting: option(flag, {
+    default: DEFAULT_LEADERLESS.askBeforeWriting,
+    about: "The coordinator reads R replicas first and chooses a later timestamp than theirs.",
+  }),
+  hintedHandoff: option(flag, {
+    default: DEFAULT_LEADERLESS.hintedHandoff,
+    about: "The coordinator keeps a write for an unreachable replica and delivers it later.",
+  }),
+  antiEntropy: option(flag, {
+    default: DEFAULT_LEADERLESS.antiEntropy,
+    about: "Replicas compare and repair their data in the background.",
+  }),
+  antiEntropyInterval: option(durationCodec, {
+    default: DEFAULT_LEADERLESS.antiEntropyInterval,
+    about: "The time between comparisons.",
+  }),
+  confirmNeighbours: option(flag, {
+    default: DEFAULT_LEADERLESS.confirmNeighbours,
+    about: "A search asks R replicas for the current version of every result.",
+  }),
+  tombstoneGrace: option(durationCodec, {
+    default: DEFAULT_LEADERLESS.tombstoneGrace,
+    about: "How long a replica remembers a delete.",
+  }),
+  quorumOf: option(oneOf(["all", "region"]), {
+    default: DEFAULT_LEADERLESS.quorumOf,
+    about:
+      "Whether W and R count all replicas, or only those in the coordinator's region. With `region`, neither may exceed the size of the smallest region. It has no effect without `cluster.regions`, and so none with shards.",
+  }),
+  bootstrap: option(flag, {
+    neutral: false,
+    about:
+      "A replica that restarts with an empty disk refuses clients until it has streamed the data of every replica that answers, and of at least one. If it crashes meanwhile, it restarts with what it has.",
+  }),
+  drain: option(flag, {
+    neutral: false,
+    about:
+      "A rolling restart waits 1.5 s after each replica returns, so that no coordinator stops before it has stored its hints.",
+  }),
+  hintWindow: option(durationCodec, {
+    neutral: serializeDuration(DEFAULT_HINT_WINDOW),
+    about: "How long a hint is kept, up to half of `tombstoneGrace`.",
+  }),
+  maxHints: option(integerInLimit(LIMITS.maxHints), {
+    neutral: DEFAULT_MAX_HINTS,
+    about: "The most hints on one replica, which drops the oldest first.",
+  }),
+  repairDelay: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    about: "Anti-entropy skips items that were written more recently than this. Deletes are not delayed.",
+  }),
+} satisfies Record<keyof LeaderlessConfig, OptionField>;
+
+const NEUTRAL_LEADERLESS_OPTIONS = collectNeutralOptions(leaderlessShape, ["bootstrap", "repairDelay"]);
+
+export const leaderless = mapCodec(
+  objectCodec(leaderlessShape),
+  (given): LeaderlessConfig => ({ ...DEFAULT_LEADERLESS, ...NEUTRAL_LEADERLESS_OPTIONS.omitFrom(given) }),
+  (settings) => settings,
+);
+
+/** Membership options. An omitted option takes its default in `cluster`, and keeps its current value in an action. */
+export const membershipShape = {
+  membershipChange: option(oneOf(["single", "joint", "atOnce"]), {
+    default: "single",
+    about:
+      "Changes one voter at a time, uses joint consensus, or replaces the voters in one log entry (which is unsafe).",
+  }),
+  changeCounts: option(oneOf(["written", "committed"]), {
+    default: "written",
+    about:
+      "Whether a replica uses a new membership once it is in the replica's log, or only once it is committed (as in etcd). It cannot change after the first membership action.",
+  }),
+};

@@ -1,0 +1,135 @@
+/**
+ * Keeps saved runs reproducible when defaults change. The app always writes every option that affects a run's history,
+ * so a saved run that lacks one predates it and gets the legacy behaviour.
+ */
+import { seconds } from "../../../base/units.ts";
+import type { ActionFile } from "../actions/actionSchema.ts";
+import { currentSpelling, isRandomFaults, otherSpellingAt } from "../parsing/aliases.ts";
+import { offsetProblem, parseDuration } from "../parsing/duration.ts";
+import type { ScenarioFile, WorkloadFile } from "../schema.ts";
+import type { ShardsFile } from "../shards/shardsSchema.ts";
+import { workloadRates } from "./defaults.ts";
+
+/** Which defaults omitted options take: all legacy values ("before"), model 7's defaults, or the current defaults. */
+export type DefaultsEra = "before" | "model7" | "now";
+
+/** The legacy values of the options that are newer than model 7. */
+const MODEL_7_WORKLOAD = { onLateReply: "stopAvoiding" } as const satisfies WorkloadFile;
+const MODEL_7_CLUSTER = {
+  restartQuorum: "countOnly",
+  wipedLeader: "stalls",
+} as const satisfies ScenarioFile["cluster"];
+
+/** For each option, the value that reproduces the behaviour from before it existed. */
+const LEGACY_WORKLOAD = {
+  dealing: "together",
+  askAgainAfter: "0s",
+  silence: "constant",
+  embedding: "onlyLetters",
+  findLeaderAfter: "0s",
+  leaderProbes: "whenOverdue",
+  readFailover: "once",
+  ...MODEL_7_WORKLOAD,
+} as const satisfies WorkloadFile;
+
+const LEGACY_CLUSTER = {
+  quorumCheck: "silence",
+  visitTime: "0s",
+  copying: "repeated",
+  recovery: "waitForLeader",
+  rollingRestart: "unchecked",
+  ...MODEL_7_CLUSTER,
+} as const satisfies ScenarioFile["cluster"];
+const LEGACY_SHARDS = { routing: "next", onJoin: "wait" } as const satisfies ShardsFile;
+
+/** True if a `cluster` or `workload` option with this value asks for the behaviour from before the option existed. */
+export function isLegacyValue(option: string, value: unknown): boolean {
+  return Object.entries({ ...LEGACY_CLUSTER, ...LEGACY_WORKLOAD }).some(
+    ([key, old]) => key === option && old === value,
+  );
+}
+
+type HistoryKey = keyof typeof LEGACY_WORKLOAD;
+
+/** Workload options that the app writes even when they have their default value. */
+export const ALWAYS_WRITTEN_OPTIONS = Object.keys(LEGACY_WORKLOAD) as readonly HistoryKey[];
+
+/** A link that a script has built may omit any option, and relies on the defaults of the model that it names. */
+export function eraOfModel(model: number): DefaultsEra {
+  if (model === 7) return "model7";
+  // Models 8 to 10 have the same defaults.
+  return model < 7 ? "before" : "now";
+}
+
+/** Only the app writes `inclusive`. A file without it is handwritten and gets the current defaults. */
+export function eraOfFile({ inclusive }: Pick<ScenarioFile, "inclusive">): DefaultsEra {
+  return inclusive === true ? "before" : "now";
+}
+
+/** Longest duration, and longest item id in characters, of an action before the option `reach` existed. */
+const LEGACY_MAX_DURATION = seconds(600);
+const LEGACY_MAX_ID_LENGTH = 64;
+
+/** True when an action exceeds the limits of older versions, which ignored it: a replay has to ignore it too. */
+function exceedsLegacyLimits(action: ActionFile): boolean {
+  if (action.do === "write" || action.do === "delete") return action.id.length > LEGACY_MAX_ID_LENGTH;
+  const { at, every, for: lasts, ...own } = action;
+  return Object.values(own).some(
+    (value) =>
+      typeof value === "string" &&
+      offsetProblem(value) === undefined &&
+      Math.abs(parseDuration(value)) > LEGACY_MAX_DURATION,
+  );
+}
+
+/**
+ * In handwritten, unsharded scenarios a crash kills only the process, so the machine still refuses requests. In sharded
+ * clusters and legacy documents, a crashed machine is silent.
+ */
+export function defaultToProcessCrashes(actions: readonly ActionFile[]): ActionFile[] {
+  return actions.map((action) => {
+    const isCrash = action.do === "crash" || (isRandomFaults(action) && action.fault === "crash");
+    return isCrash && action.silent === undefined ? { ...action, silent: false } : action;
+  });
+}
+
+/** Omits the options that the file gives under another spelling, because a file must not have both. */
+function legacyWorkloadFor(given: Readonly<Record<string, unknown>> = {}): WorkloadFile {
+  return Object.fromEntries(
+    Object.entries(LEGACY_WORKLOAD).filter(([key]) => {
+      const other = otherSpellingAt(["workload", key]);
+      return other === undefined || given[other] === undefined;
+    }),
+  );
+}
+
+/** Fills in the omitted options whose default depends on the file's era. */
+export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): ScenarioFile {
+  if (era === "now") {
+    const { actions, shards } = file;
+    return actions === undefined || shards !== undefined
+      ? file
+      : { ...file, actions: defaultToProcessCrashes(actions) };
+  }
+  if (era === "model7") {
+    return {
+      ...applyEraDefaults(file, "now"),
+      cluster: { ...MODEL_7_CLUSTER, ...file.cluster },
+      workload: { ...MODEL_7_WORKLOAD, ...workloadRates(file), ...file.workload },
+    };
+  }
+  // If the file has a `workload`, rates that it does not name are zero.
+  const reach = file.reach ?? (file.actions?.some(exceedsLegacyLimits) === true ? "narrow" : undefined);
+  const has = (verb: ActionFile["do"]) => file.actions?.some((one) => currentSpelling(one.do) === verb) === true;
+  const clocks = file.clocks ?? (has("clock") ? "sinceZero" : undefined);
+  const faults = file.faults ?? (has("isolate") || has("randomFaults") ? "together" : undefined);
+  return {
+    ...file,
+    ...(reach === undefined ? {} : { reach }),
+    ...(clocks === undefined ? {} : { clocks }),
+    cluster: { ...LEGACY_CLUSTER, ...file.cluster },
+    ...(faults === undefined ? {} : { faults }),
+    ...(file.shards === undefined ? {} : { shards: { ...LEGACY_SHARDS, ...file.shards } }),
+    workload: { ...legacyWorkloadFor(file.workload), ...workloadRates(file), ...file.workload },
+  };
+}

@@ -1,0 +1,124 @@
+/** Declares a scenario option once: its codec, range, default or neutral value, and row in the reference. */
+import type { Micros } from "../../../base/units.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import type { Limit } from "../../../model/protocol/config/limits.ts";
+import {
+  type Codec,
+  type CodecShape,
+  type Decoded,
+  type Encoded,
+  optionalField,
+  type Part,
+} from "../parsing/codecs.ts";
+import { parseDuration, serializeDuration } from "../parsing/duration.ts";
+import { durationCodec } from "../parsing/valueCodecs.ts";
+import {
+  findFirstProblem,
+  type JsonPath,
+  problemAt,
+  type ScenarioProblem,
+  valueAt,
+} from "../validation/scenarioProblem.ts";
+
+/** What an option needs in order to have an effect. `why` completes the warning "has no effect." */
+export interface Precondition {
+  readonly isUsed: (config: RunConfig) => boolean;
+  readonly why: string;
+}
+
+/** What it means to omit an option. */
+type Omission<Model, Neutral> =
+  /** The value, as a file spells it, that means the same. A scenario needs it to turn off what its preset has set. */
+  | { readonly neutral: Neutral }
+  /** The value in the model's default configuration. */
+  | { readonly default: Model }
+  /** Markdown, for a default that depends on other options or is not a value. */
+  | { readonly ifOmitted: string };
+
+type OptionFacts<Model = unknown, Neutral = unknown> = Omission<Model, Neutral> & {
+  /** Markdown for docs/reference/scenario.md. */
+  readonly about: string;
+  /** Markdown for the reference, if the validator does not tell the whole type or range. */
+  readonly type?: string;
+  readonly needs?: Precondition;
+};
+
+/** `zero` and `tooLong` replace the usual error messages for such values. */
+interface DurationRange extends Limit<Micros> {
+  readonly zero?: string;
+  readonly tooLong?: string;
+}
+
+export interface OptionField extends Codec {
+  readonly facts: OptionFacts;
+  readonly range?: DurationRange;
+}
+
+/** One option for each field of `Config`, with a range if the field is a duration. */
+export type OptionsFor<Config> = {
+  readonly [Key in keyof Config]-?: NonNullable<Config[Key]> extends Micros ? Required<OptionField> : OptionField;
+};
+
+export function option<Of extends Part, const Neutral extends Encoded<Of> = never>(
+  part: Of,
+  facts: OptionFacts<Decoded<Of>, Neutral>,
+) {
+  return { ...optionalField(part), facts };
+}
+
+/** {@link findRangeProblem} checks the range, once the preset and the database's settings have been applied. */
+export function durationOption(range: DurationRange, facts: OptionFacts<Micros, string>) {
+  return { ...option(durationCodec, facts), range };
+}
+
+/** Leaves out legacy options and old spellings, which are plain fields. */
+export function listOptionFields(shape: CodecShape): readonly (readonly [name: string, field: OptionField])[] {
+  return Object.entries(shape).filter((entry): entry is [string, OptionField] => "facts" in entry[1]);
+}
+
+/** The first duration in `given` that is out of range. `path` leads to `given`. */
+export function findRangeProblem(shape: CodecShape, path: JsonPath, given: unknown): ScenarioProblem | undefined {
+  return findFirstProblem(listOptionFields(shape), ([name, { range }]) => {
+    const text = valueAt(given, [name]);
+    if (range === undefined || typeof text !== "string") return undefined;
+    const refuse = (message: string) => problemAt([...path, name], message, text);
+    const value = parseDuration(text);
+    if (value === 0 && range.zero !== undefined) return refuse(range.zero);
+    if (value < range.min) return refuse(`must be at least ${serializeDuration(range.min)}`);
+    return value > range.max ? refuse(range.tooLong ?? `must be at most ${serializeDuration(range.max)}`) : undefined;
+  });
+}
+
+type WithoutNeutral<Shape, Options> = {
+  [Key in keyof Options]: Shape extends Record<Key, { readonly facts: infer Facts }>
+    ? Exclude<Options[Key], Facts extends { readonly neutral: infer Neutral } ? Neutral : never>
+    : Options[Key];
+};
+
+/**
+ * The neutral values of a section. The fields of released configurations must keep their sequence: options with a
+ * neutral value follow the others, beginning with `first`.
+ */
+export function collectNeutralOptions<Shape extends CodecShape>(
+  shape: Shape,
+  first: readonly (keyof Shape & string)[] = [],
+) {
+  const rank = (name: string): number => (first.includes(name) ? first.indexOf(name) : first.length);
+  const neutrals = listOptionFields(shape)
+    .flatMap(([name, { facts, read }]) =>
+      "neutral" in facts ? [{ name, inFile: facts.neutral, inModel: read(facts.neutral) }] : [],
+    )
+    .sort((a, b) => rank(a.name) - rank(b.name));
+  return {
+    values: Object.fromEntries(neutrals.map(({ name, inFile }) => [name, inFile])),
+    /** Removes neutral values from decoded options, so that spelling one out does not change the run hash. */
+    omitFrom<Options extends Readonly<Record<string, unknown>>>(options: Options): WithoutNeutral<Shape, Options> {
+      const kept: Record<string, unknown> = { ...options };
+      for (const { name, inModel } of neutrals) {
+        delete kept[name];
+        if (options[name] !== undefined && options[name] !== inModel) kept[name] = options[name];
+      }
+      return kept as WithoutNeutral<Shape, Options>;
+    },
+  };
+}

@@ -1,0 +1,227 @@
+/** The options in `cluster.controller`. `controllerValidation.ts` checks that they fit each other and the cluster. */
+import * as z from "zod/mini";
+import { MAX_LISTED_MEMBERS, MAX_REPLICAS, nameOf } from "../../../base/ids.ts";
+import {
+  allowsUncleanElection,
+  minFollowersOf,
+  replicasToAcknowledge,
+} from "../../../model/protocol/config/effectiveConfig.ts";
+import { LIMITS } from "../../../model/protocol/config/limits.ts";
+import {
+  type ControllerConfig,
+  DEFAULT_CONTROLLER,
+  type MemberSite,
+} from "../../../model/protocol/controller/controller.ts";
+import {
+  collectNeutralOptions,
+  durationOption,
+  type OptionsFor,
+  option,
+  type Precondition,
+} from "../config/optionFields.ts";
+import { defineCodec, mapCodec, objectCodec } from "../parsing/codecs.ts";
+import { parseReplicaName } from "../parsing/modelNames.ts";
+import { flag, integerInLimit, integerWithin, nonEmptyString, oneOf } from "../parsing/validators.ts";
+
+/** In a list of members, these names stand for data machines. Every other name but "separate" is a zone. */
+export const MACHINE_NAME = /^[rm]([1-9]|[1-4][0-9]|50)$/;
+
+const MEMBERS_ERROR = `must be "separate", "shared" or a list of up to ${MAX_LISTED_MEMBERS} replicas, machines or zones, such as ["r1", "r2", "separate"]`;
+
+function readSite(name: string): MemberSite {
+  if (MACHINE_NAME.test(name)) return { machine: parseReplicaName(name) };
+  return { zone: name === "separate" ? undefined : name };
+}
+
+function writeSite(site: MemberSite): string {
+  return "machine" in site ? nameOf(site.machine) : (site.zone ?? "separate");
+}
+
+const members = defineCodec(
+  z.union(
+    [
+      z.enum(["separate", "shared"]),
+      z.array(nonEmptyString).check(z.minLength(1, MEMBERS_ERROR), z.maxLength(MAX_LISTED_MEMBERS, MEMBERS_ERROR)),
+    ],
+    { error: MEMBERS_ERROR },
+  ),
+  (given): "separate" | "shared" | readonly MemberSite[] => (typeof given === "string" ? given : given.map(readSite)),
+  (sites) => (typeof sites === "string" ? sites : sites.map(writeSite)),
+);
+
+export const machine = defineCodec(
+  z.string().check(z.regex(MACHINE_NAME, 'must be a replica such as "r2", or a machine such as "m2"')),
+  parseReplicaName,
+  nameOf,
+);
+
+const LEASE_RANGE = {
+  ...LIMITS.controllerTimeout,
+  zero: "must be longer than zero. For no lease, remove this option.",
+};
+
+// Only `firstMember` needs members. The other options for members describe a database, so
+// an exported preset has them wherever its controller runs.
+const controllerMembers: Precondition = {
+  isUsed: ({ cluster }) => cluster.controller?.members !== undefined || cluster.metadata !== undefined,
+  why: 'It applies only to a controller with "members"',
+};
+const followersInSync: Precondition = {
+  isUsed: ({ cluster }) => cluster.mode === "synchronous" || replicasToAcknowledge(cluster) > 1,
+  why: 'Writes wait only for the leader. Use mode "sync", or mode "quorum" with a "writeQuorum" of 2 or more',
+};
+
+/** Exported files list the options in this sequence, so add new ones at the end. */
+export const controllerShape = {
+  pingInterval: durationOption(LIMITS.timing, {
+    default: DEFAULT_CONTROLLER.pingInterval,
+    about: "How often each replica contacts the controller.",
+  }),
+  failoverAfter: durationOption(LIMITS.controllerTimeout, {
+    default: DEFAULT_CONTROLLER.failoverAfter,
+    about: "The silence after which the controller declares a replica down. It must be longer than `pingInterval`.",
+  }),
+  detectsDisconnect: option(flag, {
+    default: DEFAULT_CONTROLLER.detectsDisconnect,
+    about: 'The controller notices a `crash` with `"silent": false` at once, unless the replica holds a lease.',
+  }),
+  maxLag: durationOption(LIMITS.controllerTimeout, {
+    ifOmitted: "`failoverAfter`",
+    about: "The lag or silence after which the leader asks to remove a follower from the in-sync set.",
+  }),
+  minInSync: option(integerWithin(1, 50), {
+    type: "integer, 1 to N",
+    default: DEFAULT_CONTROLLER.minInSync,
+    needs: followersInSync,
+    about:
+      "The smallest in-sync set that may acknowledge writes. It is capped at 1 in `async` mode and at W in `quorum` mode.",
+  }),
+  dropFollowerAfter: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    needs: followersInSync,
+    about:
+      'The silence after which the leader [stops waiting for a follower](../concepts/primary-backup.md#dropping-a-silent-follower) without the controller\'s consent, if `minInSync` replicas remain. This can lose acknowledged writes. Must be longer than `heartbeatInterval`. `"0s"` means never.',
+  }),
+  uncleanElection: option(flag, {
+    ifOmitted: "`true` only for `async` or W = 1",
+    about:
+      "Lets the controller appoint a replica outside the in-sync set once the whole set is down. This can lose acknowledged writes.",
+  }),
+  maxFailoverLag: option(integerInLimit(LIMITS.maxFailoverLag), {
+    ifOmitted: "unlimited",
+    needs: {
+      isUsed: ({ cluster }) => allowsUncleanElection(cluster),
+      why: 'It limits only unclean elections, which are off. Set "uncleanElection" to true',
+    },
+    about: "An unclean election skips replicas that lack more log entries than this, as of the leader's last ping.",
+  }),
+  lease: durationOption(LEASE_RANGE, {
+    ifOmitted: "none",
+    about:
+      "The leader steps down this long after sending its last answered ping. It must be longer than `pingInterval`, and should be shorter than `failoverAfter`.",
+  }),
+  demoteAfter: durationOption(LIMITS.delay, {
+    default: DEFAULT_CONTROLLER.demoteAfter,
+    about: "How long a deposed leader ignores the news of its successor.",
+  }),
+  region: option(nonEmptyString, {
+    ifOmitted: "none",
+    about:
+      "The [region](#regions) that holds the controller, or the zone in a sharded cluster. Without it, the controller's links have the network's default quality. It cannot be combined with `members`.",
+  }),
+  members: option(members, {
+    type: "`separate`, `shared`, or a list of 1 to 9 places",
+    neutral: "separate",
+    about:
+      "Where the [controller's members](../concepts/primary-backup.md#a-controller-with-members) run. `shared` puts one on each data machine.",
+  }),
+  firstMember: option(machine, {
+    type: "replica, or machine with shards",
+    ifOmitted: "the first member",
+    needs: controllerMembers,
+    about: "The data machine whose member leads the controller at the start.",
+  }),
+  oddMembers: option(flag, {
+    neutral: false,
+    about: "With `shared` and an even number of members, one machine goes without a member.",
+  }),
+  minMembers: option(integerWithin(1, MAX_LISTED_MEMBERS), {
+    neutral: 1,
+    about: "With `shared` and without shards, further members run on their own machines, up to this total.",
+  }),
+  leaderTimeout: durationOption(LIMITS.delay, {
+    ifOmitted: "`failoverAfter`",
+    about: "How long the members take to notice that the leading member is silent.",
+  }),
+  electionTime: durationOption(LIMITS.delay, {
+    ifOmitted: "`pingInterval`",
+    about: "How long the members then take to elect another.",
+  }),
+  keepsTimers: option(flag, {
+    neutral: false,
+    about: "That election does not restart the replicas' `failoverAfter` timeouts.",
+  }),
+  promotionTime: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    about: "How long a newly appointed leader refuses writes.",
+  }),
+  silenceFrom: option(oneOf(["lastPing", "missedPing"]), {
+    neutral: "lastPing",
+    about:
+      "With `missedPing`, `failoverAfter` counts from the first ping that does not arrive, which adds one `pingInterval`.",
+  }),
+  inSyncChanges: option(oneOf(["atOnce", "nextLoop"]), {
+    neutral: "atOnce",
+    about: "With `nextLoop`, the leader asks to change the in-sync set only once in each `pingInterval`.",
+  }),
+  handover: option(oneOf(["coordinated", "forced"]), {
+    neutral: "coordinated",
+    needs: {
+      isUsed: ({ cluster }) => allowsUncleanElection(cluster),
+      why: "It applies only where unclean elections are allowed",
+    },
+    about:
+      "With `forced`, a leadership transfer promotes the successor without stopping the leader, and can lose writes. It applies only if unclean elections are allowed.",
+  }),
+  failsafe: option(flag, {
+    neutral: false,
+    needs: { isUsed: ({ cluster }) => cluster.controller?.lease !== undefined, why: 'It applies only with a "lease"' },
+    about: "A leader that cannot renew its `lease` keeps leading while every other replica answers it.",
+  }),
+  minFollowers: option(integerWithin(0, MAX_REPLICAS - 1), {
+    type: "integer, 0 to N − 1",
+    neutral: 0,
+    about: "The leader refuses writes unless this many followers have answered within `followerTimeout`.",
+  }),
+  followerTimeout: durationOption(LIMITS.controllerTimeout, {
+    ifOmitted: "`failoverAfter`",
+    needs: { isUsed: ({ cluster }) => minFollowersOf(cluster) > 0, why: 'It applies only with "minFollowers"' },
+    about: "The silence after which a follower no longer counts towards `minFollowers`.",
+  }),
+  client: option(oneOf(["following", "sticky"]), {
+    neutral: "following",
+    about:
+      "A `sticky` client looks for another leader only when its leader refuses it, and reconnects at growing intervals of up to 5 s.",
+  }),
+  announcesDown: option(flag, {
+    neutral: false,
+    about:
+      "Replies name the replicas that the controller has declared down. Clients then avoid those replicas, unless only the leader may answer or the others fail too. Presets and the drill turn it on.",
+  }),
+} satisfies OptionsFor<ControllerConfig>;
+
+export const NEUTRAL_CONTROLLER_OPTIONS = collectNeutralOptions(controllerShape, [
+  "members",
+  "oddMembers",
+  "minMembers",
+]);
+
+export const controller = mapCodec(
+  objectCodec(controllerShape, "must be an object, such as {} for the default options"),
+  (options): ControllerConfig => ({
+    ...DEFAULT_CONTROLLER,
+    maxLag: options.failoverAfter ?? DEFAULT_CONTROLLER.failoverAfter,
+    ...NEUTRAL_CONTROLLER_OPTIONS.omitFrom(options),
+  }),
+  (settings) => settings,
+);

@@ -1,0 +1,22 @@
+/** Validates `cluster.preset`, and helps users who ask for a database under another name. */
+import * as z from "zod/mini";
+import { PRESET_ALIASES, PRESET_NAMES } from "../../databases/databaseEntry.ts";
+import { DATABASES_WITHOUT_PRESET, PRESETS } from "../../databases/presets.ts";
+import { withSuggestion } from "../parsing/validators.ts";
+import { suggestWord } from "../validation/didYouMean.ts";
+
+export const ACCEPTED_PRESETS = [...PRESET_NAMES, ...PRESET_ALIASES] as const;
+
+/** Ends the current sentence, and says what to use instead of an unknown preset. Empty if nothing is close. */
+export function adviseOnPreset(given: string): string {
+  const isGiven = (word: string) => word.toLowerCase() === given.toLowerCase();
+  const missing = DATABASES_WITHOUT_PRESET.find(({ title }) => isGiven(title));
+  if (missing !== undefined) return `. ${missing.reason}`;
+  const related = PRESETS.filter(({ keywords }) => keywords.some(isGiven));
+  if (related.length === 0) return suggestWord(given, ACCEPTED_PRESETS);
+  return `. The closest preset is ${related.map(({ name, title }) => `"${name}" (${title})`).join(" or ")}.`;
+}
+
+export const presetName = z.enum(ACCEPTED_PRESETS, {
+  error: withSuggestion(`must be one of ${ACCEPTED_PRESETS.join(", ")}`, adviseOnPreset),
+});

@@ -1,0 +1,84 @@
+/** Lets `--set` take a database's own settings, and override a scenario in whichever spelling the scenario uses. */
+
+import { MAX_REPLICAS } from "../../../base/ids.ts";
+import { presetNamed } from "../../databases/presets.ts";
+import { findRow, type SettingRow, spellValues } from "../../databases/settings/settingTable.ts";
+import { withWorkloadSection } from "../config/defaults.ts";
+import { readOption, withOption, withoutOptions } from "../config/optionPaths.ts";
+import { integerWithin } from "../parsing/validators.ts";
+import type { ScenarioFile } from "../schema.ts";
+import { expandSettings } from "./databaseSettings.ts";
+import { presetName } from "./presetName.ts";
+import { findPresetsWithSetting } from "./settingNames.ts";
+
+/** An assignment does not fit the scenario. The message starts with the assignment's key. */
+export class AssignmentError extends Error {}
+
+const SETTINGS_PATH = "cluster.settings";
+
+/** The database setting that a `--set` key names, as in `ttl` or `cluster.settings.ttl`. */
+export function findSettingName(key: string): string | undefined {
+  if (key.startsWith(`${SETTINGS_PATH}.`)) return key.slice(SETTINGS_PATH.length + 1);
+  return findPresetsWithSetting(key).length > 0 ? key : undefined;
+}
+
+/** The name of a database setting stays whole, because it can contain dots. */
+export function splitKey(key: string): readonly string[] {
+  const name = findSettingName(key);
+  return name === undefined ? key.split(".") : [...SETTINGS_PATH.split("."), name];
+}
+
+function overlaps(one: string, other: string): boolean {
+  return `${one}.`.startsWith(`${other}.`) || `${other}.`.startsWith(`${one}.`);
+}
+
+/** Rewrites what the flags set under another name, so that only flags can still conflict with each other. */
+export function yieldToFlags(file: ScenarioFile, flags: ReadonlyMap<string, unknown>): ScenarioFile {
+  const preset = presetName.safeParse(flags.get("cluster.preset") ?? file.cluster?.preset).data;
+  if (preset === undefined) return file;
+  const { database, selectedBy = {} } = presetNamed(preset);
+  const rowOf = (name: string): SettingRow | undefined => findRow(database.settings, name);
+  const keys = [...flags.keys()];
+  const names = [...keys.flatMap((key) => findSettingName(key) ?? []), ...Object.keys(flags.get(SETTINGS_PATH) ?? {})];
+  const flagged = names.flatMap((name) => rowOf(name) ?? []);
+  const own = Object.entries(file.cluster?.settings ?? {});
+  const isDisplaced = ({ options }: SettingRow): boolean =>
+    options.some((path) => keys.some((key) => overlaps(key, path)));
+  const ownRows = own.flatMap(([name]) => rowOf(name) ?? []);
+  const displaced = ownRows.filter(isDisplaced);
+  const replaced = [
+    ...flagged.map(({ name }) => name),
+    ...(flags.has("cluster.preset") ? Object.keys(selectedBy) : []),
+  ];
+  // A setting that depends on a displaced one keeps its value, even if the scenario only implies that value.
+  const { given } = expandSettings(file);
+  const implied = database.settings.groups
+    .flatMap((group) => Object.entries(spellValues(group, given)))
+    .filter(([name]) => displaced.some((row) => row.name === rowOf(name)?.dependsOn))
+    .filter(([name]) => ownRows.every((row) => row.name !== name));
+  const kept = [...implied, ...own].filter(([name]) => {
+    const row = rowOf(name);
+    return row === undefined || !(isDisplaced(row) || replaced.includes(row.name));
+  });
+  // A flag may change only a part of what a setting stands for, so the setting leaves its options behind.
+  const replicas = integerWithin(1, MAX_REPLICAS).safeParse(flags.get("cluster.replicas")).data;
+  // A level such as "majority" must be expanded at the new size.
+  const resized = expandSettings(replicas ? withOption(file, "cluster.replicas", replicas) : file);
+  const expanded = (resized.problem === undefined ? resized : expandSettings(file)).file;
+  const plainCount = keys.find(
+    (key) =>
+      rowOf(findSettingName(key) ?? "")?.options.includes("cluster.regions") && typeof flags.get(key) === "number",
+  );
+  if (plainCount !== undefined && expanded.cluster?.regions?.length)
+    throw new AssignmentError(
+      `${plainCount}: one number would remove the scenario's regions. Give one for each, as in {'east': 3, 'west': 3}.`,
+    );
+  const withRates = expanded.workload ? withWorkloadSection(file) : file;
+  const rewritten = displaced
+    .flatMap(({ options }) => options)
+    .reduce((made, path) => withOption(made, path, readOption(expanded, path)), withRates);
+  return withoutOptions(
+    withOption(rewritten, SETTINGS_PATH, kept.length === 0 ? undefined : Object.fromEntries(kept)),
+    flagged.flatMap(({ options }) => options),
+  );
+}

@@ -1,0 +1,40 @@
+import { LIMITS } from "../../../model/protocol/config/limits.ts";
+import { DEFAULT_METADATA, type MetadataConfig } from "../../../model/protocol/leaderless/metadata.ts";
+import { collectNeutralOptions, durationOption, type OptionsFor, option } from "../config/optionFields.ts";
+import { machine } from "../controller/controllerOptions.ts";
+import { mapCodec, objectCodec } from "../parsing/codecs.ts";
+import { flag } from "../parsing/validators.ts";
+
+export const metadataShape = {
+  enabled: option(flag, {
+    default: true,
+    about: "`false` turns off the metadata of a preset.",
+  }),
+  leaderTimeout: durationOption(LIMITS.delay, {
+    default: DEFAULT_METADATA.leaderTimeout,
+    about: "The time until the others notice that the leader is gone, even after a crash.",
+  }),
+  electionTime: durationOption(LIMITS.delay, {
+    default: DEFAULT_METADATA.electionTime,
+    about: "The time from then until another node leads.",
+  }),
+  firstMember: option(machine, {
+    type: "replica, or machine with shards",
+    ifOmitted: "the first one",
+    about: "The node that leads at the start.",
+  }),
+  excludeAfter: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    about:
+      "A node that has been unreachable for this long gets no writes, and W and R shrink to match. Zero means never.",
+  }),
+} satisfies OptionsFor<MetadataConfig & { readonly enabled: boolean }>;
+
+export const NEUTRAL_METADATA_OPTIONS = collectNeutralOptions(metadataShape);
+
+export const metadata = mapCodec(
+  objectCodec(metadataShape, "must be an object, such as {} for the default options"),
+  ({ enabled = true, ...given }): MetadataConfig | undefined =>
+    enabled ? { ...DEFAULT_METADATA, ...NEUTRAL_METADATA_OPTIONS.omitFrom(given) } : undefined,
+  (settings) => settings ?? { enabled: false },
+);

@@ -1,0 +1,352 @@
+/** The questions that the lesson editor offers to authors, with default choices and scales. */
+import {
+  type Address,
+  type ClientId,
+  clientId,
+  clientIds,
+  nameOf,
+  type ReplicaId,
+  replicaIds,
+} from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../model/protocol/config/config.ts";
+import type {
+  AnswerKind,
+  Choice,
+  Measure,
+  NumberRange,
+  Scene,
+  SceneAnswer,
+  SceneQuestion,
+  SceneTime,
+} from "../../../model/protocol/lessons/lessonScenes.ts";
+import { isInRange } from "./lessonAnswers.ts";
+
+/** A question that is offered to the author of a lesson. */
+interface QuestionTemplate {
+  readonly measure: Measure;
+  readonly name: string;
+  readonly words: string;
+  /** The sentence that follows the answer, with `{answer}` for its value. */
+  readonly after: string;
+  /** The unit of the answer; empty when the answer is not a number. */
+  readonly unit: string;
+}
+
+/** Number of replicas, and of clients, about which questions are offered, so that the list stays short. */
+const MAX_OFFERED_MEMBERS = 9;
+
+const general: readonly QuestionTemplate[] = [
+  {
+    measure: { of: "leader" },
+    name: "The next leader",
+    words: "Which replica leads next?",
+    after: "It is {answer}.",
+    unit: "",
+  },
+  {
+    measure: { of: "copies" },
+    name: "Replicas that have the next write",
+    words: "A write is acknowledged. How many replicas have it?",
+    after: "Replicas that have it: {answer}.",
+    unit: "replicas",
+  },
+  {
+    measure: { of: "writeTime" },
+    name: "Write latency",
+    words: "How long does a client wait until its write is acknowledged?",
+    after: "Write latency: {answer}.",
+    unit: "ms",
+  },
+  {
+    measure: { of: "saved" },
+    name: "Acknowledged writes",
+    words: "How many writes are acknowledged by then?",
+    after: "Acknowledged writes: {answer}.",
+    unit: "writes",
+  },
+  {
+    measure: { of: "served" },
+    name: "Clients that can write",
+    words: "How many clients get a write acknowledged?",
+    after: "Clients with an acknowledged write: {answer}.",
+    unit: "clients",
+  },
+  {
+    measure: { of: "lost" },
+    name: "Acknowledged writes that are lost",
+    words: "How many acknowledged writes are lost?",
+    after: "Lost writes: {answer}.",
+    unit: "writes",
+  },
+  {
+    measure: { of: "kept" },
+    name: "Acknowledged writes that remain",
+    words: "How many acknowledged writes remain?",
+    after: "Writes that remain: {answer}.",
+    unit: "writes",
+  },
+  {
+    measure: { of: "downAtSave" },
+    name: "Replicas down at the last acknowledged write",
+    words: "How many replicas can be down while writes still succeed?",
+    after: "Replicas that were down at the last acknowledged write: {answer}.",
+    unit: "replicas",
+  },
+];
+
+/** Questions about a replica in a leaderless cluster. It lags while others have newer versions of items. */
+function leaderlessReplicaQuestions(replica: ReplicaId): readonly QuestionTemplate[] {
+  const name = nameOf(replica);
+  return [
+    {
+      measure: { of: "lag", replica },
+      name: `Longest lag of ${name}`,
+      words: `How far does ${name} fall behind the other replicas?`,
+      after: `The longest lag of ${name}: {answer}.`,
+      unit: "s",
+    },
+    {
+      measure: { of: "queue", replica },
+      name: `Items missing from ${name}`,
+      words: `At worst, how many items is ${name} missing?`,
+      after: `Items missing from ${name}: {answer}.`,
+      unit: "items",
+    },
+  ];
+}
+
+function followerQuestions(replica: ReplicaId): readonly QuestionTemplate[] {
+  const name = nameOf(replica);
+  return [
+    {
+      measure: { of: "lag", replica },
+      name: `Longest lag of ${name}`,
+      words: `How far does ${name} fall behind the leader?`,
+      after: `The longest lag of ${name}: {answer}.`,
+      unit: "s",
+    },
+    {
+      measure: { of: "queue", replica },
+      name: `Entries queued for ${name}`,
+      words: `At worst, how many entries are queued for ${name}?`,
+      after: `Entries queued for ${name}: {answer}.`,
+      unit: "entries",
+    },
+  ];
+}
+
+function clientQuestions(client: ClientId): readonly QuestionTemplate[] {
+  const name = nameOf(client);
+  return [
+    {
+      measure: { of: "wrongAnswers", client },
+      name: `Stale answers for ${name}`,
+      words: `How many searches by ${name} get a stale answer?`,
+      after: `Stale answers for ${name}: {answer}.`,
+      unit: "searches",
+    },
+    {
+      measure: { of: "emptyAnswers", client },
+      name: `Empty answers for ${name}`,
+      words: `How many searches by ${name} find nothing?`,
+      after: `Empty answers for ${name}: {answer}.`,
+      unit: "searches",
+    },
+    {
+      measure: { of: "unanswered", client },
+      name: `Unanswered searches by ${name}`,
+      words: `How many searches by ${name} get no answer?`,
+      after: `Unanswered searches by ${name}: {answer}.`,
+      unit: "searches",
+    },
+    {
+      measure: { of: "answers", client },
+      name: `Answered searches by ${name}`,
+      words: `How many searches by ${name} are answered?`,
+      after: `Answered searches by ${name}: {answer}.`,
+      unit: "searches",
+    },
+  ];
+}
+
+const DISAGREEMENT_QUESTION: QuestionTemplate = {
+  measure: { of: "differingAnswers", clients: [clientId(1), clientId(2)] },
+  name: "Different answers for c1 and c2",
+  words: "For how many queries do c1 and c2 get different results?",
+  after: "Queries with different results: {answer}.",
+  unit: "searches",
+};
+
+interface TemplateSet {
+  readonly ofAll: readonly QuestionTemplate[];
+  readonly ofReplica: (replica: ReplicaId) => readonly QuestionTemplate[];
+}
+
+const TEMPLATES: Readonly<Record<ClusterKind, TemplateSet>> = {
+  led: { ofAll: general, ofReplica: followerQuestions },
+  leaderless: {
+    ofAll: general.filter(({ measure }) => measure.of !== "leader"),
+    ofReplica: leaderlessReplicaQuestions,
+  },
+};
+
+/** All questions that fit a run with this configuration. */
+export function listQuestionTemplates({ cluster, workload }: RunConfig): readonly QuestionTemplate[] {
+  const replicas = replicaIds(Math.min(cluster.replicaCount, MAX_OFFERED_MEMBERS));
+  const clients = clientIds(Math.min(workload.clients, MAX_OFFERED_MEMBERS));
+  const { ofAll, ofReplica } = TEMPLATES[kindOfCluster(cluster)];
+  const ofPair = clients.length > 1 ? [DISAGREEMENT_QUESTION] : [];
+  return [...ofAll, ...replicas.flatMap(ofReplica), ...clients.flatMap(clientQuestions), ...ofPair];
+}
+
+function memberOf(measure: Measure): Address | undefined {
+  if ("replica" in measure) return measure.replica;
+  return "client" in measure ? measure.client : undefined;
+}
+
+/** True when two measures are of one quantity, for the same replica or client; their time spans may differ. */
+export function isSameMeasure(one: Measure, other: Measure): boolean {
+  if (one.of === "differingAnswers" && other.of === one.of) {
+    return one.clients.every((client) => other.clients.includes(client));
+  }
+  return one.of === other.of && memberOf(one) === memberOf(other);
+}
+
+export interface AnsweredQuestion {
+  readonly askable: QuestionTemplate;
+  readonly answer: SceneAnswer;
+}
+
+/** The questions that make sense in a run. `answers` has the run's answers, in the order of `askables`. */
+export function filterMeaningfulQuestions(
+  askables: readonly QuestionTemplate[],
+  answers: readonly (SceneAnswer | undefined)[],
+): readonly AnsweredQuestion[] {
+  const all = askables.flatMap((askable, at) => (answers[at] === undefined ? [] : [{ askable, answer: answers[at] }]));
+  const measured = (wanted: Measure) =>
+    all.find(({ askable }) => isSameMeasure(askable.measure, wanted))?.answer.value ?? Number.NaN;
+  return all.filter(({ askable: { measure }, answer: { value } }) => {
+    switch (measure.of) {
+      case "leader":
+      case "saved":
+      case "served":
+        return true;
+      case "lost":
+      case "kept":
+        return measured({ of: "saved" }) > 0;
+      case "lag":
+      case "lagAtEnd":
+      case "queue":
+        return value > 0;
+      case "answers":
+      case "wrongAnswers":
+      case "emptyAnswers":
+      case "unanswered": {
+        const { client } = measure;
+        return measured({ of: "answers", client }) + measured({ of: "unanswered", client }) > 0;
+      }
+      default:
+        return !Number.isNaN(value);
+    }
+  });
+}
+
+const EVERYTHING: NumberRange = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+
+function choice(say: string, low: number, high: number): Choice {
+  return { say, is: { low, high } };
+}
+
+/** Choices that cover every number exactly once: times are whole microseconds, which never fall into the gaps. */
+function defaultChoices(unit: string): readonly Choice[] {
+  const { low, high } = EVERYTHING;
+  switch (unit) {
+    case "s":
+      return [
+        choice("less than 0.1 s", low, 0.099999),
+        choice("0.1 to 1 s", 0.1, 1),
+        choice("more than 1 s", 1.000001, high),
+      ];
+    case "ms":
+      return [
+        choice("less than 10 ms", low, 9.999),
+        choice("10 to 100 ms", 10, 100),
+        choice("more than 100 ms", 100.001, high),
+      ];
+    case "replicas":
+    case "clients":
+      return [choice("none", 0, 0), choice("1", 1, 1), choice("2", 2, 2), choice("3 or more", 3, high)];
+    default:
+      return [choice("none", 0, 0), choice("1 to 5", 1, 5), choice("6 to 20", 6, 20), choice("more than 20", 21, high)];
+  }
+}
+
+/** The smallest of 1, 2, 5, 10, 20, 50... that is at least `value`. */
+function roundAbove(value: number): number {
+  for (let power = 1; power < 1e12; power *= 10) {
+    const found = [1, 2, 5].find((step) => step * power >= value);
+    if (found !== undefined) return found * power;
+  }
+  return value;
+}
+
+/** The forms in which this measure can be asked for: by choosing, with a number, or by drawing a curve. */
+export function answerKindsOf({ of }: Measure): readonly AnswerKind["kind"][] {
+  if (of === "leader") return ["pick"];
+  return of === "lag" || of === "queue" ? ["choose", "number", "draw"] : ["choose", "number"];
+}
+
+/** A wrong curve that many users expect: the lag levels off. Values are shares of the run's highest lag. */
+const LEVELS_OFF = [0, 0.3, 0.45, 0.5, 0.5, 0.5, 0.5, 0.5, 0.5];
+
+/** Choices or a scale for a question whose answer is `value`. The suggested tempting answer is always wrong. */
+export function suggestedAnswerKind(kind: AnswerKind["kind"], unit: string, value: number): AnswerKind {
+  if (kind === "pick") return { kind, tempting: value === 1 ? 2 : 1 };
+  if (kind === "choose") {
+    const choices = defaultChoices(unit);
+    const wrong = choices.findIndex(({ is }) => !isInRange(value, is));
+    return { kind, choices, tempting: Math.max(0, wrong) };
+  }
+  const reached = Number.isNaN(value) ? 0 : value;
+  const high = Math.max(unit === "s" ? 1 : 10, roundAbove(reached * 1.5));
+  const near = high / 20;
+  if (kind === "draw") {
+    const level = reached > near ? reached : high;
+    return { kind, highest: high, near, tempting: LEVELS_OFF.map((part) => part * level) };
+  }
+  return { kind, scale: { low: 0, high }, unit, near, tempting: reached > near ? 0 : high };
+}
+
+/** A first version of a lesson's question, which the author can change. The answer is shown at `until`. */
+export function suggestedQuestion({ askable, answer }: AnsweredQuestion, until: SceneTime): SceneQuestion {
+  const { measure, words, after, unit } = askable;
+  const [kind = "choose"] = answerKindsOf(measure);
+  return {
+    ...suggestedAnswerKind(kind, unit, answer.value),
+    words,
+    hint: "",
+    measure,
+    because: "",
+    until,
+    after,
+    provided: [],
+    again: undefined,
+  };
+}
+
+/** A scene that is only used to measure something between `at` and `until`, and never shown. */
+export function measuringScene(at: Micros, until: SceneTime, measure: Measure): Scene {
+  const words = { words: "", hint: "", because: "", after: "", provided: [], again: undefined };
+  const ask: SceneQuestion = {
+    kind: "number",
+    scale: EVERYTHING,
+    unit: "",
+    near: 0,
+    tempting: 0,
+    ...words,
+    measure,
+    until,
+  };
+  return { at, say: "", look: undefined, speed: 1, figure: undefined, notes: "", ask };
+}

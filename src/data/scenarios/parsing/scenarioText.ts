@@ -1,0 +1,25 @@
+/** Parses scenario text. Kept separate so that links and built-in lessons do not load the parser. */
+
+import { checkScenario } from "../scenario.ts";
+import type { ScenarioFile } from "../schema.ts";
+import { type ParsedWithWarnings, parseLenientJson } from "./lenientJson.ts";
+
+const DATABASE_FILE_ADVICE =
+  'A database\'s configuration file cannot be imported. Choose the database in "Test my cluster" or with --preset, and enter its settings, as in: drill --preset patroni --set ttl=40';
+
+/** True if the text has words besides its format and version, but none that marks it as an attempt at a scenario. */
+function mayConfigureDatabase(text: string): boolean {
+  return (
+    /[a-z]/i.test(text.replace(/"(format|version)"\s*:[^,}]*/g, "")) &&
+    !/replicascope|"(actions|workload|until|preset)"/.test(text)
+  );
+}
+
+/** Parses and checks the text of a scenario file. */
+export function parseScenarioText(text: string): ParsedWithWarnings<ScenarioFile> {
+  const json = parseLenientJson(text);
+  const checked = json.ok ? checkScenario(json.value) : json;
+  if (checked.ok) return { ok: true, value: checked.value, warnings: json.ok ? json.warnings : [] };
+  if (!mayConfigureDatabase(text)) return checked;
+  return { ok: false, problem: `${checked.problem} ${DATABASE_FILE_ADVICE}` };
+}

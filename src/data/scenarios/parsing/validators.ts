@@ -1,0 +1,119 @@
+/** Zod validators for scenario values, with error messages written for the file's author. */
+import * as z from "zod/mini";
+import type { Limit } from "../../../model/protocol/config/limits.ts";
+import { explainNotSimulated } from "../databases/notSimulated.ts";
+import { formatSuggestion, suggestWord } from "../validation/didYouMean.ts";
+import { VALUE_PLACEHOLDER } from "../validation/scenarioProblem.ts";
+import { findSynonym } from "../validation/synonyms.ts";
+import { currentSpelling } from "./aliases.ts";
+
+/** The error message for a value of the wrong type; "is missing" when there is no value. */
+export function orMissing(message: string) {
+  return ({ input }: { readonly input?: unknown }) => (input === undefined ? "is missing" : message);
+}
+
+/** Builds the error for a wrong or missing name. `nearest` supplies the "Did you mean" suffix. */
+export function withSuggestion(message: string, nearest: (given: string) => string) {
+  return ({ input }: { readonly input?: unknown }): string =>
+    typeof input === "string" ? `${message}, not ${VALUE_PLACEHOLDER}${nearest(input)}` : orMissing(message)({ input });
+}
+
+/** A check for a number from `low` to `high`, both included. */
+export function numberWithin(low: number, high: number) {
+  const message = high === Number.MAX_SAFE_INTEGER ? `must be at least ${low}` : `must be from ${low} to ${high}`;
+  return z
+    .number({
+      error: orMissing(
+        message.replace("must be", high === Number.MAX_SAFE_INTEGER ? "must be a number of" : "must be a number"),
+      ),
+    })
+    .check(z.gte(low, message), z.lte(high, message));
+}
+
+/** A check for a whole number from `low` to `high`, both included. */
+export function integerWithin(low: number, high: number) {
+  const message = high === Number.MAX_SAFE_INTEGER ? `must be at least ${low}` : `must be from ${low} to ${high}`;
+  return z
+    .number({ error: orMissing("must be a whole number") })
+    .check(z.multipleOf(1, "must be a whole number"), z.gte(low, message), z.lte(high, message));
+}
+
+/** A check for a number within a limit of the model. */
+export function numberInLimit({ min, max }: Limit) {
+  return numberWithin(min, max);
+}
+
+/** A check for a whole number within a limit of the model. */
+export function integerInLimit({ min, max }: Limit) {
+  return integerWithin(min, max);
+}
+
+export const share = numberWithin(0, 1);
+
+export const nonEmptyString = z
+  .string({ error: orMissing("must be a string") })
+  .check(z.minLength(1, "must not be empty."));
+
+/** A text that may be empty. */
+export const text = z.string({ error: orMissing("must be a string") });
+
+export const flag = z.boolean({ error: orMissing("must be true or false") });
+
+/** A check for one of the words in `choices`. */
+export function oneOf<const Choices extends readonly [string, ...string[]]>(choices: Choices) {
+  const message = `must be one of ${choices.join(", ")}`;
+  return z.enum(choices, { error: withSuggestion(message, (given) => suggestWord(given, choices)) });
+}
+
+/** The path of the option that means `given` one object deeper, such as `cluster.replicas` for `nodes`. */
+function innerKey(given: string, shape: z.core.$ZodShape): string | undefined {
+  const paths = Object.entries(shape).flatMap(([outer, check]) => {
+    const inner = check instanceof z.ZodMiniOptional ? check.def.innerType : check;
+    const key = inner instanceof z.ZodMiniObject ? findSynonym(given, Object.keys(inner.shape)) : undefined;
+    return key === undefined ? [] : [`${outer}.${currentSpelling(key)}`];
+  });
+  return paths[0];
+}
+
+/** A check for an object with only the options in `shape`. `otherwise` is the message for any other value. */
+export function strictRecord<Shape extends z.core.$ZodLooseShape>(shape: Shape, otherwise = "must be an object") {
+  return z.strictObject(shape, {
+    error: (issue) => {
+      if (issue.code === "unrecognized_keys") {
+        const [key = ""] = issue.keys;
+        const limitation = explainNotSimulated(key, Object.keys(shape));
+        if (limitation !== undefined) return `unsupported option. ${limitation}`;
+        const near = suggestWord(key, Object.keys(shape)) || formatSuggestion(innerKey(key, shape));
+        return `unknown option${near === "" ? ". Remove it, or check its spelling and position." : near}`;
+      }
+      return orMissing(otherwise)(issue);
+    },
+  });
+}
+
+/** Number of entries up to which zod checks a whole list. With many more errors it would run out of stack. */
+const LONG_LIST = 1_000;
+
+const anyArray: z.core.$constructor<z.ZodMiniArray> = z.ZodMiniArray;
+
+/** A check for a list. In a long list it looks only at the entries up to the first wrong one. */
+const failFastArray: z.core.$constructor<z.ZodMiniArray> = z.core.$constructor("ArrayToFault", (made, definition) => {
+  anyArray.init(made, definition);
+  const isWrong = (entry: unknown) => !z.safeParse(definition.element, entry, { reportInput: false }).success;
+  const whole = made._zod.parse;
+  made._zod.parse = (payload, context) => {
+    const { value } = payload;
+    const wrong = Array.isArray(value) && value.length > LONG_LIST ? value.findIndex(isWrong) : -1;
+    return whole(wrong < 0 ? payload : { ...payload, value: value.slice(0, wrong + 1) }, context);
+  };
+});
+
+/** A check for a list with at least `atLeast` entries. */
+export function listSchema<Item extends z.core.$ZodType>(item: Item, atLeast = 0): z.ZodMiniArray<Item> {
+  const made = new failFastArray({ type: "array", element: item, error: orMissing("must be a list") });
+  return (made as z.ZodMiniArray<Item>).check(
+    z.minLength(atLeast, `must have at least ${atLeast} ${atLeast === 1 ? "entry" : "entries"}`),
+  );
+}
+
+export const runHash = z.string("must be a run hash").check(z.regex(/^[0-9a-f]{16}$/, "must be a run hash"));

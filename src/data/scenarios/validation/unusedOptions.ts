@@ -1,0 +1,252 @@
+/** Finds the options of a scenario that cannot have an effect, whether a section or an action sets them. */
+
+import { type Micros, NEVER, ZERO } from "../../../base/units.ts";
+import { configAfterCommand } from "../../../model/cluster/configAfterCommand.ts";
+import type { TimedCommand } from "../../../model/protocol/commands.ts";
+import { hasController, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import { featureOfRule } from "../../../model/protocol/config/commandFeatures.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import {
+  anyMayAnswer,
+  effectiveReadPolicy,
+  onlyLeaderAnswers,
+  waitsForR,
+  waitsForW,
+} from "../../../model/protocol/config/effectiveConfig.ts";
+import { supports } from "../../../model/protocol/config/features.ts";
+import { isSetting } from "../../../model/protocol/config/settingParts.ts";
+import { isLegacyValue } from "../config/legacyDefaults.ts";
+import { listOptionFields } from "../config/optionFields.ts";
+import { OPTION_SECTIONS } from "../config/optionSections.ts";
+import { currentSpelling, isRandomFaults } from "../parsing/aliases.ts";
+import { parseDuration } from "../parsing/duration.ts";
+import { RULE_NAMES } from "../parsing/modelNames.ts";
+import type { ScenarioFile } from "../schema.ts";
+import { formatScenarioProblem, type JsonPath, problemAt, valueAt } from "./scenarioProblem.ts";
+
+/** What may happen at some time in a run. */
+interface RunFacts {
+  readonly hasReads: boolean;
+  readonly hasQueues: boolean;
+}
+
+interface OptionCondition {
+  /** `given` is the section or action that sets the option. */
+  readonly isUsed: (config: RunConfig, run: RunFacts, given: object) => boolean;
+  readonly why: string;
+}
+
+const leaders: OptionCondition = {
+  isUsed: ({ cluster }) => hasLeader(cluster),
+  why: 'Mode "leaderless" has no leader and no elections',
+};
+const noController: OptionCondition = {
+  isUsed: ({ cluster }) => !hasController(cluster),
+  why: "A cluster with a controller does not use it",
+};
+const notLeaderless: OptionCondition = { ...leaders, why: 'Mode "leaderless" does not use it' };
+
+/** The drill's scenarios keep the legacy values of an old run, whatever its mode is. */
+function unlessLegacy(option: string, { isUsed, why }: OptionCondition): readonly [string, OptionCondition] {
+  return [
+    option,
+    {
+      isUsed: (config, run, given) => isLegacyValue(option, valueAt(given, [option])) || isUsed(config, run, given),
+      why,
+    },
+  ];
+}
+
+const reads: OptionCondition = {
+  isUsed: (_, { hasReads }) => hasReads,
+  why: 'It applies only to reads and searches, and this run has none. Set "readsPerSecond" or "searchesPerSecond"',
+};
+const queues: OptionCondition = {
+  isUsed: (_, { hasQueues }) => hasQueues,
+  why: 'Requests take no time in this run, so none waits in a queue. Set "scanTime" or "processingCost"',
+};
+/** `setRetries` replaces the whole retry policy, so only the `retries` next to the option count. */
+const retries: OptionCondition = {
+  isUsed: (_config, _run, given) => "retries" in given && Number(given.retries) > 0,
+  why: 'It applies only to retries. Set "retries" next to it to 1 or more',
+};
+
+const FIELDS = Object.values(OPTION_SECTIONS).flatMap(listOptionFields);
+
+/** Conditions by name, for sections and actions alike. A warning gives the first one that is never met. */
+const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition])[] = [
+  ...FIELDS.flatMap(([name, { facts }]) => (facts.needs ? [[name, facts.needs] as const] : [])),
+  [
+    "writeQuorum",
+    { isUsed: ({ cluster }) => waitsForW(cluster), why: 'It applies only in the modes "quorum" and "leaderless"' },
+  ],
+  [
+    "readQuorum",
+    {
+      isUsed: ({ cluster }) => waitsForR(cluster),
+      why: 'It applies only with "readPolicy": "quorum" or in mode "leaderless"',
+    },
+  ],
+  [
+    "readPolicy",
+    { isUsed: (config) => supports("readPolicy", config), why: 'In mode "leaderless", set "readQuorum" instead' },
+  ],
+  [
+    "stalenessBound",
+    {
+      isUsed: ({ cluster }) => effectiveReadPolicy(cluster) === "bounded",
+      why: 'It applies only with "readPolicy": "bounded"',
+    },
+  ],
+  ["degrade", { ...noController, why: 'With a controller, the in-sync set shrinks instead, down to "minInSync"' }],
+  ["degrade", { isUsed: ({ cluster }) => cluster.mode === "synchronous", why: 'It applies only in mode "sync"' }],
+  ["electionTimeout", leaders],
+  ...[
+    "quorumCheck",
+    "membershipChange",
+    "changeCounts",
+    ...RULE_NAMES.filter((rule) => featureOfRule(rule) === "votingRules"),
+  ].map((option) => [option, noController] as const),
+  ...[
+    "membershipChange",
+    "changeCounts",
+    // A replica that joins a leaderless cluster can be a learner too.
+    ...RULE_NAMES.filter((rule) => featureOfRule(rule) !== undefined && rule !== "learnersFirst"),
+  ].map((option) => [option, notLeaderless] as const),
+  ...["quorumCheck", "recovery", "wipedLeader", "leaderProbes", "readFailover"].map((option) =>
+    unlessLegacy(option, notLeaderless),
+  ),
+  unlessLegacy("copying", {
+    isUsed: ({ cluster, shards }) => hasLeader(cluster) || shards !== undefined,
+    why: 'Mode "leaderless" uses it only to move the replicas of shards',
+  }),
+  ...["predecessorTimeout", "fetchGrace"].flatMap((option) => [
+    [option, leaders] as const,
+    [option, noController] as const,
+  ]),
+  ["heartbeatInterval", leaders],
+  ["entriesPerMessage", leaders],
+  ["leader", leaders],
+  [
+    "leaderless",
+    { isUsed: (config) => supports("leaderlessSettings", config), why: 'It applies only in mode "leaderless"' },
+  ],
+  [
+    "metadata",
+    {
+      isUsed: ({ cluster }) => !hasLeader(cluster) || cluster.metadata === undefined,
+      why: 'It applies only in mode "leaderless"',
+    },
+  ],
+  [
+    "quorumOf",
+    {
+      isUsed: ({ cluster }) => cluster.regions.length > 0,
+      why: 'It needs "cluster.regions", which a sharded cluster cannot have. Quorums count the replicas in all zones',
+    },
+  ],
+  ["findLeaderAfter", leaders],
+  [
+    "visitTime",
+    { isUsed: ({ cluster }) => cluster.searchIndex !== undefined, why: 'It applies only with a "searchIndex"' },
+  ],
+  [
+    "hedgeAfter",
+    {
+      isUsed: ({ cluster }) => anyMayAnswer(cluster),
+      why: 'Reads are hedged only under the read policies "any", "session", "monotonic" and "bounded", in a cluster with a leader',
+    },
+  ],
+  ["retries", reads],
+  ["retryBackoff", retries],
+  ["retryBudget", retries],
+  [
+    "loadBalancing",
+    {
+      isUsed: ({ cluster }) => !onlyLeaderAnswers(cluster.readPolicy),
+      why: 'The read policies "leader" and "linearizable" send every read and search to the leader',
+    },
+  ],
+  ["loadBalancing", reads],
+  ["queueTimeout", reads],
+  ["queueTimeout", queues],
+  ["queueOrder", reads],
+  ["queueOrder", queues],
+];
+
+/**
+ * Like neutral values, these turn a feature off, which promises no effect. Scenarios also use some of them to keep
+ * their hash.
+ */
+const OFF_VALUES: Readonly<Record<string, unknown>> = {
+  findLeaderAfter: "0s",
+  visitTime: "0s",
+  hedgeAfter: "0s",
+  minInSync: 1,
+  quorumOf: "all",
+  ...Object.fromEntries(FIELDS.flatMap(([name, { facts }]) => ("neutral" in facts ? [[name, facts.neutral]] : []))),
+};
+
+/** A configuration, and the time at which the next one replaces it. */
+interface Period {
+  readonly config: RunConfig;
+  readonly until: Micros;
+}
+
+function listPeriods(first: RunConfig, commands: readonly TimedCommand[]): readonly Period[] {
+  const periods: Period[] = [];
+  let config = first;
+  for (const { at, command } of commands) {
+    if (command.kind !== "leftOut" && !isSetting(command)) continue;
+    periods.push({ config, until: at });
+    config = configAfterCommand(config, command);
+  }
+  return [...periods, { config, until: NEVER }];
+}
+
+function findRunFacts({ actions = [] }: ScenarioFile, periods: readonly Period[]): RunFacts {
+  const verbs = new Set(actions.map((action) => (isRandomFaults(action) ? action.fault : action.do)));
+  const configs = periods.map(({ config }) => config);
+  const hasRate = configs.some(({ workload }) => workload.readsPerSecond + workload.searchesPerSecond > 0);
+  const hasCost = configs.some(({ cluster }) =>
+    [cluster.processingCost, cluster.scanTime, cluster.visitTime, cluster.diskSync].some((cost = ZERO) => cost > 0),
+  );
+  return {
+    hasReads: hasRate || verbs.has("read") || verbs.has("search"),
+    hasQueues: hasCost || verbs.has("slow") || verbs.has("pause") || verbs.has("disk"),
+  };
+}
+
+/** `isInteractive` is true if a user can add requests and faults to the run. */
+export function warnAboutUnusedOptions(
+  file: ScenarioFile,
+  config: RunConfig,
+  commands: readonly TimedCommand[],
+  isInteractive: boolean,
+): readonly string[] {
+  const periods = listPeriods(config, commands);
+  const run = isInteractive ? { hasReads: true, hasQueues: true } : findRunFacts(file, periods);
+  const check = (path: JsonPath, given: object, from: Micros = ZERO): readonly string[] =>
+    Object.entries(given).flatMap(([key, value]) => {
+      if (value === undefined || value === OFF_VALUES[currentSpelling(key)]) return [];
+      const option = key === "on" && "do" in given && given.do === "setDegrade" ? "degrade" : currentSpelling(key);
+      const isMet = ({ isUsed }: OptionCondition): boolean =>
+        periods.some((period) => period.until > from && isUsed(period.config, run, given));
+      const [, unmet] = CONDITIONS.find(([name, condition]) => name === option && !isMet(condition)) ?? [];
+      return unmet === undefined
+        ? []
+        : [formatScenarioProblem(problemAt([...path, key], `has no effect. ${unmet.why}.`))];
+    });
+  return [
+    ...check(["cluster"], file.cluster ?? {}),
+    ...check(["cluster", "rules"], file.cluster?.rules ?? {}),
+    ...check(["cluster", "controller"], file.cluster?.controller ?? {}),
+    ...check(["cluster", "leaderless"], file.cluster?.leaderless ?? {}),
+    ...check(["workload"], file.workload ?? {}),
+    ...(file.actions ?? []).flatMap((action, position) =>
+      action.do.startsWith("set")
+        ? check(["actions", position], action, parseDuration(action.at ?? action.every ?? "0s"))
+        : [],
+    ),
+  ];
+}
