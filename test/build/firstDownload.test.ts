@@ -20,7 +20,7 @@ const LAZY_MODULES = [
   "host/compareClient.ts",
   "host/drillClient.ts",
   "host/fileReaderClient.ts",
-  "view/store/shardedSelectors.ts",
+  "view/store/shards/shardedSelectors.ts",
 ];
 
 const toUrl = (file: string) => new URL(`../../src/${file}`, import.meta.url);

@@ -4,7 +4,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
-import { isShardView } from "../../src/view/store/shardSelection.ts";
+import { isShardView } from "../../src/view/store/shards/shardSelection.ts";
 import { isPageView, VIEW_NAMES, VIEWS, type ViewName } from "../../src/view/store/views.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { readScenario } from "../support/scenarioText.ts";

@@ -10,7 +10,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { describeTimelineMark } from "../../src/view/narration/shardedEventText.ts";
-import { aggregateShards } from "../../src/view/store/shardTotals.ts";
+import { aggregateShards } from "../../src/view/store/shards/shardTotals.ts";
 import { caseCount } from "../support/cases.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 import { healingConfig, runSelfHealingFuzz } from "../support/selfHealingFuzzer.ts";

@@ -5,7 +5,7 @@ import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
-import { isMissedByIndex } from "../../src/view/store/searchTable.ts";
+import { isMissedByIndex } from "../../src/view/store/search/searchTable.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
 const index: SearchIndexConfig = { kind: "hnsw", m: 4, efConstruction: 16, ef: 5, replicas: [replicaId(2)] };

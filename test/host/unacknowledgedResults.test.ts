@@ -6,7 +6,7 @@ import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
-import { buildSearchTable, isAnswerWrong, summarizeSearchFaults } from "../../src/view/store/searchTable.ts";
+import { buildSearchTable, isAnswerWrong, summarizeSearchFaults } from "../../src/view/store/search/searchTable.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
 it.each([7, 47])("replicas with unacknowledged writes still have full recall, seed %i", async (seed) => {

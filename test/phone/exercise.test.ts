@@ -22,7 +22,7 @@ import {
   toggleExercisePlayback,
 } from "../../src/phone/exerciseState.ts";
 import { simulateExercise } from "../../src/phone/run/simulateExercise.ts";
-import { isLectureId } from "../../src/view/store/lectureState.ts";
+import { isLectureId } from "../../src/view/store/lessons/lectureState.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
 import {
   getProjectedExercise,

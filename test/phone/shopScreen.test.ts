@@ -17,8 +17,8 @@ import {
 } from "../../src/phone/customerState.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { handlePhoneRequest } from "../../src/phone/run/workerProtocol.ts";
-import { isLectureId } from "../../src/view/store/lectureState.ts";
-import { LESSON_PHASES } from "../../src/view/store/lessonProgress.ts";
+import { isLectureId } from "../../src/view/store/lessons/lectureState.ts";
+import { LESSON_PHASES } from "../../src/view/store/lessons/lessonProgress.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
 import { countOrderOutcomes, groupPhonesByClient } from "../../src/view/ui/teaching/presenter/customerStats.ts";
 import { summarizeCustomers } from "../../src/view/ui/teaching/presenter/customerText.ts";

@@ -9,7 +9,7 @@ import { isDisconnected } from "../../src/model/network/network.ts";
 import { silenceLimitOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
-import { findSkipTarget } from "../../src/view/store/countdowns.ts";
+import { findSkipTarget } from "../../src/view/store/controller/countdowns.ts";
 import { formatShortDuration } from "../../src/view/store/format.ts";
 
 const NAMES = "(r\\d+(?:(?:, | and )r\\d+)*)";

@@ -8,7 +8,7 @@ import {
   getStopTime,
   type LessonPhase,
   type LessonProgress,
-} from "../../src/view/store/lessonProgress.ts";
+} from "../../src/view/store/lessons/lessonProgress.ts";
 import { type LoadedLesson, loadBuiltInLesson } from "../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { InlineHost } from "./inlineHost.ts";
 import { planInline } from "./inlineServices.ts";

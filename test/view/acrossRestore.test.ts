@@ -21,9 +21,9 @@ import { formatExplanation } from "../../src/view/narration/causalExplanation.ts
 import { summarizeGuarantees } from "../../src/view/narration/guaranteeText.ts";
 import { selectStory } from "../../src/view/narration/selectStory.ts";
 import { describeReceiptOutcome, describeReceiptReplication } from "../../src/view/narration/writeReceiptText.ts";
-import { getClientResults } from "../../src/view/store/clientResults.ts";
-import { convertRunToMode, describeModeConversion } from "../../src/view/store/modeConversion.ts";
-import { convertToSharded } from "../../src/view/store/shardConversion.ts";
+import { convertRunToMode, describeModeConversion } from "../../src/view/store/leaderless/modeConversion.ts";
+import { getClientResults } from "../../src/view/store/search/clientResults.ts";
+import { convertToSharded } from "../../src/view/store/shards/shardConversion.ts";
 import { countOrderOutcomes } from "../../src/view/ui/teaching/presenter/customerStats.ts";
 import { summarizeCustomers } from "../../src/view/ui/teaching/presenter/customerText.ts";
 import { compileInputs } from "../support/compileInputs.ts";

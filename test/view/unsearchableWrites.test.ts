@@ -8,11 +8,11 @@ import { INITIAL_HOLDINGS_CURSOR, REPLICA_ITEM_STATES } from "../../src/model/pr
 import { describeSearchQuality } from "../../src/view/narration/clientSearchText.ts";
 import { getProductNote } from "../../src/view/narration/productNotes.ts";
 import { selectStory } from "../../src/view/narration/selectStory.ts";
-import { getClientResults } from "../../src/view/store/clientResults.ts";
-import { convertRunToMode, describeModeConversion } from "../../src/view/store/modeConversion.ts";
-import { predictRead } from "../../src/view/store/readPrediction.ts";
-import { buildRecommendations } from "../../src/view/store/recommendations.ts";
-import { buildSearchTable } from "../../src/view/store/searchTable.ts";
+import { convertRunToMode, describeModeConversion } from "../../src/view/store/leaderless/modeConversion.ts";
+import { getClientResults } from "../../src/view/store/search/clientResults.ts";
+import { predictRead } from "../../src/view/store/search/readPrediction.ts";
+import { buildRecommendations } from "../../src/view/store/search/recommendations.ts";
+import { buildSearchTable } from "../../src/view/store/search/searchTable.ts";
 import { compileTestScenario } from "../cli/scenarioHelpers.ts";
 import { createHeadlessPage } from "../support/headlessPage.ts";
 import {

@@ -18,8 +18,8 @@ import type { Frame } from "../../model/protocol/frame.ts";
 import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import { formatProductValue, getProductNote } from "../../view/narration/productNotes.ts";
 import { formatClientName } from "../../view/narration/storyPhrases.ts";
-import { type ClientResults, getClientResults, hasStalePrice } from "../../view/store/clientResults.ts";
-import type { StorefrontProduct } from "../../view/store/storefrontResults.ts";
+import { type ClientResults, getClientResults, hasStalePrice } from "../../view/store/search/clientResults.ts";
+import type { StorefrontProduct } from "../../view/store/search/storefrontResults.ts";
 import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 import { buildOrderCard, type OrderCard } from "./orderCard.ts";
 

@@ -2,7 +2,7 @@
  * Dragging a what-if value shows a preview run. These functions close the preview before an action runs, so that the
  * action sees the real run's state.
  */
-import { resetWhatIf, selectActiveWhatIf, type WhatIfState } from "../store/whatIfState.ts";
+import { resetWhatIf, selectActiveWhatIf, type WhatIfState } from "../store/lessons/whatIfState.ts";
 import type { AppServices } from "./services.ts";
 
 type WithStore = Pick<AppServices, "store">;

@@ -1,5 +1,5 @@
 /** Powers the whole cluster off or on: every replica or machine, and the controller. */
-import { listPowerCommands, type PowerState } from "../store/powerCommands.ts";
+import { listPowerCommands, type PowerState } from "../store/faults/powerCommands.ts";
 import { dispatchCommand, getLatestState } from "./dispatchCommand.ts";
 import type { AppServices } from "./services.ts";
 

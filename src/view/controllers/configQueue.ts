@@ -5,7 +5,7 @@
 import { deepEqual } from "../../base/equality.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
-import { withCurrentMembers } from "../store/membershipView.ts";
+import { withCurrentMembers } from "../store/membership/membershipView.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 import { tryCommand } from "./tryCommand.ts";

@@ -5,7 +5,7 @@ import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { REAL_RATE, SLOW_RATE } from "../layout/playbackSpeeds.ts";
 import { withShownNames } from "../names/shownNames.ts";
 import { extractFrameState } from "../store/applyFrame.ts";
-import { isPuzzleOpen } from "../store/puzzle.ts";
+import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { type ConfigChangeNotice, queueConfigChange } from "./configQueue.ts";
 import { notifyOnError } from "./notifyOnError.ts";

@@ -1,5 +1,5 @@
 /** Moves between the stage, the failover drill's table and the runs that the table opens. */
-import { getStopTime, selectLessonProgress } from "../store/lessonProgress.ts";
+import { getStopTime, selectLessonProgress } from "../store/lessons/lessonProgress.ts";
 import type { SavedRun } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { notifyOnError } from "./notifyOnError.ts";

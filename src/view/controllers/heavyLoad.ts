@@ -5,7 +5,7 @@ import { later, millis, seconds, ZERO } from "../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
 import { onlyLeaderAnswers } from "../../model/protocol/config/effectiveConfig.ts";
 import { REAL_RATE } from "../layout/playbackSpeeds.ts";
-import { configForNewRun } from "../store/membershipView.ts";
+import { configForNewRun } from "../store/membership/membershipView.ts";
 import { createRunInputs } from "../store/runInputs.ts";
 import { replaceRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";

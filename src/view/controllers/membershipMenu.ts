@@ -18,8 +18,8 @@ import {
 import type { StoryButton } from "../narration/storyTypes.ts";
 import { selectSupports } from "../store/featureSupport.ts";
 import { formatNames } from "../store/format.ts";
-import { describeRequestGoal } from "../store/membershipText.ts";
-import { filterVoters, isVotingMember, listReplicaIds, replicaLimitError } from "../store/membershipView.ts";
+import { describeRequestGoal } from "../store/membership/membershipText.ts";
+import { filterVoters, isVotingMember, listReplicaIds, replicaLimitError } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary, ViewState } from "../store/viewStore.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
 import { notifyOnError } from "./notifyOnError.ts";

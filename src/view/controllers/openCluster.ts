@@ -8,8 +8,8 @@ import { findMatchingPreset } from "../../data/scenarios/databases/presetConfig.
 import { memberCount, type RunConfig } from "../../model/protocol/config/config.ts";
 import { convertConfig } from "../../model/protocol/config/convertClusterType.ts";
 import type { ControllerConfig } from "../../model/protocol/controller/controller.ts";
-import { fitController } from "../store/fitController.ts";
-import { configForNewRun } from "../store/membershipView.ts";
+import { fitController } from "../store/controller/fitController.ts";
+import { configForNewRun } from "../store/membership/membershipView.ts";
 import { createPatchedRun, restrictNetwork } from "../store/runInputs.ts";
 import { afterPreview } from "./closePreview.ts";
 import type { AppServices } from "./services.ts";

@@ -1,7 +1,8 @@
 /** Opens the partition form in the side panel or, where the panel has no place, in a dialog. */
-import { isLessonOpen } from "../store/lessonProgress.ts";
-import { selectLastingPanel } from "../store/partitionPanel.ts";
-import { isPuzzleOpen } from "../store/puzzle.ts";
+
+import { selectLastingPanel } from "../store/faults/partitionPanel.ts";
+import { isLessonOpen } from "../store/lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import type { ViewState, ViewStore } from "../store/viewStore.ts";
 
 /** Only free play on the stage has a column to spare. The form acts on the real run, so it never shows a preview. */

@@ -8,8 +8,8 @@ import type { WhatIfQuestion } from "../../model/protocol/lessons/lessonScenes.t
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
+import type { WhatIfChoice } from "../store/lessons/whatIfState.ts";
 import type { RunState } from "../store/runState.ts";
-import type { WhatIfChoice } from "../store/whatIfState.ts";
 import { getRateToRestore, playInRealTime, REAL_TIME_NOTICE } from "./realTimePlayback.ts";
 import { captureModeResults } from "./replicationMode.ts";
 import { rewriteRun } from "./runLifecycle.ts";

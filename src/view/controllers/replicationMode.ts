@@ -9,8 +9,8 @@ import { changesClusterType } from "../../model/protocol/config/convertClusterTy
 import type { Frame } from "../../model/protocol/frame.ts";
 import type { ModeResult, ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
-import { convertRunToMode, describeModeConversion } from "../store/modeConversion.ts";
-import { hasHarmedWrites, listModeResults, sumModeCounts } from "../store/modeResults.ts";
+import { convertRunToMode, describeModeConversion } from "../store/leaderless/modeConversion.ts";
+import { hasHarmedWrites, listModeResults, sumModeCounts } from "../store/writes/modeResults.ts";
 import { afterPreview } from "./closePreview.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
 import { rewriteRun } from "./runLifecycle.ts";

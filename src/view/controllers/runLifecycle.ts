@@ -13,10 +13,9 @@ import { FIRST_SEED, firstPageRun, type RunConfig } from "../../model/protocol/c
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { SLOW_RATE } from "../layout/playbackSpeeds.ts";
-import type { Branch } from "../store/branch.ts";
-import { configForNewRun } from "../store/membershipView.ts";
+import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
+import { configForNewRun } from "../store/membership/membershipView.ts";
 import { withViews } from "../store/openViews.ts";
-import { isPuzzleOpen } from "../store/puzzle.ts";
 import {
   createPatchedRun,
   createRunInputs,
@@ -26,8 +25,9 @@ import {
   type RunPatch,
   resizeScriptedRun,
 } from "../store/runInputs.ts";
+import type { Branch } from "../store/timeline/branch.ts";
+import type { UndoableChange } from "../store/timeline/undoHistory.ts";
 import type { LoadedScenario, RunProposal, SavedRun } from "../store/uiState.ts";
-import type { UndoableChange } from "../store/undoHistory.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import { preemptRunChange, queueRunChange } from "./runChangeQueue.ts";
 import type { AppServices } from "./services.ts";

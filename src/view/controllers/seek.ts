@@ -6,10 +6,10 @@ import type { ClusterSession, SeekableEvent, SeekDestination, SeekResult } from 
 import { describeEvent } from "../narration/eventText.ts";
 import { describeShardedKeyEvent } from "../narration/shardedEventText.ts";
 import { getEventContext } from "../store/clusterKind.ts";
-import { findSkipTarget, type Wait } from "../store/countdowns.ts";
-import { findNextKeyEvent, findPreviousKeyEvent } from "../store/keyEvents.ts";
-import { getLessonPauseReason } from "../store/lessonProgress.ts";
-import { getShownShard, isShardOverview } from "../store/shardSelection.ts";
+import { findSkipTarget, type Wait } from "../store/controller/countdowns.ts";
+import { findNextKeyEvent, findPreviousKeyEvent } from "../store/events/keyEvents.ts";
+import { getLessonPauseReason } from "../store/lessons/lessonProgress.ts";
+import { getShownShard, isShardOverview } from "../store/shards/shardSelection.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 

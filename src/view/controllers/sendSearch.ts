@@ -1,6 +1,6 @@
 /** Sends the user's search from a simulated client, so it is part of the run, takes virtual time and can fail. */
 import { searchTextField } from "../../model/protocol/commands.ts";
-import { selectSearchingClient, withSearchSource } from "../store/searchPanel.ts";
+import { selectSearchingClient, withSearchSource } from "../store/search/searchPanel.ts";
 import type { SearchQuery } from "../store/uiState.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";

@@ -10,8 +10,8 @@ import type { ReplicationMode } from "../../model/protocol/config/config.ts";
 import { findOverloadOption } from "../../model/protocol/overload/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { Placement, ShardsConfig } from "../../model/protocol/shards/shards.ts";
-import { selectLessonProgress } from "../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../store/puzzle.ts";
+import { selectLessonProgress } from "../store/lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import {
   convertToSharded,
   convertToUnsharded,
@@ -20,7 +20,7 @@ import {
   withOtherShardingStrategy,
   withPlacement,
   withRepairDelay,
-} from "../store/shardConversion.ts";
+} from "../store/shards/shardConversion.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { setReplicationMode } from "./replicationMode.ts";
 import { rewriteRun } from "./runLifecycle.ts";

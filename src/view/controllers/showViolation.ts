@@ -1,7 +1,7 @@
 /** Jumps to the event that violated a guarantee, and back again. A command issued there starts a new branch. */
 import { present } from "../../base/assert.ts";
 import type { Verdict } from "../../model/protocol/guarantees/verdict.ts";
-import { getShownShard } from "../store/shardSelection.ts";
+import { getShownShard } from "../store/shards/shardSelection.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 

@@ -7,10 +7,10 @@ import { formatClock } from "../../base/formatTime.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { CommandOutcome } from "../../model/protocol/session.ts";
 import { formatRoutedCommandName } from "../narration/shardedEventText.ts";
-import { getShardedCommandHint, type RoutedCommand, routeCommand } from "../store/machineCommands.ts";
-import { replicaLimitError } from "../store/membershipView.ts";
-import { isPuzzleOpen } from "../store/puzzle.ts";
-import { startsNewBranch, type UndoableChange } from "../store/undoHistory.ts";
+import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
+import { replicaLimitError } from "../store/membership/membershipView.ts";
+import { getShardedCommandHint, type RoutedCommand, routeCommand } from "../store/shards/machineCommands.ts";
+import { startsNewBranch, type UndoableChange } from "../store/timeline/undoHistory.ts";
 import { afterPreview } from "./closePreview.ts";
 import type { AppServices } from "./services.ts";
 

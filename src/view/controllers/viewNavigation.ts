@@ -1,6 +1,6 @@
 /** Tells which views the user has opened, and leaves the views that hide the open run. */
 import type { ReplicaPair } from "../../model/protocol/search/searchComparison.ts";
-import { selectLessonProgress } from "../store/lessonProgress.ts";
+import { selectLessonProgress } from "../store/lessons/lessonProgress.ts";
 import { listOpenViews, withViews } from "../store/openViews.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { isPageView, type MainViewName } from "../store/views.ts";

@@ -1,6 +1,6 @@
 /** Builds the headline that is shown while the user previews a what-if value. */
 import { formatWhatIfQuestion, formatWhatIfResult } from "../../data/scenarios/lessons/whatIfRuns.ts";
-import { getSelectedOutcome, previewKey, type WhatIfState } from "../store/whatIfState.ts";
+import { getSelectedOutcome, previewKey, type WhatIfState } from "../store/lessons/whatIfState.ts";
 
 /**
  * Returns the result for the selected values next to the previous result, and a note on whether this is the original

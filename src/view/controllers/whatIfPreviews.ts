@@ -11,16 +11,16 @@ import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MAX_SEQUENCE_EVENTS } from "../layout/messageSequence.ts";
-import { selectScenePair } from "../store/lessonProgress.ts";
-import type { ViewState } from "../store/viewStore.ts";
-import { isStandaloneView } from "../store/views.ts";
+import { selectScenePair } from "../store/lessons/lessonProgress.ts";
 import {
   getSelectedOutcome,
   previewKey,
   selectActiveWhatIf,
   type WhatIfChoice,
   type WhatIfState,
-} from "../store/whatIfState.ts";
+} from "../store/lessons/whatIfState.ts";
+import type { ViewState } from "../store/viewStore.ts";
+import { isStandaloneView } from "../store/views.ts";
 import { resetWhatIfValues, updateWhatIf } from "./closePreview.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";

@@ -1,5 +1,5 @@
 /** The story when every replica or machine is down, in any kind of cluster. */
-import { listPowerCommands } from "../store/powerCommands.ts";
+import { listPowerCommands } from "../store/faults/powerCommands.ts";
 import { createRestartButton } from "./storyButtons.ts";
 import { spellNumber } from "./storyPhrases.ts";
 import type { Story, StoryButton, StoryState } from "./storyTypes.ts";

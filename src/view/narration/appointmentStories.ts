@@ -3,9 +3,9 @@
 import { nameOf } from "../../base/ids.ts";
 import { allowsUncleanElection, silenceLimitOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
-import { explainLostMajority } from "../store/controllerStatusText.ts";
+import { explainLostMajority } from "../store/controller/controllerStatusText.ts";
 import { formatShortDuration } from "../store/format.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { isResponsive } from "./clusterHealth.ts";
 import {

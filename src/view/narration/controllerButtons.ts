@@ -4,7 +4,7 @@ import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { between, type Micros, toSeconds } from "../../base/units.ts";
 import type { ControllerFrame } from "../../model/protocol/controller/controller.ts";
 import { conditionOf, listOwnMembers } from "../../model/protocol/controller/controllerMembers.ts";
-import type { Wait } from "../store/countdowns.ts";
+import type { Wait } from "../store/controller/countdowns.ts";
 import { createCommandButton } from "./storyButtons.ts";
 import type { StoryButton } from "./storyTypes.ts";
 

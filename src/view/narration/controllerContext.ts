@@ -6,7 +6,7 @@ import { silenceLimitOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ControllerConfig, ControllerFrame, Countdown } from "../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
 import { shownName } from "../names/shownNames.ts";
-import type { Wait } from "../store/countdowns.ts";
+import type { Wait } from "../store/controller/countdowns.ts";
 import { formatNames, formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { isResponsive } from "./clusterHealth.ts";

@@ -9,8 +9,8 @@ import {
   type RequestKind,
 } from "../../model/protocol/requests/requests.ts";
 import { countDrillFailures, type RunWithHistory, selectDrillResult } from "../store/drillResult.ts";
-import { countFailedRequests, type FailedRequests, selectWriteFailures } from "../store/failedRequests.ts";
 import { formatCount, formatList } from "../store/format.ts";
+import { countFailedRequests, type FailedRequests, selectWriteFailures } from "../store/requests/failedRequests.ts";
 import type { RunState } from "../store/runState.ts";
 
 export function describeFailures(counts: FailureCounts): string | undefined {

@@ -11,7 +11,7 @@ import type { FaultConditions } from "../../model/protocol/replication/step.ts";
 import type { RequestKind } from "../../model/protocol/requests/requests.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { type ClusterHealth, canVote, findReachableReplicas } from "./clusterHealth.ts";
 import { createCommandButton } from "./storyButtons.ts";

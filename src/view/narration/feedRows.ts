@@ -11,7 +11,7 @@ import {
   type WorldEvent,
 } from "../../model/protocol/events/events.ts";
 import { nameAsOf, shownName } from "../names/shownNames.ts";
-import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
+import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/events/failedElections.ts";
 import { formatCount, formatNames } from "../store/format.ts";
 import { describeEvent, isAtRisk, type NarrationContext } from "./eventText.ts";
 

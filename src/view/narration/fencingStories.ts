@@ -3,7 +3,7 @@
 import { nameOf } from "../../base/ids.ts";
 import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
 import { countGuaranteedCopies, mayDropFollowers } from "../../model/protocol/replication/quorumRules.ts";
-import { describeControllerFault, explainLostMajority } from "../store/controllerStatusText.ts";
+import { describeControllerFault, explainLostMajority } from "../store/controller/controllerStatusText.ts";
 import { formatShortDuration } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {

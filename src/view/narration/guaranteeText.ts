@@ -5,8 +5,8 @@
 import { plural } from "../../base/formatText.ts";
 import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import { formatCount } from "../store/format.ts";
-import { countLostWrites, type LossFigures } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
+import { countLostWrites, type LossFigures } from "../store/writes/lostWrites.ts";
 import { RAFT_RULE_LABELS } from "./commandText.ts";
 
 /**

@@ -6,7 +6,7 @@ import { minFollowersOf, minimumInSync, replicasToAcknowledge } from "../../mode
 import { mayDropFollowers } from "../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatShortDuration } from "../store/format.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { findReachableReplicas, findStoringReplicas, isReachableByClient, isResponsive } from "./clusterHealth.ts";
 import {

@@ -3,7 +3,7 @@
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { type QuorumRules, tallyQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,

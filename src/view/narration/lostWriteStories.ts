@@ -6,8 +6,8 @@ import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConf
 import type { Verdict } from "../../model/protocol/guarantees/verdict.ts";
 import { defaultQuorumSize, keepsWritesOnFailover } from "../../model/protocol/replication/quorumRules.ts";
 import { formatCount, formatNames } from "../store/format.ts";
-import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { classifyLosses } from "../store/writes/lostWrites.ts";
 import { findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import { attributeLosses } from "./modeResultText.ts";
 import {

@@ -1,10 +1,10 @@
 /** Describes the machines of a sharded cluster that are down, isolated or paused. */
 
 import { machineName } from "../../model/protocol/shards/shards.ts";
-import { describeControllerFault } from "../store/controllerStatusText.ts";
+import { describeControllerFault } from "../store/controller/controllerStatusText.ts";
 import { formatList } from "../store/format.ts";
-import { summarizeController } from "../store/shardedController.ts";
-import type { MachineSummary } from "../store/shardedSelectors.ts";
+import { summarizeController } from "../store/shards/shardedController.ts";
+import type { MachineSummary } from "../store/shards/shardedSelectors.ts";
 import type { ShardedStoryContext } from "./shardAvailability.ts";
 import { isOrAre } from "./storyPhrases.ts";
 

@@ -13,7 +13,7 @@ import {
 import { countVotesToElect, majorityQuorumOf, tallyQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import { findLeaders, isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
-import { isVotingMember, listReplicaIds } from "../store/membershipView.ts";
+import { isVotingMember, listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   canAcknowledgeWrites,

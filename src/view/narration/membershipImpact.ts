@@ -14,7 +14,7 @@ import {
   restartRulesAmong,
 } from "../../model/protocol/replication/quorumRules.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
-import { filterVoters, listReplicaIds } from "../store/membershipView.ts";
+import { filterVoters, listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../store/runState.ts";
 import { isResponsive } from "./clusterHealth.ts";
 import { describeRequiredReplicas, describeTolerableFailures, spellNumber } from "./storyPhrases.ts";

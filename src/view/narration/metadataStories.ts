@@ -1,7 +1,7 @@
 /** Stories and sentences about the metadata of a leaderless cluster, with or without shards. */
 import { type Address, isReplica } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
-import { labelMember } from "../store/controllerStatusText.ts";
+import { labelMember } from "../store/controller/controllerStatusText.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
 import type { ClusterHealth } from "./clusterHealth.ts";
 import { createSkipButton } from "./controllerButtons.ts";

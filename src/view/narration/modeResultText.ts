@@ -5,7 +5,7 @@ import { countFailures } from "../../model/protocol/requests/requests.ts";
 import type { ModeResult } from "../../model/protocol/writes/modeCounts.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
 import { formatCount, formatList } from "../store/format.ts";
-import { type ModeFacts, rankOtherModes, selectComparedModes } from "../store/modeResults.ts";
+import { type ModeFacts, rankOtherModes, selectComparedModes } from "../store/writes/modeResults.ts";
 import { describeFailures } from "./counterText.ts";
 import type { StoryContext } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";

@@ -5,10 +5,10 @@ import { hasController } from "../../model/protocol/config/clusterTraits.ts";
 import { listOwnMembers } from "../../model/protocol/controller/controllerMembers.ts";
 import type { SupposedChange } from "../../model/protocol/controller/controllerPrediction.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards/shards.ts";
-import { describeControllerFault } from "../store/controllerStatusText.ts";
+import { describeControllerFault } from "../store/controller/controllerStatusText.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
-import { summarizeController, supposeShardedController } from "../store/shardedController.ts";
-import { pickMachineToKill } from "../store/shardedSelectors.ts";
+import { summarizeController, supposeShardedController } from "../store/shards/shardedController.ts";
+import { pickMachineToKill } from "../store/shards/shardedSelectors.ts";
 import {
   acceptsClientWrites,
   listStoppedShards,

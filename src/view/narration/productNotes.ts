@@ -3,7 +3,7 @@
 import type { ItemPayload } from "../../model/protocol/item.ts";
 import type { UserSearchHit } from "../../model/protocol/requests/receipt.ts";
 import { formatPrice } from "../store/format.ts";
-import type { StorefrontProduct } from "../store/storefrontResults.ts";
+import type { StorefrontProduct } from "../store/search/storefrontResults.ts";
 
 /** A note under a product. `value` is a price or name that follows the words in bold type. */
 interface Note {

@@ -4,7 +4,7 @@ import { slotOf } from "../../base/ids.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { type MachineId, machineName, type ReplicaMove } from "../../model/protocol/shards/shards.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
-import { summarizeController } from "../store/shardedController.ts";
+import { summarizeController } from "../store/shards/shardedController.ts";
 
 type Places = Pick<ShardedClusterFrame, "machines" | "shards" | "cuts">;
 

@@ -5,7 +5,7 @@ import { after } from "../../base/units.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model/protocol/config/config.ts";
 import type { MissedWrite } from "../../model/protocol/frame.ts";
 import type { UserSearchHit } from "../../model/protocol/requests/receipt.ts";
-import { getElectionCandidate } from "../store/electionEvents.ts";
+import { getElectionCandidate } from "../store/events/electionEvents.ts";
 import { getEventImportance } from "./eventText.ts";
 import { nameEarlierLossModes } from "./modeResultText.ts";
 import { createCommandButton, createLeaderlessButton, suggestExplainingLoss } from "./storyButtons.ts";

@@ -3,7 +3,7 @@
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { machineName, ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards/shards.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
-import type { MachineSummary } from "../store/shardedSelectors.ts";
+import type { MachineSummary } from "../store/shards/shardedSelectors.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
 import { isCatchUpPartitioned, type ShardedStoryContext } from "./shardAvailability.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";

@@ -2,8 +2,8 @@
 import { plural } from "../../base/formatText.ts";
 import type { MergedAnswer } from "../../model/protocol/shards/shards.ts";
 import { shownName } from "../names/shownNames.ts";
-import type { SearchMark } from "../store/searchTable.ts";
-import type { StorefrontProduct } from "../store/storefrontResults.ts";
+import type { SearchMark } from "../store/search/searchTable.ts";
+import type { StorefrontProduct } from "../store/search/storefrontResults.ts";
 import type { StorefrontContext } from "./storefrontStories.ts";
 import { formatClientName } from "./storyPhrases.ts";
 

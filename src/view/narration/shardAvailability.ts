@@ -7,8 +7,8 @@ import { clusterOfSize, minFollowersOf } from "../../model/protocol/config/effec
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards/shards.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
-import { filterVoters } from "../store/membershipView.ts";
-import { supposeShardedController } from "../store/shardedController.ts";
+import { filterVoters } from "../store/membership/membershipView.ts";
+import { supposeShardedController } from "../store/shards/shardedController.ts";
 import {
   findPartitionSides,
   getRunningMachinesInZone,
@@ -16,7 +16,7 @@ import {
   getShardReplicas,
   type MachineSummary,
   summarizeMachines,
-} from "../store/shardedSelectors.ts";
+} from "../store/shards/shardedSelectors.ts";
 import type { HypotheticalChange } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import {

@@ -4,7 +4,7 @@ import { slotOf } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { findControllerObstacle } from "../../model/protocol/shards/healing.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,

@@ -15,7 +15,7 @@ import { findControllerObstacle } from "../../model/protocol/shards/healing.ts";
 import { placeMissingReplicas } from "../../model/protocol/shards/placement.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards/shards.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
-import { supposeShardedController } from "../store/shardedController.ts";
+import { supposeShardedController } from "../store/shards/shardedController.ts";
 import { diffPlacements, getPlacementState, type ReplacementReplica } from "./rebalancePlan.ts";
 import { spellQuantity } from "./storyPhrases.ts";
 

@@ -5,9 +5,9 @@ import { minFollowersOf, minimumInSync } from "../../model/protocol/config/effec
 import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
 import { findControllerObstacle } from "../../model/protocol/shards/healing.ts";
 import { machineName, shardName } from "../../model/protocol/shards/shards.ts";
-import { describeControllerFault, explainLostMajority } from "../store/controllerStatusText.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
-import { listShardCountdowns, type ShardCountdown, summarizeController } from "../store/shardedController.ts";
+import { describeControllerFault, explainLostMajority } from "../store/controller/controllerStatusText.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
+import { listShardCountdowns, type ShardCountdown, summarizeController } from "../store/shards/shardedController.ts";
 import { type ClusterHealth, isResponsive } from "./clusterHealth.ts";
 import { createSkipButton } from "./controllerButtons.ts";
 import {

@@ -4,9 +4,9 @@ import type { Micros } from "../../base/units.ts";
 import { shardName } from "../../model/protocol/shards/shards.ts";
 import { nameAsMachines, withShownNames } from "../names/shownNames.ts";
 import { selectHasController } from "../store/clusterKind.ts";
-import type { RoutedCommand } from "../store/machineCommands.ts";
 import type { LaneMark, RunState } from "../store/runState.ts";
-import type { ShardSelection } from "../store/shardSelection.ts";
+import type { RoutedCommand } from "../store/shards/machineCommands.ts";
+import type { ShardSelection } from "../store/shards/shardSelection.ts";
 import { formatBranchName, type NarrationContext } from "./commandText.ts";
 import { describeEvent } from "./eventText.ts";
 

@@ -3,8 +3,8 @@
 import { isClient, MAX_REPLICAS } from "../../base/ids.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../model/protocol/shards/shards.ts";
-import { summarizeController, supposeShardedController } from "../store/shardedController.ts";
-import { getShardBlockedLinks } from "../store/shardedSelectors.ts";
+import { summarizeController, supposeShardedController } from "../store/shards/shardedController.ts";
+import { getShardBlockedLinks } from "../store/shards/shardedSelectors.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import { listControllerRepairs } from "./controllerButtons.ts";
 import {

@@ -5,10 +5,10 @@ import { electsLeader, hasLeader } from "../../model/protocol/config/clusterTrai
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config/config.ts";
 import type { ReplicaLag } from "../../model/protocol/search/searchComparison.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
-import { classifyLosses } from "../store/lostWrites.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import type { SearchMark } from "../store/searchTable.ts";
-import { FIXED_BY_CATCH_UP, type StorefrontResults } from "../store/storefrontResults.ts";
+import type { SearchMark } from "../store/search/searchTable.ts";
+import { FIXED_BY_CATCH_UP, type StorefrontResults } from "../store/search/storefrontResults.ts";
+import { classifyLosses } from "../store/writes/lostWrites.ts";
 import { findBackloggedWrite, hasBacklog, isSlow, narrateRestoredSpeed } from "./backlogStories.ts";
 import {
   type ClusterHealth,

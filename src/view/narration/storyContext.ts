@@ -3,7 +3,7 @@
  * user to wait.
  */
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
-import { countLostWrites, type LossCounts } from "../store/lostWrites.ts";
+import { countLostWrites, type LossCounts } from "../store/writes/lostWrites.ts";
 import { assessClusterHealth, type ClusterHealth } from "./clusterHealth.ts";
 import { PLAY_BUTTON } from "./storyButtons.ts";
 import { type StoryHistory, selectStoryHistory } from "./storyHistory.ts";

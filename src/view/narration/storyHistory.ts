@@ -3,7 +3,7 @@ import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { hasEffect, isFaultKind } from "../../model/protocol/faults/faultTable.ts";
-import { FAULT_DISPLAY } from "../store/faultDisplay.ts";
+import { FAULT_DISPLAY } from "../store/faults/faultDisplay.ts";
 import type { RunState } from "../store/runState.ts";
 
 interface ExecutedCommand {

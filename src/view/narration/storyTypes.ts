@@ -7,7 +7,7 @@ import type { ReplicationMode } from "../../model/protocol/config/config.ts";
 import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
 import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import type { DiagramName } from "../../model/protocol/lessons/diagrams.ts";
-import type { Wait } from "../store/countdowns.ts";
+import type { Wait } from "../store/controller/countdowns.ts";
 import type { ViewState } from "../store/viewStore.ts";
 
 /** What a story button does. `view/controllers/storyActions.ts` performs it. */

@@ -7,7 +7,7 @@ import {
   supposeMetadata,
 } from "../../model/protocol/controller/controllerPrediction.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { assessClusterHealth, type ClusterHealth, type ClusterHealthInputs } from "./clusterHealth.ts";
 import { listControllerRepairs } from "./controllerButtons.ts";

@@ -7,7 +7,7 @@ import { replicasToAcknowledge } from "../../model/protocol/config/effectiveConf
 import { meetsQuorum } from "../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatList } from "../store/format.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,

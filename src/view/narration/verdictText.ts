@@ -1,10 +1,10 @@
 /** Sums up a run in the few words of the toolbar's verdict. */
 import { plural } from "../../base/formatText.ts";
 import { countDrillFailures } from "../store/drillResult.ts";
-import { countFailedRequests, type FailedRequests } from "../store/failedRequests.ts";
 import { formatCount, formatList } from "../store/format.ts";
-import { selectLossFigures } from "../store/lostWrites.ts";
+import { countFailedRequests, type FailedRequests } from "../store/requests/failedRequests.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { selectLossFigures } from "../store/writes/lostWrites.ts";
 import { listFailures } from "./counterText.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 

@@ -1,7 +1,7 @@
 /** Finds the replicas of a cluster or shard that can complete writes, now or after a failover. */
 import { term } from "../../base/ids.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config/config.ts";
-import { listReplicaIds } from "../store/membershipView.ts";
+import { listReplicaIds } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,

@@ -4,7 +4,7 @@ import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { listAwaitedReplicas, type Receipt } from "../../model/protocol/requests/receipt.ts";
 import { shownName } from "../names/shownNames.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
-import { filterVoters } from "../store/membershipView.ts";
+import { filterVoters } from "../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { describeWriteVersion } from "./eventText.ts";
 import { formatReplicaNames } from "./storyPhrases.ts";

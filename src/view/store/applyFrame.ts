@@ -11,15 +11,14 @@ import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import type { ShardNames } from "../../model/protocol/shards/shards.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
 import { isConnected } from "./clusterSelectors.ts";
-import { addConflictMarks } from "./conflictMarks.ts";
-import { findRepeatedElections, getElectionCandidate } from "./electionEvents.ts";
-import { countFailedSearches, countFailedWrites } from "./failedRequests.ts";
+import { findRepeatedElections, getElectionCandidate } from "./events/electionEvents.ts";
 import { whyViewUnavailable } from "./featureSupport.ts";
 import { type BranchStart, type FrameBatch, getBranchStart, isBeforeBranch } from "./frameCollector.ts";
-import { getInitialMembersConfig, withCurrentMembers } from "./membershipView.ts";
-import { sumModeCounts } from "./modeResults.ts";
+import { addConflictMarks } from "./leaderless/conflictMarks.ts";
+import { getInitialMembersConfig, withCurrentMembers } from "./membership/membershipView.ts";
 import { listOpenViews, withViews } from "./openViews.ts";
-import { createOutageCollector } from "./outageHistory.ts";
+import { countFailedSearches, countFailedWrites } from "./requests/failedRequests.ts";
+import { createOutageCollector } from "./requests/outageHistory.ts";
 import {
   type ClientSummary,
   type LaneSeries,
@@ -30,12 +29,13 @@ import {
   type ReplicaSummary,
   type RunState,
 } from "./runState.ts";
-import { getShownShard, isShardOverview, isShardView, type ShardSelection } from "./shardSelection.ts";
-import { aggregateShards } from "./shardTotals.ts";
-import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeSeries.ts";
+import { getShownShard, isShardOverview, isShardView, type ShardSelection } from "./shards/shardSelection.ts";
+import { aggregateShards } from "./shards/shardTotals.ts";
+import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeline/timeSeries.ts";
 import { EMPTY_QUERY, type UiState } from "./uiState.ts";
 import type { ViewState, ViewStore } from "./viewStore.ts";
 import type { MainViewName } from "./views.ts";
+import { sumModeCounts } from "./writes/modeResults.ts";
 
 function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, { controller }: Frame): ReplicaSummary {
   return {

@@ -3,7 +3,7 @@
 import { hasController } from "../../model/protocol/config/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster, type ReplicationMode } from "../../model/protocol/config/config.ts";
 import type { RunState } from "./runState.ts";
-import { selectEventsAtRisk } from "./timelineMarks.ts";
+import { selectEventsAtRisk } from "./timeline/timelineMarks.ts";
 
 /** Defaults to "led" (leader-based) before a run is open. */
 export function selectClusterKind({ config }: Partial<Pick<RunState, "config">>): ClusterKind {

@@ -1,8 +1,8 @@
 /** Decides whether the open diagram narrates the run itself. */
 
 import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
-import { isExploringLesson, isLessonOpen } from "./lessonProgress.ts";
-import { isPuzzleOpen } from "./puzzle.ts";
+import { isExploringLesson, isLessonOpen } from "./lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "./lessons/puzzle.ts";
 import type { ViewState } from "./viewStore.ts";
 import { VIEWS } from "./views.ts";
 

@@ -4,7 +4,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/comparison.ts";
 import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
 import type { ReplicaPair } from "../../model/protocol/search/searchComparison.ts";
-import { openShardFor, type ShardOpening, type ShardSelection } from "./shardSelection.ts";
+import { openShardFor, type ShardOpening, type ShardSelection } from "./shards/shardSelection.ts";
 import { getViewName, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 
 /** The selected event or message in the space-time diagram. */

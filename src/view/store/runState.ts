@@ -41,7 +41,7 @@ import type { RequestsFrame } from "../../model/protocol/requests/requests.ts";
 import type { MachineId, ShardNames } from "../../model/protocol/shards/shards.ts";
 import type { ModeResult } from "../../model/protocol/writes/modeCounts.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
-import { NO_OUTAGES, type OutageHistory } from "./outageHistory.ts";
+import { NO_OUTAGES, type OutageHistory } from "./requests/outageHistory.ts";
 
 /** The state of a replica that panels, narration and controls need. */
 export interface ReplicaSummary {

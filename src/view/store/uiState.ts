@@ -10,14 +10,14 @@ import type { SearchComparison } from "../../model/protocol/search/searchCompari
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ShardedClusterSize } from "../../model/protocol/shards/shardingCapacity.ts";
 import type { MachineId, MergedAnswer } from "../../model/protocol/shards/shards.ts";
-import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
 import type { DrillResult } from "./drillResult.ts";
-import type { Lecture } from "./lectureState.ts";
-import type { LessonDraft } from "./lessonDraft.ts";
-import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
+import type { Lecture } from "./lessons/lectureState.ts";
+import type { LessonDraft } from "./lessons/lessonDraft.ts";
+import type { GuidedLesson, LessonProgress } from "./lessons/lessonProgress.ts";
+import type { WhatIfState } from "./lessons/whatIfState.ts";
 import { type OpenViews, withViews } from "./openViews.ts";
+import { type Branch, type BranchName, FIRST_BRANCH } from "./timeline/branch.ts";
 import type { MainViewName } from "./views.ts";
-import type { WhatIfState } from "./whatIfState.ts";
 
 /** The selected element on the stage. A link has a direction. */
 export type Selection =

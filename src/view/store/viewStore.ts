@@ -7,11 +7,19 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
 import { setShownNames } from "../names/shownNames.ts";
-import type { Branch, BranchName } from "./branch.ts";
 import { FEATURE_OF_DIALOG, selectUnsupportedReason, whyViewUnavailable } from "./featureSupport.ts";
 import { listOpenViews, withViewOnTop, withViews } from "./openViews.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
-import { getShownShard, isShardView, NO_SELECTION, openShardFor, selectShownNames } from "./shardSelection.ts";
+import { getShownShard, isShardView, NO_SELECTION, openShardFor, selectShownNames } from "./shards/shardSelection.ts";
+import type { Branch, BranchName } from "./timeline/branch.ts";
+import {
+  applyRedo,
+  applyUndo,
+  recordBranchSwitch,
+  recordChange,
+  recordRunOpened,
+  type UndoableChange,
+} from "./timeline/undoHistory.ts";
 import {
   INITIAL_UI_STATE,
   type Notice,
@@ -22,20 +30,12 @@ import {
   type Selection,
   type UiState,
 } from "./uiState.ts";
-import {
-  applyRedo,
-  applyUndo,
-  recordBranchSwitch,
-  recordChange,
-  recordRunOpened,
-  type UndoableChange,
-} from "./undoHistory.ts";
 import { getViewName, type MainViewName } from "./views.ts";
 
-export type { Branch, BranchName } from "./branch.ts";
 export type { ClientSummary, LaneMark, LaneSeries, MarkKind, ReplicaSummary, RunState } from "./runState.ts";
+export type { Branch, BranchName } from "./timeline/branch.ts";
+export type { UndoableChange } from "./timeline/undoHistory.ts";
 export type * from "./uiState.ts";
-export type { UndoableChange } from "./undoHistory.ts";
 
 interface ViewActions {
   readonly select: (selection: Selection | undefined) => void;

@@ -15,7 +15,7 @@ import {
   selectAnswer,
   type VoterState,
 } from "../../../src/phone/voterState.ts";
-import { isLectureId, type Lecture, tallyVotes, withPhoneVotes } from "../../../src/view/store/lectureState.ts";
+import { isLectureId, type Lecture, tallyVotes, withPhoneVotes } from "../../../src/view/store/lessons/lectureState.ts";
 import { caseCount } from "../../support/cases.ts";
 import { classQuestion } from "../../support/classQuestion.ts";
 

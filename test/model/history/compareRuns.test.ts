@@ -30,7 +30,7 @@ import {
 import type { Frame } from "../../../src/model/protocol/frame.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
-import { convertRunToMode } from "../../../src/view/store/modeConversion.ts";
+import { convertRunToMode } from "../../../src/view/store/leaderless/modeConversion.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 

@@ -6,7 +6,7 @@ import { millis, seconds } from "../../../src/base/units.ts";
 import { commandsToActions } from "../../../src/data/scenarios/actions/commandsToActions.ts";
 import type { Command, RandomFault } from "../../../src/model/protocol/commands.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
-import { convertToUnsharded } from "../../../src/view/store/shardConversion.ts";
+import { convertToUnsharded } from "../../../src/view/store/shards/shardConversion.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
 import { captureShardedFrame, createMonitoredShardedRun, runAfter } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

@@ -11,7 +11,7 @@ import { redoRun, switchBranch, undoRun } from "../../../src/view/controllers/ru
 import { toggleSharding } from "../../../src/view/controllers/shardSettings.ts";
 import { describeModeResult } from "../../../src/view/narration/modeResultText.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
-import { selectComparedModes } from "../../../src/view/store/modeResults.ts";
+import { selectComparedModes } from "../../../src/view/store/writes/modeResults.ts";
 import { buildPartitionPresets, sidesToGroups } from "../../../src/view/ui/shell/partition/partitionSides.ts";
 import { captureOpenRun, openRunContent } from "../../../src/view/ui/shell/share/runContent.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";

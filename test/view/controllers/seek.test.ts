@@ -5,7 +5,7 @@ import { millis, seconds } from "../../../src/base/units.ts";
 import type { SeekDestination } from "../../../src/model/protocol/session.ts";
 import { runToNextEvent, SeekCoalescer, seekTo, stepBack } from "../../../src/view/controllers/seek.ts";
 import { returnToLive, showViolation } from "../../../src/view/controllers/showViolation.ts";
-import { findNextKeyEvent, findPreviousKeyEvent } from "../../../src/view/store/keyEvents.ts";
+import { findNextKeyEvent, findPreviousKeyEvent } from "../../../src/view/store/events/keyEvents.ts";
 import type { AppServices } from "../../../src/view/ui/shared/hooks/appContext.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 import { acknowledged, clientEvent, done, replicaEvent } from "../store/eventFixtures.ts";

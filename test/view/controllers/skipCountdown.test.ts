@@ -7,7 +7,7 @@ import { defaultInputs } from "../../../src/host/firstRun.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
 import { seekTo, skipCountdown } from "../../../src/view/controllers/seek.ts";
-import { findNextCountdown } from "../../../src/view/store/countdowns.ts";
+import { findNextCountdown } from "../../../src/view/store/controller/countdowns.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 import { captureRunFrame } from "../../support/narrationChecker.ts";
 import { withMonitor } from "../../support/withMonitor.ts";

@@ -9,8 +9,8 @@ import { withQuorumAtFault } from "../../../src/view/controllers/quorumReplay.ts
 import { redoRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";
 import { type Story, selectStory } from "../../../src/view/narration/selectStory.ts";
-import { listModeResults } from "../../../src/view/store/modeResults.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
+import { listModeResults } from "../../../src/view/store/writes/modeResults.ts";
 import { isLongSuite } from "../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
 import { advanceBy, currentStory, seekAndWait } from "../../support/pagePlayback.ts";

@@ -13,7 +13,6 @@ import type { AppServices } from "../../../src/view/controllers/services.ts";
 import { describeWhatIfResult } from "../../../src/view/controllers/whatIfHeadline.ts";
 import { startWhatIf, type WhatIfOffer } from "../../../src/view/controllers/whatIfPreviews.ts";
 import { extractMessageSequence } from "../../../src/view/layout/messageSequence.ts";
-import { countLostWrites } from "../../../src/view/store/lostWrites.ts";
 import {
   getSelectedOutcome,
   isPreviewPending,
@@ -21,7 +20,8 @@ import {
   resetWhatIf,
   selectPreviewSpan,
   setWhatIfValue,
-} from "../../../src/view/store/whatIfState.ts";
+} from "../../../src/view/store/lessons/whatIfState.ts";
+import { countLostWrites } from "../../../src/view/store/writes/lostWrites.ts";
 import { actionById } from "../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../src/view/ui/shared/actions/performAction.ts";
 import { captureOpenRun } from "../../../src/view/ui/shell/share/runContent.ts";

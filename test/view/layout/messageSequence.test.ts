@@ -4,7 +4,11 @@ import { present } from "../../../src/base/assert.ts";
 import { nameOf } from "../../../src/base/ids.ts";
 import { toMillis, ZERO } from "../../../src/base/units.ts";
 import { extractMessageSequence } from "../../../src/view/layout/messageSequence.ts";
-import { getSceneAnswer, type LessonPhase, selectMessageDiagramSpan } from "../../../src/view/store/lessonProgress.ts";
+import {
+  getSceneAnswer,
+  type LessonPhase,
+  selectMessageDiagramSpan,
+} from "../../../src/view/store/lessons/lessonProgress.ts";
 import { lessonNamed, lessonStops } from "../../support/lessonStops.ts";
 
 async function sequenceAt(name: string, at: number, step: LessonPhase) {

@@ -9,7 +9,7 @@ import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts"
 import { formatExplanation } from "../../../src/view/narration/causalExplanation.ts";
 import { describeClaim } from "../../../src/view/narration/claimText.ts";
 import { buildFeedRows, describeFeedRow } from "../../../src/view/narration/feedRows.ts";
-import { createTimelineMark } from "../../../src/view/store/timeSeries.ts";
+import { createTimelineMark } from "../../../src/view/store/timeline/timeSeries.ts";
 import { MARKER_LABELS } from "../../../src/view/ui/shell/timeline/markerShapes.ts";
 import { describeDiagramEvent, describeMessageTiming } from "../../../src/view/ui/views/spacetime/eventText.ts";
 import { caseCount } from "../../support/cases.ts";

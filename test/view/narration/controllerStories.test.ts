@@ -17,8 +17,8 @@ import { findReelectionTime } from "../../../src/model/protocol/controller/contr
 import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
 import { describeMembershipImpact } from "../../../src/view/narration/membershipImpact.ts";
 import type { Story, StoryButton } from "../../../src/view/narration/selectStory.ts";
-import { findSkipTarget } from "../../../src/view/store/countdowns.ts";
-import { predictRead } from "../../../src/view/store/readPrediction.ts";
+import { findSkipTarget } from "../../../src/view/store/controller/countdowns.ts";
+import { predictRead } from "../../../src/view/store/search/readPrediction.ts";
 import { caseCount } from "../../support/cases.ts";
 import { findFutureProblems, findPresentProblems, formatStory } from "../../support/controllerClaims.ts";
 import { NarratedRun } from "../../support/narratedRun.ts";

@@ -13,7 +13,7 @@ import { describeMergedAnswerQuality } from "../../../src/view/narration/sharded
 import { describeReceiptOutcome } from "../../../src/view/narration/writeReceiptText.ts";
 import { getEventContext } from "../../../src/view/store/clusterKind.ts";
 import { getQuorumWarnings } from "../../../src/view/store/clusterSelectors.ts";
-import { fitController } from "../../../src/view/store/fitController.ts";
+import { fitController } from "../../../src/view/store/controller/fitController.ts";
 import { describePartitionSide, findWritableShards } from "../../../src/view/ui/shell/partition/partitionOutlook.ts";
 import { buildLegendContent } from "../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import {

@@ -11,7 +11,7 @@ import {
   defaultRun,
 } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../src/model/protocol/shards/shards.ts";
-import { selectLossFigures } from "../../../src/view/store/lostWrites.ts";
+import { selectLossFigures } from "../../../src/view/store/writes/lostWrites.ts";
 import { NarratedRun } from "../../support/narratedRun.ts";
 
 function start(settings: Partial<ClusterConfig>, shards?: ShardsConfig) {

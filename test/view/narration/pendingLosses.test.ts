@@ -15,9 +15,9 @@ import { selectShardedStory } from "../../../src/view/narration/shardedStories.t
 import { getReceiptState } from "../../../src/view/narration/writeReceiptText.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { getEventContext } from "../../../src/view/store/clusterKind.ts";
-import { selectLossFigures } from "../../../src/view/store/lostWrites.ts";
-import { selectEventsAtRisk, selectTimelineMarks } from "../../../src/view/store/timelineMarks.ts";
+import { selectEventsAtRisk, selectTimelineMarks } from "../../../src/view/store/timeline/timelineMarks.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
+import { selectLossFigures } from "../../../src/view/store/writes/lostWrites.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
 import { captureRunFrame } from "../../support/narrationChecker.ts";
 import { captureShardedFrame } from "../../support/shardedClusters.ts";

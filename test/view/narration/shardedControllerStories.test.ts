@@ -12,7 +12,7 @@ import { listStoppedShards, predictOutage } from "../../../src/view/narration/sh
 import { narrateShardOverview } from "../../../src/view/narration/shardedStories.ts";
 import { diagnoseShards } from "../../../src/view/narration/shardProblemLabels.ts";
 import { predictRepairs } from "../../../src/view/narration/shardRepairText.ts";
-import { findSkipTarget } from "../../../src/view/store/countdowns.ts";
+import { findSkipTarget } from "../../../src/view/store/controller/countdowns.ts";
 import type { HypotheticalChange } from "../../../src/view/store/uiState.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { findWritableShards } from "../../../src/view/ui/shell/partition/partitionOutlook.ts";

@@ -9,7 +9,7 @@ import { shardNamed } from "../../../src/model/protocol/shards/shards.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { narrateShardOverview } from "../../../src/view/narration/shardedStories.ts";
 import type { Story } from "../../../src/view/narration/storyTypes.ts";
-import { aggregateShards } from "../../../src/view/store/shardTotals.ts";
+import { aggregateShards } from "../../../src/view/store/shards/shardTotals.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { ClusterOracle, parseNumberWord } from "../../support/clusterOracle.ts";
 import { areMostClientsStalled } from "../../support/failingClientClaims.ts";

@@ -20,7 +20,7 @@ import type { JudgedNeighbour, SearchComparison } from "../../../src/model/proto
 import { narrateStorefront, type StorefrontContext } from "../../../src/view/narration/storefrontStories.ts";
 import { createStoryContext } from "../../../src/view/narration/storyContext.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
-import { predictRead } from "../../../src/view/store/readPrediction.ts";
+import { predictRead } from "../../../src/view/store/search/readPrediction.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { deriveCustomerState } from "../../../src/view/ui/shared/hooks/useCustomer.ts";
 import { ClusterOracle, parseFirstReplicaId } from "../../support/clusterOracle.ts";

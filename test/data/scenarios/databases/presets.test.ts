@@ -23,7 +23,7 @@ import {
   convertToSharded,
   convertToUnsharded,
   getShardingBlocker,
-} from "../../../../src/view/store/shardConversion.ts";
+} from "../../../../src/view/store/shards/shardConversion.ts";
 
 function unwrap<Value>(result: ScenarioResult<Value>): Value {
   if (!result.ok) throw new Error(result.problem);

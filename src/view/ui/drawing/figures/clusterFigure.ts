@@ -29,8 +29,8 @@ import { convertToStageUnits, type StageScope, type StageSize } from "../../../l
 import { TrafficEstimator } from "../../../layout/trafficEstimator.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import type { StoryTrace } from "../../../narration/selectStory.ts";
-import type { Withheld } from "../../../store/indexState.ts";
-import { filterVoters, isVotingMember, withCurrentMembers } from "../../../store/membershipView.ts";
+import { filterVoters, isVotingMember, withCurrentMembers } from "../../../store/membership/membershipView.ts";
+import type { Withheld } from "../../../store/search/indexState.ts";
 import type { Selection } from "../../../store/viewStore.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";

@@ -7,7 +7,12 @@ import { centreOf } from "../../../layout/geometry.ts";
 import type { ControllerBox } from "../../../layout/stageInput.ts";
 import type { ReplicaLayout, StageLayout } from "../../../layout/stageLayout.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { findMemberRoleBeside, getRoleLabels, labelMember, roleOfMember } from "../../../store/controllerStatusText.ts";
+import {
+  findMemberRoleBeside,
+  getRoleLabels,
+  labelMember,
+  roleOfMember,
+} from "../../../store/controller/controllerStatusText.ts";
 import { isColocated } from "./controllerText.ts";
 import { appendHtml, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";

@@ -8,7 +8,7 @@ import { countUnitedMembers } from "../../../../model/protocol/controller/contro
 import { clampBetween } from "../../../layout/geometry.ts";
 import type { ControllerBox } from "../../../layout/stageInput.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { CONDITION_LABELS, describeMembers } from "../../../store/controllerStatusText.ts";
+import { CONDITION_LABELS, describeMembers } from "../../../store/controller/controllerStatusText.ts";
 import { formatNames } from "../../../store/format.ts";
 
 /** Lists up to three replicas by name. In a longer list, three or more consecutive ones become a range: "r1–r4, r7". */

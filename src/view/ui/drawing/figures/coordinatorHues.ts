@@ -5,7 +5,7 @@
 import { type ReplicaId, slotOf } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type { MessageFrame } from "../../../../model/protocol/frame.ts";
-import type { DisplayedClusterConfig } from "../../../store/membershipView.ts";
+import type { DisplayedClusterConfig } from "../../../store/membership/membershipView.ts";
 import { defaultTermHue, HUE_COUNT, nextFreeHue, type TermHues } from "./termHues.ts";
 
 /** The first hue, from the replica's default on, that was free when it joined. It therefore never changes. */

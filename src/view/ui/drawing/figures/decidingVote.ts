@@ -5,7 +5,7 @@ import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import { isMajorityOf, voterSetsOf } from "../../../../model/protocol/membership/membership.ts";
 import { isInFlight } from "../../../layout/messagePositions.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { membersKnownTo } from "../../../store/membershipView.ts";
+import { membersKnownTo } from "../../../store/membership/membershipView.ts";
 
 const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
 

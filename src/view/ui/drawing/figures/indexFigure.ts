@@ -1,5 +1,5 @@
 /** Draws the index indicator: a bar, and a line that compares what a replica stores with what its searches see. */
-import { describeIndexState, formatIndexState, type IndexState } from "../../../store/indexState.ts";
+import { describeIndexState, formatIndexState, type IndexState } from "../../../store/search/indexState.ts";
 import { appendHtml, appendSvg, setVisible, writeAttribute, writeStyle, writeText } from "./domUpdates.ts";
 import { HOURGLASS_PATH } from "./indexShapes.ts";
 import { repeatPath } from "./textLine.ts";

@@ -13,9 +13,9 @@ import type {
 } from "../../../../model/protocol/frame.ts";
 import { leaderlessThreshold } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { findMemberRoleBeside } from "../../../store/controllerStatusText.ts";
+import { findMemberRoleBeside } from "../../../store/controller/controllerStatusText.ts";
 import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
-import { filterVoters, listReplicaIds } from "../../../store/membershipView.ts";
+import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { coordinatorHue } from "./coordinatorHues.ts";
 import type { ItemCellState } from "./itemShapes.ts";

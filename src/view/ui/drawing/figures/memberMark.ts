@@ -1,5 +1,5 @@
 /** The mark of a controller member: a small copy of the controller's box, with a sign for the member's role. */
-import type { MemberRole } from "../../../store/controllerStatusText.ts";
+import type { MemberRole } from "../../../store/controller/controllerStatusText.ts";
 import { appendSvg, writeAttribute } from "./domUpdates.ts";
 
 const STAR = "M0-7L2.1-2.3L7-1.8L3.3 1.5L4.4 6.4L0 3.8L-4.4 6.4L-3.3 1.5L-7-1.8L-2.1-2.3Z";

@@ -5,7 +5,7 @@ import { majorityQuorumOf } from "../../../../model/protocol/replication/quorumR
 import type { FollowerStatus } from "../../../../model/protocol/replication/step.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";
-import { isVotingMember, membersKnownTo } from "../../../store/membershipView.ts";
+import { isVotingMember, membersKnownTo } from "../../../store/membership/membershipView.ts";
 import { type InlineIcons, repeatPath } from "./textLine.ts";
 
 /** The state of a replica that has no vote. */

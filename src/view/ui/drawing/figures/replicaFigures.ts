@@ -4,7 +4,7 @@ import { present } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaLayout, StageLayout } from "../../../layout/stageLayout.ts";
-import type { Withheld } from "../../../store/indexState.ts";
+import type { Withheld } from "../../../store/search/indexState.ts";
 import { FigureSet } from "./figureSet.ts";
 import type { createLeaderlessFigure } from "./leaderlessFigure.ts";
 import { createRaftReplicaFigure } from "./raftReplicaFigure.ts";

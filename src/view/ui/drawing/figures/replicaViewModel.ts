@@ -9,7 +9,7 @@ import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/logGapText.ts";
 import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
-import { classifyLosses, type LossSplit } from "../../../store/lostWrites.ts";
+import { classifyLosses, type LossSplit } from "../../../store/writes/lostWrites.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {

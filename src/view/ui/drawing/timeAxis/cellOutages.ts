@@ -2,7 +2,7 @@
 import { nameOf } from "../../../../base/ids.ts";
 import { later } from "../../../../base/units.ts";
 import type { DrillResult } from "../../../store/drillResult.ts";
-import type { OutageHistory, TimelineOutage } from "../../../store/outageHistory.ts";
+import type { OutageHistory, TimelineOutage } from "../../../store/requests/outageHistory.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 
 /** The timeline repaints whenever it gets a new object. */

@@ -5,8 +5,8 @@ import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { formatDuration } from "../../../layout/timeFormat.ts";
 import { selectDrillResult } from "../../../store/drillResult.ts";
 import { formatList, formatNames } from "../../../store/format.ts";
-import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
-import { NO_OUTAGES, type OutageHistory, type TimelineOutage } from "../../../store/outageHistory.ts";
+import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
+import { NO_OUTAGES, type OutageHistory, type TimelineOutage } from "../../../store/requests/outageHistory.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { selectCellOutages } from "./cellOutages.ts";
 

@@ -11,7 +11,7 @@ import type { RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRun } from "../../../controllers/runLifecycle.ts";
 import { formatCount } from "../../../store/format.ts";
-import { configForNewRun } from "../../../store/membershipView.ts";
+import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import type { RequiredVectors, VectorImportRequest } from "../../../store/uiState.ts";
 import { Button } from "../../shared/controls/Button.tsx";

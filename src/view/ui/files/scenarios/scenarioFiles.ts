@@ -14,7 +14,7 @@ import { loadWordTable } from "../../../../data/wordVectors/wordTable.ts";
 import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { ImportedDataset, RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
-import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shardConversion.ts";
+import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shards/shardConversion.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import { createLoadedPuzzle } from "./loadedPuzzle.ts";
 

@@ -1,5 +1,5 @@
 /** Says why an action cannot be performed now, for the lists that show the reason beside it. */
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { Action } from "./actionTypes.ts";
 import { whyActionUnavailable } from "./performAction.ts";

@@ -7,12 +7,12 @@ import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { returnToLive } from "../../../controllers/showViolation.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
-import { isExploringLesson } from "../../../store/lessonProgress.ts";
-import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/partitionPanel.ts";
-import { isShardView } from "../../../store/shardSelection.ts";
+import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
+import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
+import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
+import { isShardView } from "../../../store/shards/shardSelection.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import { isPageView, VIEW_NAMES } from "../../../store/views.ts";
-import { selectActiveWhatIf } from "../../../store/whatIfState.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 
 /** Ends the presentation but keeps its vote counts. */

@@ -2,9 +2,9 @@
 
 import { showDrill } from "../../../controllers/drillNavigation.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
-import { getCompareBlockedReason } from "../../../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { getCompareBlockedReason } from "../../../store/lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getViewName, type MainViewName, VIEWS, type ViewName } from "../../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";

@@ -6,7 +6,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { closePageViews } from "../../../controllers/viewNavigation.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { selectUnsupportedReason } from "../../../store/featureSupport.ts";
-import { isShardOverview, type ShardSelection } from "../../../store/shardSelection.ts";
+import { isShardOverview, type ShardSelection } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView } from "../../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";

@@ -8,8 +8,8 @@ import {
   startDefaultRun,
   undoRun,
 } from "../../../controllers/runLifecycle.ts";
-import { getCompareBlockedReason } from "../../../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { getCompareBlockedReason } from "../../../store/lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { hasConfig, hasRun, opensDialog } from "./actionParts.ts";
 import type { ActionRecords } from "./actionTypes.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";

@@ -9,8 +9,8 @@ import {
   stepBack,
 } from "../../../controllers/seek.ts";
 import { REAL_RATE, SLOW_RATE } from "../../../layout/playbackSpeeds.ts";
-import { findNextCountdown } from "../../../store/countdowns.ts";
-import { getLessonPauseReason } from "../../../store/lessonProgress.ts";
+import { findNextCountdown } from "../../../store/controller/countdowns.ts";
+import { getLessonPauseReason } from "../../../store/lessons/lessonProgress.ts";
 import { hasRun, opensDialog } from "./actionParts.ts";
 import type { ActionRecords } from "./actionTypes.ts";
 

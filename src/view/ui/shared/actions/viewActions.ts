@@ -5,12 +5,12 @@ import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
 import { openRanks, openSearch } from "../../../controllers/storefront.ts";
-import { getCompareBlockedReason } from "../../../store/lessonProgress.ts";
-import { pickMachineToKill, summarizeMachines } from "../../../store/shardedSelectors.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { getCompareBlockedReason } from "../../../store/lessons/lessonProgress.ts";
+import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/lessons/whatIfState.ts";
+import { pickMachineToKill, summarizeMachines } from "../../../store/shards/shardedSelectors.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { PanelName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/whatIfState.ts";
 import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
 import type { Action, ActionId, ActionRecord, ActionRecords } from "./actionTypes.ts";
 import { closeTopmostLayer } from "./dismissibleLayers.ts";

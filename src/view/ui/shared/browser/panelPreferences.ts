@@ -1,7 +1,7 @@
 /** Remembers which panels the user has opened. Lessons, presentations, iframes and shared links are excluded. */
 
 import { loadUiPreferences, saveUiPreferences, type UiPreferences } from "../../../storage/uiPreferences.ts";
-import { selectLastingPanel } from "../../../store/partitionPanel.ts";
+import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT } from "./breakpoints.ts";
 import { isEmbedded } from "./embedUrl.ts";

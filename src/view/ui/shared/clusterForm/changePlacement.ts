@@ -6,7 +6,7 @@ import {
   listPlacements,
   moveController,
   replaceController,
-} from "../../../store/controllerPlacements.ts";
+} from "../../../store/controller/controllerPlacements.ts";
 import type { FieldReader } from "./fieldReader.ts";
 
 /** Members that were spread over the zones of `before` are spread over the new zones. */

@@ -11,9 +11,9 @@ import {
   type ShardsConfig,
   spreadOverZones,
 } from "../../../../model/protocol/shards/shards.ts";
-import { fitController } from "../../../store/fitController.ts";
+import { fitController } from "../../../store/controller/fitController.ts";
 import { createPatchedRun, restrictNetwork } from "../../../store/runInputs.ts";
-import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shardConversion.ts";
+import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shards/shardConversion.ts";
 import { countFormat, type FieldFormat, type FieldReader } from "./fieldReader.ts";
 
 export type Purpose = "stage" | "drill";

@@ -6,8 +6,8 @@ import { mode as modeCodec } from "../../../../data/scenarios/parsing/valueCodec
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config/config.ts";
 import { convertConfig, removeController } from "../../../../model/protocol/config/convertClusterType.ts";
-import { moveController } from "../../../store/controllerPlacements.ts";
-import { addController } from "../../../store/failoverConversion.ts";
+import { moveController } from "../../../store/controller/controllerPlacements.ts";
+import { addController } from "../../../store/controller/failoverConversion.ts";
 import { type ClusterDraft, isPlainMode, isSameDatabase } from "./clusterDraft.ts";
 
 export type SystemChoice = Pick<ClusterDraft, "system" | "failover">;

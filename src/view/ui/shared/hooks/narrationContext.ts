@@ -7,7 +7,7 @@ import { itemNames } from "../../../../data/itemNames.ts";
 import type { NarrationContext } from "../../../narration/eventText.ts";
 import { getWrittenName } from "../../../narration/itemNames.ts";
 import { getEventContext, selectClusterKind, selectHasController } from "../../../store/clusterKind.ts";
-import { selectEventsAtRisk } from "../../../store/timelineMarks.ts";
+import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useView } from "./appContext.ts";
 

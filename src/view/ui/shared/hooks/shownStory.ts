@@ -1,7 +1,7 @@
 /** Tracks the story that is on screen, for screen reader announcements and the captions of exported images. */
 import { useEffect } from "react";
 import { selectStory } from "../../../narration/selectStory.ts";
-import { isExploringLesson, isLessonOpen } from "../../../store/lessonProgress.ts";
+import { isExploringLesson, isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
 import type { ShownStory, ViewState } from "../../../store/viewStore.ts";
 import { useServices } from "./appContext.ts";
 

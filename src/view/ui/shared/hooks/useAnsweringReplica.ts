@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import type { ClientId } from "../../../../base/ids.ts";
-import { predictRead, type ReadPrediction } from "../../../store/readPrediction.ts";
+import { predictRead, type ReadPrediction } from "../../../store/search/readPrediction.ts";
 import { useServices, useView } from "./appContext.ts";
 
 /** Returns the replica that would answer this client's search now under the read policy, and why. */

@@ -1,6 +1,6 @@
 import type { ModeResult } from "../../../../model/protocol/writes/modeCounts.ts";
-import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
-import { selectComparedModes } from "../../../store/modeResults.ts";
+import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
+import { selectComparedModes } from "../../../store/writes/modeResults.ts";
 import { useEqualView } from "./appContext.ts";
 
 /** The modes to show side by side. Empty while a lesson asks a question, whose answer they could give away. */

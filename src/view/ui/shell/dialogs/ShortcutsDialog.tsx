@@ -1,7 +1,7 @@
 import { Fragment } from "react";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";
 import type { Action, ActionGroup } from "../../shared/actions/actionTypes.ts";

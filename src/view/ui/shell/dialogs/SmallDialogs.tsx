@@ -8,7 +8,7 @@ import {
 } from "../../../controllers/membershipMenu.ts";
 import { confirmNewRun, startRun } from "../../../controllers/runLifecycle.ts";
 import { formatReplicaCount } from "../../../narration/storyPhrases.ts";
-import { configForNewRun } from "../../../store/membershipView.ts";
+import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import type { RunProposal } from "../../../store/uiState.ts";
 import { Button } from "../../shared/controls/Button.tsx";

@@ -12,7 +12,7 @@ import {
 import { describeGuarantee, describeStaleAnswers, formatExemptionReason } from "../../../narration/guaranteeText.ts";
 import { describeModeResult } from "../../../narration/modeResultText.ts";
 import { formatCount } from "../../../store/format.ts";
-import { hasOpenQuestion } from "../../../store/lessonProgress.ts";
+import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";

@@ -1,5 +1,5 @@
 import { isWatchingDrillRun } from "../../../controllers/drillNavigation.ts";
-import { hasLessonText } from "../../../store/lessonText.ts";
+import { hasLessonText } from "../../../store/lessons/lessonText.ts";
 import { isPageView } from "../../../store/views.ts";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

@@ -5,7 +5,7 @@ import { Search, X } from "lucide-react";
 import { type FocusEvent, useMemo, useRef, useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";

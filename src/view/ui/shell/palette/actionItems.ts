@@ -7,9 +7,9 @@ import { buildClusterMembershipItems } from "../../../controllers/membershipMenu
 import { showSearchPair } from "../../../controllers/viewNavigation.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { canRemoveMachine } from "../../../narration/rebalancePlan.ts";
-import { isAwaitingGuess, isLessonOpen } from "../../../store/lessonProgress.ts";
-import { summarizeMachines } from "../../../store/shardedSelectors.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { isAwaitingGuess, isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
+import { summarizeMachines } from "../../../store/shards/shardedSelectors.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { VIEW_NAMES, VIEWS } from "../../../store/views.ts";
 import { getUnavailableReason, hasPresenterControls } from "../../shared/actions/actionAvailability.ts";

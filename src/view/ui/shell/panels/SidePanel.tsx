@@ -2,8 +2,8 @@
 import { ChevronDown, Maximize2, Minimize2, X } from "lucide-react";
 import { type ComponentType, type FocusEvent, type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
-import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/partitionPanel.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { PanelName } from "../../../store/uiState.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";

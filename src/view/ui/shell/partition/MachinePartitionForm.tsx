@@ -5,9 +5,9 @@ import { type Address, CONTROLLER, isClient, nameOf } from "../../../../base/ids
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../../model/protocol/shards/shards.ts";
 import { isOrAre } from "../../../narration/storyPhrases.ts";
 import { formatList } from "../../../store/format.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
-import { summarizeController, supposeShardedController } from "../../../store/shardedController.ts";
-import { findPartitionSides, withAttachedClients } from "../../../store/shardedSelectors.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
+import { summarizeController, supposeShardedController } from "../../../store/shards/shardedController.ts";
+import { findPartitionSides, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { PartitionFormLayout, type PartitionFormProps } from "./PartitionFormLayout.tsx";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { MachinePartitionForm } from "./MachinePartitionForm.tsx";
 import type { PartitionFormProps } from "./PartitionFormLayout.tsx";

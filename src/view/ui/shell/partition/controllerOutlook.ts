@@ -15,9 +15,9 @@ import {
 import { shownName } from "../../../names/shownNames.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { findLeaders } from "../../../store/clusterSelectors.ts";
-import { describeControllerFault } from "../../../store/controllerStatusText.ts";
+import { describeControllerFault } from "../../../store/controller/controllerStatusText.ts";
 import { formatNames } from "../../../store/format.ts";
-import { filterVoters, listReplicaIds } from "../../../store/membershipView.ts";
+import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { classifyVoters } from "./partitionOutlook.ts";
 

@@ -18,7 +18,7 @@ import {
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatReplicaNames, formatStageNames } from "../../../narration/storyPhrases.ts";
-import { filterVoters, listReplicaIds } from "../../../store/membershipView.ts";
+import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 
 type Voter = Pick<ReplicaSummary, "replicaId" | "alive" | "role" | "conditions" | "quarantined">;

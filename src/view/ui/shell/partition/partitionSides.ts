@@ -7,7 +7,7 @@ import { listOwnMembers } from "../../../../model/protocol/controller/controller
 import { countVotesToElect } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { currentLeader } from "../../../store/clusterSelectors.ts";
-import { filterVoters } from "../../../store/membershipView.ts";
+import { filterVoters } from "../../../store/membership/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../../../store/runState.ts";
 
 const SIDES = ["A", "B", "C", "D", "E", "F", "G", "H", "I"] as const;

@@ -8,7 +8,7 @@ import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../
 import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
 import { CLUSTER_KIND_TEXT } from "../../../store/clusterKindText.ts";
 import { formatLatency, formatList } from "../../../store/format.ts";
-import { configForNewRun } from "../../../store/membershipView.ts";
+import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";

@@ -16,7 +16,7 @@ import {
 import { suggestTimings } from "../../../../model/protocol/config/timeouts.ts";
 import { meanLatency } from "../../../../model/protocol/network/latency.ts";
 import { regionRoundTrips } from "../../../../model/protocol/network/roundTrips.ts";
-import { fitController } from "../../../store/fitController.ts";
+import { fitController } from "../../../store/controller/fitController.ts";
 import { createPatchedRun } from "../../../store/runInputs.ts";
 import { INTRA_REGION_ROUND_TRIP_MS, pingBetween } from "./awsRoundTrips.ts";
 

@@ -13,7 +13,7 @@ import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { RunStorage } from "../../../storage/runStorage.ts";
 import { getHistoryAutosaveId, getPreviousAutosaveId } from "../../../storage/tabId.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import { checkDisplayLimits } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";

@@ -14,11 +14,11 @@ import {
 import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
 import { isDrillShown } from "../../../controllers/drillNavigation.ts";
 import { preemptRunChange, queueRunChange } from "../../../controllers/runChangeQueue.ts";
-import { FIRST_BRANCH } from "../../../store/branch.ts";
+import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import type { FrameSource } from "../../../store/frameSource.ts";
 import { withViews } from "../../../store/openViews.ts";
-import { selectLastingPanel } from "../../../store/partitionPanel.ts";
+import { FIRST_BRANCH } from "../../../store/timeline/branch.ts";
 import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
 import { isMainViewName } from "../../../store/views.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

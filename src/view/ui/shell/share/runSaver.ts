@@ -20,7 +20,7 @@ import {
   type TabPlatform,
 } from "../../../storage/tabId.ts";
 import { dropStoredTrials } from "../../../storage/trialDatabase.ts";
-import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { dropOldestVectors } from "../../files/importVectors/storedVectors.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

@@ -2,7 +2,7 @@
 
 import { linkFragment } from "../../../../data/link/link.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
-import type { GuidedLesson } from "../../../store/lessonProgress.ts";
+import type { GuidedLesson } from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import { isLoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { isReachableByOthers } from "../../shared/browser/pageUrl.ts";

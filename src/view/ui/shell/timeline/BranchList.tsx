@@ -5,7 +5,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { MAX_BRANCHES } from "../../../../model/protocol/session.ts";
 import { switchBranch } from "../../../controllers/runLifecycle.ts";
-import type { Branch, BranchName } from "../../../store/branch.ts";
+import type { Branch, BranchName } from "../../../store/timeline/branch.ts";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { RenameForm } from "../../shared/controls/RenameForm.tsx";

@@ -1,7 +1,7 @@
 /** The buttons that kill the leader and partition the network. */
 import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
-import { selectLessonProgress } from "../../../store/lessonProgress.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ActionId } from "../../shared/actions/actionTypes.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";

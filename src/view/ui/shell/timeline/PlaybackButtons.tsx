@@ -1,7 +1,7 @@
 /** The buttons that play, pause, step and return to the end of the run. */
 import { ChevronsRight, Pause, Play, StepBack, StepForward } from "lucide-react";
 import { useStore } from "zustand";
-import { isLessonOpen } from "../../../store/lessonProgress.ts";
+import { isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
 import { ActionButton, useAction } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

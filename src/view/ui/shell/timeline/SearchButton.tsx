@@ -1,6 +1,6 @@
 import { Search } from "lucide-react";
 import { openSearch } from "../../../controllers/storefront.ts";
-import { isSearchOpen } from "../../../store/searchPanel.ts";
+import { isSearchOpen } from "../../../store/search/searchPanel.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 

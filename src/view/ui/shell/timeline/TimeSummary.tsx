@@ -6,7 +6,7 @@ import { machineName, shardName } from "../../../../model/protocol/shards/shards
 import { shownName } from "../../../names/shownNames.ts";
 import { describeTimelineMark } from "../../../narration/shardedEventText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
-import { selectTimelineMarks } from "../../../store/timelineMarks.ts";
+import { selectTimelineMarks } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { useView } from "../../shared/hooks/appContext.ts";

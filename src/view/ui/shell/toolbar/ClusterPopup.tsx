@@ -15,8 +15,8 @@ import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../../c
 import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
-import { getShardingBlocker } from "../../../store/shardConversion.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
+import { getShardingBlocker } from "../../../store/shards/shardConversion.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import type { ActionId } from "../../shared/actions/actionTypes.ts";
 import { performAction } from "../../shared/actions/performAction.ts";

@@ -12,7 +12,7 @@ import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
 import { getQuorumWarnings } from "../../../store/clusterSelectors.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { stepReplicaCount } from "../../shared/clusterForm/startCluster.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";

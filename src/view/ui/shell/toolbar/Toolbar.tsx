@@ -2,7 +2,7 @@ import { ShardSwitcher } from "./ShardSwitcher.tsx";
 import "./bar.css";
 import { ArrowLeft, Menu } from "lucide-react";
 import { type ReactNode, useRef } from "react";
-import { hidesVerdict } from "../../../store/lessonText.ts";
+import { hidesVerdict } from "../../../store/lessons/lessonText.ts";
 import { isPageView } from "../../../store/views.ts";
 import { ActionButton } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";

@@ -5,7 +5,7 @@ import { type ReactNode, useRef } from "react";
 import type { ModeResult } from "../../../../model/protocol/writes/modeCounts.ts";
 import { type RunVerdict, selectVerdict } from "../../../narration/verdictText.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
-import { hasHarmedWrites, rankOtherModes } from "../../../store/modeResults.ts";
+import { hasHarmedWrites, rankOtherModes } from "../../../store/writes/modeResults.ts";
 import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";
 import { useEqualView, useView } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";

@@ -3,9 +3,9 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../../model/protocol/writes/writeList.ts";
 import { seekTo } from "../../../controllers/seek.ts";
-import { classifyLosses } from "../../../store/lostWrites.ts";
-import { getShownShard } from "../../../store/shardSelection.ts";
-import { selectEventsAtRisk } from "../../../store/timelineMarks.ts";
+import { getShownShard } from "../../../store/shards/shardSelection.ts";
+import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
+import { classifyLosses } from "../../../store/writes/lostWrites.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
 import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "./writeListText.ts";

@@ -1,8 +1,8 @@
 import { countFailures } from "../../../../model/protocol/requests/requests.ts";
-import { selectWriteFailures } from "../../../store/failedRequests.ts";
-import { selectLossFigures } from "../../../store/lostWrites.ts";
+import { selectWriteFailures } from "../../../store/requests/failedRequests.ts";
 import type { WriteListName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
+import { selectLossFigures } from "../../../store/writes/lostWrites.ts";
 
 /** How many writes each list has to account for, according to the counters. */
 export function countListedWrites(state: ViewState): Readonly<Record<WriteListName, number>> {

@@ -16,7 +16,7 @@ import { shownName } from "../../../names/shownNames.ts";
 import { formatItem, type ItemNameContext } from "../../../narration/itemNames.ts";
 import { formatProductValue } from "../../../narration/productNotes.ts";
 import { formatCount } from "../../../store/format.ts";
-import type { LossFigures } from "../../../store/lostWrites.ts";
+import type { LossFigures } from "../../../store/writes/lostWrites.ts";
 
 /** For example "Set Linen shirt (p-042) to €19.90, from c1 to shard B". */
 export function describeListedWrite(

@@ -4,7 +4,7 @@ import { type KeyboardEvent, useMemo, useRef, useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { puzzleNames } from "../../../../data/puzzles/puzzles.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

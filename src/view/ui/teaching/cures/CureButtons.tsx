@@ -2,7 +2,7 @@
 import { Square, SquareCheck } from "lucide-react";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { CURES } from "./cures.ts";

@@ -6,7 +6,7 @@ import { linkFragment } from "../../../../data/link/link.ts";
 import type { LessonMetadata } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { type LessonDraft, listMissingTexts, withScene } from "../../../store/lessonDraft.ts";
+import { type LessonDraft, listMissingTexts, withScene } from "../../../store/lessons/lessonDraft.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { download } from "../../shared/controls/download.ts";

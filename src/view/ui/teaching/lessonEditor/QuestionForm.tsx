@@ -22,7 +22,7 @@ import type {
   SceneQuestion,
   SceneTime,
 } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import type { LessonDraft } from "../../../store/lessonDraft.ts";
+import type { LessonDraft } from "../../../store/lessons/lessonDraft.ts";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { SelectField } from "../../shared/controls/SelectField.tsx";

@@ -2,7 +2,7 @@ import type { RefObject } from "react";
 import { nameOf, replicaIds } from "../../../../base/ids.ts";
 import { seconds, toSeconds } from "../../../../base/units.ts";
 import type { PlannedScene, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { type LessonDraft, retimeScene } from "../../../store/lessonDraft.ts";
+import { type LessonDraft, retimeScene } from "../../../store/lessons/lessonDraft.ts";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
 import { TextField } from "./fields.tsx";

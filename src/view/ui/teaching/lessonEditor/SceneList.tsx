@@ -3,7 +3,7 @@ import { useRef } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { PlannedScene, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { type LessonDraft, withoutScene, withSceneMoved } from "../../../store/lessonDraft.ts";
+import { type LessonDraft, withoutScene, withSceneMoved } from "../../../store/lessons/lessonDraft.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";

@@ -19,7 +19,12 @@ import {
   storeLesson,
 } from "../../../storage/lessonStorage.ts";
 import { createRandomId } from "../../../storage/tabId.ts";
-import { createLessonDraft, type LessonDraft, roundSceneTime, withSceneAt } from "../../../store/lessonDraft.ts";
+import {
+  createLessonDraft,
+  type LessonDraft,
+  roundSceneTime,
+  withSceneAt,
+} from "../../../store/lessons/lessonDraft.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import { loadWordVectorsIfNeeded, parseScenarioRun } from "../../files/scenarios/scenarioFiles.ts";

@@ -14,7 +14,7 @@ import {
   type Scene,
   type SceneTime,
 } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import type { LessonDraft } from "../../../store/lessonDraft.ts";
+import type { LessonDraft } from "../../../store/lessons/lessonDraft.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 
 const DEBOUNCE_MS = 250;

@@ -9,8 +9,8 @@ import {
   getSceneQuestion,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
-import { isPreviewShown } from "../../../store/searchPanel.ts";
+} from "../../../store/lessons/lessonProgress.ts";
+import { isPreviewShown } from "../../../store/search/searchPanel.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useCustomer } from "../../shared/hooks/useCustomer.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";

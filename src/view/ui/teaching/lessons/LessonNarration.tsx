@@ -19,7 +19,7 @@ import {
   type LessonPhase,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { UnbrokenText } from "./UnbrokenText.tsx";
 

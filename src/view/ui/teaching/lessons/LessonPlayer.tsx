@@ -2,7 +2,7 @@
 import { X } from "lucide-react";
 import { useEffect } from "react";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
-import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
   canAdvanceScene,
   getNarratedProgress,
@@ -12,7 +12,7 @@ import {
   isPlayingToStop,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { focusNarration } from "../../shared/browser/useFocusRecovery.ts";
 import { Button } from "../../shared/controls/Button.tsx";

@@ -7,15 +7,15 @@ import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { UserSearchHit } from "../../../../model/protocol/requests/receipt.ts";
 import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import { describeHitFault, formatProductValue, getProductNote } from "../../../narration/productNotes.ts";
-import { getAnswerViaReplica } from "../../../store/clientResults.ts";
 import {
   getSceneAnswer,
   isSceneOnMap,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
-import { configForNewRun } from "../../../store/membershipView.ts";
-import { buildStorefrontResults } from "../../../store/storefrontResults.ts";
+} from "../../../store/lessons/lessonProgress.ts";
+import { configForNewRun } from "../../../store/membership/membershipView.ts";
+import { getAnswerViaReplica } from "../../../store/search/clientResults.ts";
+import { buildStorefrontResults } from "../../../store/search/storefrontResults.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { findStepSearch, NOT_FOUND_NOTE, type RevealedSearch, useSearchReveal } from "./searchReveal.ts";

@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { buildWhatIfInputs } from "../../../../data/scenarios/lessons/whatIfInputs.ts";
 import { startWhatIf } from "../../../controllers/whatIfPreviews.ts";
-import { getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { WhatIfPrompt } from "../whatIf/WhatIfPrompt.tsx";
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 
 /** Shows that a lesson or a replay is being computed. The worker does not report how far it has got. */

@@ -17,8 +17,8 @@ import {
   type SequenceArrow,
   sequenceParticipants,
 } from "../../../layout/messageSequence.ts";
-import { selectMessageDiagramSpan } from "../../../store/lessonProgress.ts";
-import { getPreviousWriteLatency } from "../../../store/whatIfState.ts";
+import { selectMessageDiagramSpan } from "../../../store/lessons/lessonProgress.ts";
+import { getPreviousWriteLatency } from "../../../store/lessons/whatIfState.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";

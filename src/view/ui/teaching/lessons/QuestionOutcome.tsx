@@ -9,7 +9,7 @@ import {
   trueChoices,
 } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { Guess, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { CurveOutcome } from "./CurveAnswer.tsx";

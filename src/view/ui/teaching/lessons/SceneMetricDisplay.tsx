@@ -3,10 +3,10 @@ import { micros, toMillis, toSeconds } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { SceneMetric } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { formatCount } from "../../../store/format.ts";
-import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
-import { countLostWrites } from "../../../store/lostWrites.ts";
-import { selectSketchLane } from "../../../store/sketchLane.ts";
+import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { selectSketchLane } from "../../../store/lessons/sketchLane.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
+import { countLostWrites } from "../../../store/writes/lostWrites.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 /** Formats the metric's current value. Returns an empty string if there is none yet. */

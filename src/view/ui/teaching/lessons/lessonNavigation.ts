@@ -2,7 +2,7 @@
 import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { getLessonNameAfter } from "../../../../data/lessons/suggestedLectures.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { nextScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { nextScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { UiState } from "../../../store/uiState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { loadBuiltInLesson } from "./builtInLessons.ts";

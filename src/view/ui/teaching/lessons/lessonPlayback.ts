@@ -9,7 +9,7 @@ import type { Guess } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startLesson } from "../../../controllers/runLifecycle.ts";
 import { saveCompletedLesson } from "../../../storage/completedLessons.ts";
-import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
   applyNewPlan,
   arriveAtStop,
@@ -24,7 +24,7 @@ import {
   resumeLessonProgress,
   selectLessonProgress,
   submitGuess,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

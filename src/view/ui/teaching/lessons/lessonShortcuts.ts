@@ -4,9 +4,9 @@
  */
 
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
-import { isLessonLoading } from "../../../store/lectureState.ts";
-import { getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";
-import { applyWhatIfKey } from "../../../store/whatIfState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
+import { getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { applyWhatIfKey } from "../../../store/lessons/whatIfState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { openNextLesson } from "./lessonNavigation.ts";
 import { answerLessonQuestion, goToNextLessonStep, goToPreviousLessonStep } from "./lessonPlayback.ts";

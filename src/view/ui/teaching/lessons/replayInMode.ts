@@ -6,7 +6,7 @@ import { formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnsw
 import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { Measure, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { playSideRun, prepareReplay } from "./lessonPlayback.ts";
 

@@ -3,7 +3,7 @@ import type { Address } from "../../../../base/ids.ts";
 import type { Box } from "../../../layout/geometry.ts";
 import { findSpaceBeside } from "../../../layout/replicaAnnotations.ts";
 import type { StageLayout } from "../../../layout/stageLayout.ts";
-import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../store/lessonProgress.ts";
+import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../store/lessons/lessonProgress.ts";
 
 /** A label on a replica, after a question was answered. */
 interface Pin {

@@ -25,15 +25,15 @@ import { REAL_RATE } from "../../../layout/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";
-import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
   getCurrentScene,
   isExploringLesson,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
-import { pickMachineToKill, withAttachedClients } from "../../../store/shardedSelectors.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+} from "../../../store/lessons/lessonProgress.ts";
+import { pickMachineToKill, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

@@ -5,7 +5,11 @@ import { keepOnlyScripted } from "../../../../data/scenarios/actions/scriptedCom
 import { lessonStartTime } from "../../../../data/scenarios/lessons/lessonFile.ts";
 import { searchTextField } from "../../../../model/protocol/commands.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
-import { createLessonProgress, type LessonProgress, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import {
+  createLessonProgress,
+  type LessonProgress,
+  selectLessonProgress,
+} from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { type LoadedLesson, loadBuiltInLesson } from "./builtInLessons.ts";

@@ -15,11 +15,15 @@ import {
   selectMessageDiagramSpan,
   selectSceneDiagram,
   selectScenePair,
-} from "../../../store/lessonProgress.ts";
-import { countVisibleSearches, listScriptedSearches, searchCommandToQuery } from "../../../store/lessonSearches.ts";
+} from "../../../store/lessons/lessonProgress.ts";
+import {
+  countVisibleSearches,
+  listScriptedSearches,
+  searchCommandToQuery,
+} from "../../../store/lessons/lessonSearches.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { withViews } from "../../../store/openViews.ts";
-import { isPuzzleOpen } from "../../../store/puzzle.ts";
-import { isSearchOpen } from "../../../store/searchPanel.ts";
+import { isSearchOpen } from "../../../store/search/searchPanel.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView, type MainViewName, VIEWS } from "../../../store/views.ts";

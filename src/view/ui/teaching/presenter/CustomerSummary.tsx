@@ -1,8 +1,8 @@
 /** Shows on the projector what the students' phones see: how many have a stale price, and which client each uses. */
 
 import { plural } from "../../../../base/formatText.ts";
-import type { ClassCustomers, ClientAudience } from "../../../store/lectureState.ts";
-import { updateClassSession } from "../../../store/updateClassSession.ts";
+import type { ClassCustomers, ClientAudience } from "../../../store/lessons/lectureState.ts";
+import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -2,7 +2,7 @@
 import { X } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
 import { savePreferredAddress } from "../../../storage/classSession.ts";
-import { updateClassSession } from "../../../store/updateClassSession.ts";
+import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
 import { encodeQrCode } from "../../shared/controls/encodeQrCode.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";

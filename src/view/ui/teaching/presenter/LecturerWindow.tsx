@@ -6,7 +6,7 @@ import { type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } fr
 import { createRoot } from "react-dom/client";
 import "../../shared/styles/page.css";
 import "../../shared/styles/controls.css";
-import { isLectureId, type LectureId, type PresenterButton } from "../../../store/lectureState.ts";
+import { isLectureId, type LectureId, type PresenterButton } from "../../../store/lessons/lectureState.ts";
 import { resolveTheme } from "../../shared/browser/theme.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";

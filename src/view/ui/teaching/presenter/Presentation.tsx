@@ -1,14 +1,14 @@
 /** The presenter panel below the stage, with the text, answers and controls that the class sees. */
 import { useEffect } from "react";
 import { performStoryAction } from "../../../controllers/storyActions.ts";
-import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
   getLessonPauseReason,
   getSceneQuestion,
   isExploringLesson,
   isLessonOpen,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { LessonSearchResults } from "../lessons/LessonSearchResults.tsx";
@@ -21,7 +21,7 @@ import StoryWhatIf from "../whatIf/StoryWhatIf.tsx";
 import { useRealRunView } from "../whatIf/useRealRunView.ts";
 import "../lessons/lesson.css";
 import type { Story } from "../../../narration/selectStory.ts";
-import { getUpcomingShopKey } from "../../../store/staleMarks.ts";
+import { getUpcomingShopKey } from "../../../store/lessons/staleMarks.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useCustomerStory } from "../../shared/hooks/useCustomerStory.ts";
 import { LoadingBar } from "../lessons/LoadingBar.tsx";

@@ -1,7 +1,7 @@
 /** Lists a question's answers with their vote counts. The lecturer enters raised hands by typing or dragging. */
 import { Check } from "lucide-react";
 import { type KeyboardEvent, useState } from "react";
-import { sumVotes } from "../../../store/lectureState.ts";
+import { sumVotes } from "../../../store/lessons/lectureState.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { CurvePlot } from "../lessons/CurvePlot.tsx";
 import type { LectureOption, LectureView } from "./windowChannel.ts";

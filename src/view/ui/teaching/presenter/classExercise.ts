@@ -8,13 +8,13 @@ import {
   scheduleExercise,
 } from "../../../../data/scenarios/lessons/exerciseRuns.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { type ExerciseResponses, isLessonLoading, type PresenterAction } from "../../../store/lectureState.ts";
+import { type ExerciseResponses, isLessonLoading, type PresenterAction } from "../../../store/lessons/lectureState.ts";
 import {
   arriveAtStop,
   getCurrentScene,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

@@ -1,8 +1,8 @@
 /** Finds the class's most popular wrong answer, and the lesson's explanation of why it is wrong. */
 import { explainWrongGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { GuessReason } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { selectVotes, sumVotes, tallyVotes } from "../../../store/lectureState.ts";
-import { getSceneAnswer, getSceneQuestion, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { selectVotes, sumVotes, tallyVotes } from "../../../store/lessons/lectureState.ts";
+import { getSceneAnswer, getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { buildVoteOptions } from "./voteOptions.ts";
 

@@ -7,8 +7,8 @@ import type { RunProgress } from "../../../../model/protocol/session.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/productNotes.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
-import { getClientResults, hasStalePrice } from "../../../store/clientResults.ts";
-import type { ClassCustomers, ClientAudience } from "../../../store/lectureState.ts";
+import type { ClassCustomers, ClientAudience } from "../../../store/lessons/lectureState.ts";
+import { getClientResults, hasStalePrice } from "../../../store/search/clientResults.ts";
 
 /** Groups the given phones by client, and picks the product whose prices the projector shows. */
 export function groupPhonesByClient(

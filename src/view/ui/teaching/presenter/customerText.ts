@@ -1,7 +1,7 @@
 /** Describes the class's phones: whether they reproduce the lecturer's run, and what they see in the shop. */
 import { formatList } from "../../../../base/formatText.ts";
-import type { ClassCustomers, ClassSessionState, ClientAudience } from "../../../store/lectureState.ts";
-import { getUpcomingShopKey } from "../../../store/staleMarks.ts";
+import type { ClassCustomers, ClassSessionState, ClientAudience } from "../../../store/lessons/lectureState.ts";
+import { getUpcomingShopKey } from "../../../store/lessons/staleMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getPhoneShop } from "./phoneShop.ts";
 import type { ClassSessionView } from "./windowChannel.ts";

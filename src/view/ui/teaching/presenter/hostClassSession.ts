@@ -5,8 +5,13 @@
 import { deepEqual } from "../../../../base/equality.ts";
 import type { LecturerEvent, Roster, RunCheck } from "../../../../data/classroom/classMessages.ts";
 import { sortByPreference } from "../../../storage/classSession.ts";
-import { type ClassSessionState, isLessonLoading, questionKey, withPhoneVotes } from "../../../store/lectureState.ts";
-import { updateClassSession } from "../../../store/updateClassSession.ts";
+import {
+  type ClassSessionState,
+  isLessonLoading,
+  questionKey,
+  withPhoneVotes,
+} from "../../../store/lessons/lectureState.ts";
+import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
 import { getPageUrl, isReachableByOthers } from "../../shared/browser/pageUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { reopenUpcomingExercise } from "./classExercise.ts";

@@ -12,7 +12,7 @@ import {
   selectVotes,
   sumVotes,
   tallyVotes,
-} from "../../../store/lectureState.ts";
+} from "../../../store/lessons/lectureState.ts";
 import {
   getCurrentScene,
   getNarratedProgress,
@@ -21,9 +21,9 @@ import {
   isExploringLesson,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
+import { selectActiveWhatIf, type WhatIfState } from "../../../store/lessons/whatIfState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { selectActiveWhatIf, type WhatIfState } from "../../../store/whatIfState.ts";
 import { getBuiltInLessonFacts } from "../lessons/builtInLessons.ts";
 import { curveUnit } from "../lessons/drawnCurve.ts";
 import { describeLessonStep, getSceneSentence } from "../lessons/LessonNarration.tsx";

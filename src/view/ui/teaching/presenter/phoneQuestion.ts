@@ -2,14 +2,14 @@
 import { createHash, feedText, hashText } from "../../../../base/hash.ts";
 import type { AskedQuestion } from "../../../../data/classroom/classMessages.ts";
 import { explainWrongGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
-import { isLessonLoading, questionKey, selectVotes } from "../../../store/lectureState.ts";
+import { isLessonLoading, questionKey, selectVotes } from "../../../store/lessons/lectureState.ts";
 import {
   getNarratedProgress,
   getSceneAnswer,
   getSceneQuestion,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { curvePath } from "../lessons/drawnCurve.ts";
 import { describeLessonStep, getSceneSentence } from "../lessons/LessonNarration.tsx";

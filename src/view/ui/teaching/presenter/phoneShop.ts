@@ -2,13 +2,13 @@
 import type { PhoneShopState } from "../../../../data/classroom/classMessages.ts";
 import { hasProductClients } from "../../../../data/classroom/phoneOrders.ts";
 import { phoneSearchFor } from "../../../../data/classroom/phoneSearches.ts";
-import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
   hasAnswerableQuestion,
   isExploringLesson,
   type LessonProgress,
   selectLessonProgress,
-} from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 
 export interface PhoneShop extends Omit<PhoneShopState, "isTold"> {

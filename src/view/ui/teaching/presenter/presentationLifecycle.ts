@@ -1,7 +1,7 @@
 /** Starts or resumes a presentation, and manages full screen and the lecturer's window. */
 import { claimTabId, createRandomId } from "../../../storage/tabId.ts";
-import { isLectureId, type Lecture, type LectureId } from "../../../store/lectureState.ts";
-import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { isLectureId, type Lecture, type LectureId } from "../../../store/lessons/lectureState.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { enterFullscreen } from "../../shared/actions/fullscreen.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { followLecture } from "../lessons/followedLecture.ts";

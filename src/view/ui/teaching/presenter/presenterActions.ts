@@ -9,10 +9,10 @@ import {
   selectVotes,
   toggleVotingRound,
   withCountedHands,
-} from "../../../store/lectureState.ts";
-import { getUpcomingShopKey } from "../../../store/staleMarks.ts";
-import { updateClassSession } from "../../../store/updateClassSession.ts";
-import { applyWhatIfKey, resetWhatIf, type WhatIfKeyAction } from "../../../store/whatIfState.ts";
+} from "../../../store/lessons/lectureState.ts";
+import { getUpcomingShopKey } from "../../../store/lessons/staleMarks.ts";
+import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
+import { applyWhatIfKey, resetWhatIf, type WhatIfKeyAction } from "../../../store/lessons/whatIfState.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

@@ -1,7 +1,7 @@
 /** Keyboard and presentation-remote input for both lecture windows. It takes precedence over all other shortcuts. */
 
-import type { PresenterButton } from "../../../store/lectureState.ts";
-import { WHAT_IF_SHORTCUTS } from "../../../store/whatIfState.ts";
+import type { PresenterButton } from "../../../store/lessons/lectureState.ts";
+import { WHAT_IF_SHORTCUTS } from "../../../store/lessons/whatIfState.ts";
 
 const KEY_BINDINGS: Readonly<Record<string, PresenterButton>> = {
   PageDown: "next",

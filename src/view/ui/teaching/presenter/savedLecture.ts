@@ -16,8 +16,8 @@ import {
   type LectureId,
   type VoteCounts,
   type Votes,
-} from "../../../store/lectureState.ts";
-import { LESSON_PHASES, selectLessonProgress } from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lectureState.ts";
+import { LESSON_PHASES, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { loadBuiltInLesson } from "../lessons/builtInLessons.ts";

@@ -1,8 +1,8 @@
 /** The time planned for each lesson and scene of a lecture. */
 
 import { findSuggestedLecture } from "../../../../data/lessons/suggestedLectures.ts";
-import { isLessonLoading, type Lecture } from "../../../store/lectureState.ts";
-import { type LessonProgress, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { isLessonLoading, type Lecture } from "../../../store/lessons/lectureState.ts";
+import { type LessonProgress, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { type ScheduledLesson, scheduleLecture } from "../lessons/lectureSchedule.ts";

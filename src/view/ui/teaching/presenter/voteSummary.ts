@@ -7,8 +7,8 @@ import {
   tallyVotes,
   type VoteCounts,
   type Votes,
-} from "../../../store/lectureState.ts";
-import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../store/lessonProgress.ts";
+} from "../../../store/lessons/lectureState.ts";
+import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { describePhoneStatus } from "./customerText.ts";
 import { buildVoteOptions } from "./voteOptions.ts";

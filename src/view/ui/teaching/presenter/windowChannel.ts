@@ -3,7 +3,7 @@
  * are validated on arrival.
  */
 import * as z from "zod/mini";
-import { type LectureId, PRESENTER_BUTTONS } from "../../../store/lectureState.ts";
+import { type LectureId, PRESENTER_BUTTONS } from "../../../store/lessons/lectureState.ts";
 
 const hands = z.nullable(z.number());
 

@@ -6,7 +6,7 @@ import { useEffect } from "react";
 import type { Micros } from "../../../../base/units.ts";
 import { createQuorumWhatIf } from "../../../controllers/quorumReplay.ts";
 import { startWhatIf } from "../../../controllers/whatIfPreviews.ts";
-import { countLostWrites } from "../../../store/lostWrites.ts";
+import { countLostWrites } from "../../../store/writes/lostWrites.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useRealRunView } from "./useRealRunView.ts";
 import { WhatIfPrompt } from "./WhatIfPrompt.tsx";

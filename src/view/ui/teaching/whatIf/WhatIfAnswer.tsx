@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { describeWhatIfResult } from "../../../controllers/whatIfHeadline.ts";
-import { selectActiveWhatIf } from "../../../store/whatIfState.ts";
+import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import "./whatIf.css";
 

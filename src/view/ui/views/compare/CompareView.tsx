@@ -15,8 +15,8 @@ import { hasController, protocolOf } from "../../../../model/protocol/config/clu
 import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { describeDroppedOptions } from "../../../store/droppedOptions.ts";
-import { getInitialMembersConfig, withCurrentMembers } from "../../../store/membershipView.ts";
+import { describeDroppedOptions } from "../../../store/leaderless/droppedOptions.ts";
+import { getInitialMembersConfig, withCurrentMembers } from "../../../store/membership/membershipView.ts";
 import type { CompareChoices } from "../../../store/openViews.ts";
 import type { Branch } from "../../../store/viewStore.ts";
 import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";

@@ -17,9 +17,9 @@ import { conditionOf } from "../../../../model/protocol/controller/controllerMem
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import { countUnsuccessful } from "../../../../model/protocol/requests/requests.ts";
 import { formatReplicaCount, formatWriteCount, isOrAre } from "../../../narration/storyPhrases.ts";
-import { describeControllerFault } from "../../../store/controllerStatusText.ts";
+import { describeControllerFault } from "../../../store/controller/controllerStatusText.ts";
 import { formatCount, formatList, formatNames } from "../../../store/format.ts";
-import { filterVoters } from "../../../store/membershipView.ts";
+import { filterVoters } from "../../../store/membership/membershipView.ts";
 import { includesFault } from "./ownFaults.ts";
 import type { NamedRun } from "./runNames.ts";
 

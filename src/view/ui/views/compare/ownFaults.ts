@@ -7,7 +7,7 @@ import type { Command, SelectorCommand, TimedCommand } from "../../../../model/p
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
 import { findFault } from "../../../../model/protocol/faults/faultTable.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
-import { FAULT_DISPLAY } from "../../../store/faultDisplay.ts";
+import { FAULT_DISPLAY } from "../../../store/faults/faultDisplay.ts";
 
 type CommandKind = (Command | SelectorCommand)["kind"];
 

@@ -5,7 +5,7 @@ import { nameOf } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { StageSize } from "../../../layout/stageSizes.ts";
 import { formatList } from "../../../store/format.ts";
-import { withCurrentMembers } from "../../../store/membershipView.ts";
+import { withCurrentMembers } from "../../../store/membership/membershipView.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../../drawing/figures/clusterFigure.ts";
 import { describeController } from "../../drawing/figures/controllerText.ts";

@@ -6,7 +6,7 @@ import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHist
 import { type HistoryBar, type HistoryLayout, listLanes } from "../../../layout/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { getHighlightedMember } from "../../teaching/lessons/LessonMarkers.tsx";
 import { DotHandle } from "./DotHandle.tsx";

@@ -4,7 +4,7 @@ import { useCallback } from "react";
 import { canTakeEffect } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";

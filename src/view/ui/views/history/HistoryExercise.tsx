@@ -3,7 +3,7 @@ import { useMemo, useState } from "react";
 import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import { layOutHistory } from "../../../layout/historyBars.ts";
 import { applyDots, arrangeDots, centreDots, type HistoryDot, isUnexplained } from "../../../layout/historyDots.ts";
-import { getSceneQuestion, isLessonOpen, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { getSceneQuestion, isLessonOpen, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

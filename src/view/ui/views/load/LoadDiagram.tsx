@@ -3,7 +3,7 @@
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { describeClientLimit } from "../../../narration/overloadStories.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
-import { isExploringLesson } from "../../../store/lessonProgress.ts";
+import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";

@@ -5,7 +5,7 @@ import { keepIfEqual } from "../../../../base/equality.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
-import { selectSceneDiagram } from "../../../store/lessonProgress.ts";
+import { selectSceneDiagram } from "../../../store/lessons/lessonProgress.ts";
 import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
-import { findDisagreeingReplicas } from "../../../store/searchPair.ts";
+import { findDisagreeingReplicas } from "../../../store/search/searchPair.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
 import { SearchPair } from "./SearchPair.tsx";
@@ -12,7 +12,7 @@ import "./map.css";
 import { Columns2 } from "lucide-react";
 import { type ReactNode, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { selectLessonProgress, selectScenePair } from "../../../store/lessonProgress.ts";
+import { selectLessonProgress, selectScenePair } from "../../../store/lessons/lessonProgress.ts";
 import { ClockedSection } from "../../shared/controls/ClockedSection.tsx";
 import { CloseViewButton } from "../../shared/controls/CloseViewButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

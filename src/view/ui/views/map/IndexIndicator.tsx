@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { hasIndexOrRefresh } from "../../../../model/protocol/config/effectiveConfig.ts";
-import { describeIndexState, selectWithheld } from "../../../store/indexState.ts";
+import { describeIndexState, selectWithheld } from "../../../store/search/indexState.ts";
 import { createIndexFigure } from "../../drawing/figures/indexFigure.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./indexIndicator.css";

@@ -8,7 +8,7 @@ import type { ReplicaPair } from "../../../../model/protocol/search/searchCompar
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { selectDataset } from "../../../controllers/searchQueries.ts";
 import { formatNames } from "../../../store/format.ts";
-import { compareResults } from "../../../store/searchPair.ts";
+import { compareResults } from "../../../store/search/searchPair.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";

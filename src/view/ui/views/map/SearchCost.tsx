@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { toMillis } from "../../../../base/units.ts";
 import { searchTime } from "../../../../model/protocol/search/searchTime.ts";
-import { selectWithheld } from "../../../store/indexState.ts";
-import type { ReplicaSearch } from "../../../store/searchPair.ts";
+import { selectWithheld } from "../../../store/search/indexState.ts";
+import type { ReplicaSearch } from "../../../store/search/searchPair.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 
 /** Renders nothing unless the run has an index and scans take time, or while a lesson asks for the time. */

@@ -10,7 +10,7 @@ import {
   toPixels,
   traceSpiral,
 } from "../../../layout/searchTarget.ts";
-import type { MarkedItem } from "../../../store/searchPair.ts";
+import type { MarkedItem } from "../../../store/search/searchPair.ts";
 import { describeItemMark, getItemShape, Mark } from "./TargetMarks.tsx";
 import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
 import type { Playback } from "./useHops.ts";

@@ -3,7 +3,7 @@
 import { group } from "d3";
 import type { ReactNode } from "react";
 import { formatList } from "../../../../base/formatText.ts";
-import type { MarkedItem, ReplicaSearch } from "../../../store/searchPair.ts";
+import type { MarkedItem, ReplicaSearch } from "../../../store/search/searchPair.ts";
 import { MARK_NAMES } from "../parts/search/SearchLegend.tsx";
 
 const DISC = "M-1 0A1 1 0 1 0 1 0A1 1 0 1 0-1 0Z";

@@ -6,7 +6,7 @@
 import { errorMessage } from "../../../../base/formatText.ts";
 import { getProductPositions } from "../../../../data/projection/productPositions.ts";
 import type { Holdings, ShardedItems } from "../../../../model/protocol/replication/replicaContents.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { reportOutdated } from "../../shared/hooks/diagramLag.ts";
 import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";

@@ -1,8 +1,8 @@
 /** Searches that start on the map: from an item, or from a point between items. */
 import type { Point } from "../../../layout/geometry.ts";
 import { formatList } from "../../../store/format.ts";
-import { selectLessonProgress } from "../../../store/lessonProgress.ts";
-import { isShardOverview } from "../../../store/shardSelection.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
 import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";

@@ -5,8 +5,12 @@ import { present } from "../../../../base/assert.ts";
 import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";
-import { selectLessonProgress } from "../../../store/lessonProgress.ts";
-import { countVisibleSearches, listScriptedSearches, searchCommandToQuery } from "../../../store/lessonSearches.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import {
+  countVisibleSearches,
+  listScriptedSearches,
+  searchCommandToQuery,
+} from "../../../store/lessons/lessonSearches.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";

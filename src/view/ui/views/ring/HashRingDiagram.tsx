@@ -1,7 +1,7 @@
 /** The run's hash ring, and the shards on each machine. */
 
 import type { ReactNode } from "react";
-import { getCurrentScene, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";

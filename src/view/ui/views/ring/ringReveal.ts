@@ -1,5 +1,5 @@
 /** Decides which parts of the ring diagram a lesson may show without giving away an answer. */
-import { getCurrentScene, getSceneQuestion, type LessonProgress } from "../../../store/lessonProgress.ts";
+import { getCurrentScene, getSceneQuestion, type LessonProgress } from "../../../store/lessons/lessonProgress.ts";
 
 /** True if the visible text measures modulo placement, and no question about modulo placement is still to come. */
 export function showsModulo(progress: LessonProgress | undefined): boolean {

@@ -16,7 +16,7 @@ import type { RunSegment } from "../../../layout/spacetime.ts";
 import type { DiagramHit } from "../../../layout/spacetimeLayout.ts";
 import type { NarrationContext } from "../../../narration/eventText.ts";
 import type { DiagramSelection } from "../../../store/openViews.ts";
-import { getShownShard } from "../../../store/shardSelection.ts";
+import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
 import { createNarrationContext, useNarrationContext } from "../../shared/hooks/narrationContext.ts";

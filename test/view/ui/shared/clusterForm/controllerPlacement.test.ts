@@ -10,7 +10,7 @@ import { applyPreset } from "../../../../../src/data/scenarios/databases/presetC
 import type { RunConfig } from "../../../../../src/model/protocol/config/config.ts";
 import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
 import { createPatchedRun, createRunInputs } from "../../../../../src/view/store/runInputs.ts";
-import { convertToSharded, convertToUnsharded } from "../../../../../src/view/store/shardConversion.ts";
+import { convertToSharded, convertToUnsharded } from "../../../../../src/view/store/shards/shardConversion.ts";
 import {
   draftOfSetup,
   type FieldTexts,

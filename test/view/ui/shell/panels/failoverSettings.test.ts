@@ -21,10 +21,10 @@ import { setReplicationMode } from "../../../../../src/view/controllers/replicat
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { toggleSharding } from "../../../../../src/view/controllers/shardSettings.ts";
 import { startPreset } from "../../../../../src/view/controllers/startPreset.ts";
-import { addController } from "../../../../../src/view/store/failoverConversion.ts";
-import { convertRunToMode } from "../../../../../src/view/store/modeConversion.ts";
+import { addController } from "../../../../../src/view/store/controller/failoverConversion.ts";
+import { convertRunToMode } from "../../../../../src/view/store/leaderless/modeConversion.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
-import { convertToSharded, convertToUnsharded } from "../../../../../src/view/store/shardConversion.ts";
+import { convertToSharded, convertToUnsharded } from "../../../../../src/view/store/shards/shardConversion.ts";
 import { buildPaletteGroups, searchPalette } from "../../../../../src/view/ui/shell/palette/paletteGroups.ts";
 import { parseControllerForm } from "../../../../../src/view/ui/shell/panels/settings/controllerForm.ts";
 import {

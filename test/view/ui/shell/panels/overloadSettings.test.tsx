@@ -10,8 +10,8 @@ import { checkScenario, compileScenario } from "../../../../../src/data/scenario
 import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
-import { describeDroppedOptions } from "../../../../../src/view/store/droppedOptions.ts";
-import { convertRunToMode, describeModeConversion } from "../../../../../src/view/store/modeConversion.ts";
+import { describeDroppedOptions } from "../../../../../src/view/store/leaderless/droppedOptions.ts";
+import { convertRunToMode, describeModeConversion } from "../../../../../src/view/store/leaderless/modeConversion.ts";
 import { aConfig, healthyTrio } from "../../../../support/frames.ts";
 import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
 import { renderPanel } from "../../../../support/renderPanel.tsx";

@@ -8,7 +8,7 @@ import { puzzleNames } from "../../../../../src/data/puzzles/puzzles.ts";
 import { builtInNames } from "../../../../../src/data/scenarios/builtInScenarios.ts";
 import { saveCompletedLesson } from "../../../../../src/view/storage/completedLessons.ts";
 import { saveSolvedPuzzle } from "../../../../../src/view/storage/solvedPuzzles.ts";
-import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
+import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { loadCatalogRows, searchCatalog } from "../../../../../src/view/ui/teaching/catalog/catalogRows.ts";
 import { getNextLessonName } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
 import { renderDialogs } from "../../../../support/renderDialogs.tsx";

@@ -10,7 +10,7 @@ import {
   getSceneQuestion,
   getStopTime,
   selectLessonProgress,
-} from "../../../../../src/view/store/lessonProgress.ts";
+} from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
 import {

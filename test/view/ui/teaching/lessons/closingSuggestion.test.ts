@@ -4,8 +4,8 @@ import { isReplica } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { getLatestState } from "../../../../../src/view/controllers/dispatchCommand.ts";
-import { selectLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
-import { isShardOverview } from "../../../../../src/view/store/shardSelection.ts";
+import { selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
+import { isShardOverview } from "../../../../../src/view/store/shards/shardSelection.ts";
 import { playLesson, syncLessonWithRun } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import {
   getFaultTarget,

@@ -9,7 +9,7 @@ import {
   type LessonProgress,
   selectLessonProgress,
   submitGuess,
-} from "../../../../../src/view/store/lessonProgress.ts";
+} from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { getHandleValue } from "../../../../../src/view/ui/teaching/lessons/drawnCurve.ts";
 import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";

@@ -1,6 +1,6 @@
 // An unfinished lesson must be playable without showing the author's to-do notes.
 import { expect, it } from "vitest";
-import { createLessonProgress, LESSON_PHASES } from "../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress, LESSON_PHASES } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
 

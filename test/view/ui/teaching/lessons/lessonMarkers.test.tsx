@@ -6,7 +6,11 @@ import { nameOf } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { formatAnswerExplanation, formatSceneAnswer } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
-import { getCurrentScene, getSceneAnswer, type LessonPhase } from "../../../../../src/view/store/lessonProgress.ts";
+import {
+  getCurrentScene,
+  getSceneAnswer,
+  type LessonPhase,
+} from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import type { LoadedLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { getHighlightedMember } from "../../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
 import { findStepSearch } from "../../../../../src/view/ui/teaching/lessons/searchReveal.ts";

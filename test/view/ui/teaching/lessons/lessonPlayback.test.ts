@@ -8,7 +8,7 @@ import {
   getStopTime,
   type LessonPhase,
   selectLessonProgress,
-} from "../../../../../src/view/store/lessonProgress.ts";
+} from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";

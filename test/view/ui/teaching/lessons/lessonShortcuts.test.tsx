@@ -3,7 +3,7 @@
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../../src/base/units.ts";
-import { createLessonProgress, selectLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress, selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { lessonNamed } from "../../../../support/lessonStops.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";

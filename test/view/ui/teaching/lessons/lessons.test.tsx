@@ -11,7 +11,7 @@ import type { Verdict } from "../../../../../src/model/protocol/guarantees/verdi
 import { builtInToLoadedScenario } from "../../../../../src/view/controllers/builtInScenario.ts";
 import { restartRun, startLesson, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { returnToLive, showViolation } from "../../../../../src/view/controllers/showViolation.ts";
-import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { parseUrlQuery } from "../../../../../src/view/ui/shell/share/urlQuery.ts";
 import { loadAllBuiltIns } from "../../../../support/builtInScenarios.ts";
 import { isLongSuite } from "../../../../support/cases.ts";

@@ -4,7 +4,7 @@ import {
   getSceneAnswer,
   getSceneQuestion,
   selectLessonProgress,
-} from "../../../../../src/view/store/lessonProgress.ts";
+} from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { askAboutAnotherRun } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
 import {

@@ -4,7 +4,7 @@ import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { getLessonNameAfter } from "../../../../../src/data/lessons/suggestedLectures.ts";
 import { inputsDigest } from "../../../../../src/data/scenarios/exportScenario.ts";
-import { planPlaybackToStop, selectLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { planPlaybackToStop, selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";

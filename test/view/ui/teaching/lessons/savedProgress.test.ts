@@ -7,7 +7,7 @@ import {
   createLessonProgress,
   getStopTime,
   selectLessonProgress,
-} from "../../../../../src/view/store/lessonProgress.ts";
+} from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { captureOpenRun, openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { askAboutAnotherRun } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";

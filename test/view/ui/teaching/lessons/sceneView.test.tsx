@@ -1,7 +1,7 @@
 // Checks that a lesson played on the map does not leave the map open for the next lesson.
 import { act } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { renderPart } from "../../../../support/renderPart.tsx";

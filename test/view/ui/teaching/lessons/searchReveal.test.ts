@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { clientId } from "../../../../../src/base/ids.ts";
 import { datasetByName } from "../../../../../src/data/dataset.ts";
 import { planScenes } from "../../../../../src/model/history/scenePlan.ts";
-import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { findStepSearch } from "../../../../../src/view/ui/teaching/lessons/searchReveal.ts";
 import { initialLessonProgress, lessonNamed } from "../../../../support/lessonStops.ts";

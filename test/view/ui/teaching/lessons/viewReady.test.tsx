@@ -4,7 +4,7 @@ import { expect, it, vi } from "vitest";
 import type { QueryRun } from "../../../../../src/model/protocol/session.ts";
 import { setTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
 import { openSearch } from "../../../../../src/view/controllers/storefront.ts";
-import { selectLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { goToNextLessonStep } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";

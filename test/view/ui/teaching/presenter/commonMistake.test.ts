@@ -1,6 +1,10 @@
 // Checks that the class sees an explanation of its most popular wrong answer.
 import { expect, it } from "vitest";
-import { isLectureId, resolvePresenterAction, type VoteCounts } from "../../../../../src/view/store/lectureState.ts";
+import {
+  isLectureId,
+  resolvePresenterAction,
+  type VoteCounts,
+} from "../../../../../src/view/store/lessons/lectureState.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";
 import { handlePresenterInput } from "../../../../../src/view/ui/teaching/presenter/presenterActions.ts";

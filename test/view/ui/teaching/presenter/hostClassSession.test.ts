@@ -1,7 +1,7 @@
 // Checks the exercise messages that phones receive as the lecturer moves through a real run.
 import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
-import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
+import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { leaveSandbox, openSandbox } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { getProjectedExercise } from "../../../../../src/view/ui/teaching/presenter/classExercise.ts";

@@ -1,8 +1,8 @@
 // Checks that the class sees a question's context, while only the lecturer sees how to count hands.
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../../src/base/units.ts";
-import { isLectureId, questionKey } from "../../../../../src/view/store/lectureState.ts";
-import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { isLectureId, questionKey } from "../../../../../src/view/store/lessons/lectureState.ts";
+import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";

@@ -1,6 +1,6 @@
 // Browsers allow a popup only during the user gesture that requests it.
 import { afterEach, expect, it, vi } from "vitest";
-import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
+import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { openLecturerWindow } from "../../../../../src/view/ui/teaching/presenter/presentationLifecycle.ts";
 
 afterEach(() => {

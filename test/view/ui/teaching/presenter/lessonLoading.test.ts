@@ -1,6 +1,6 @@
 // While a lesson loads, presenter input must not advance the previous run or show its text.
 import { expect, it } from "vitest";
-import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
+import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";

@@ -11,9 +11,9 @@ import {
   questionKey,
   resolvePresenterAction,
   type Votes,
-} from "../../../../../src/view/store/lectureState.ts";
-import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessonProgress.ts";
-import { hasLecturerMarkedResults } from "../../../../../src/view/store/staleMarks.ts";
+} from "../../../../../src/view/store/lessons/lectureState.ts";
+import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessons/lessonProgress.ts";
+import { hasLecturerMarkedResults } from "../../../../../src/view/store/lessons/staleMarks.ts";
 import type { LoadedScenario } from "../../../../../src/view/store/uiState.ts";
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
 import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";

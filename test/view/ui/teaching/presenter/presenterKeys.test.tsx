@@ -1,7 +1,7 @@
 // Presenter keys take precedence, except on a diagram element focused with the keyboard.
 import { act, screen } from "@testing-library/react";
 import { expect, it, onTestFinished } from "vitest";
-import type { PresenterButton } from "../../../../../src/view/store/lectureState.ts";
+import type { PresenterButton } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { installPresenterKeys } from "../../../../../src/view/ui/teaching/presenter/presenterKeys.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { renderStage } from "../../../../support/renderStage.tsx";

@@ -3,14 +3,14 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../../src/base/units.ts";
 import { REVERSED_QUESTIONS } from "../../../../../src/data/lessons/choiceOrder.ts";
-import { isLectureId, type Lecture } from "../../../../../src/view/store/lectureState.ts";
+import { isLectureId, type Lecture } from "../../../../../src/view/store/lessons/lectureState.ts";
 import {
   createLessonProgress,
   getSceneQuestion,
   type LessonPhase,
   type LessonProgress,
   resumeLessonProgress,
-} from "../../../../../src/view/store/lessonProgress.ts";
+} from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import {
   type LoadedLesson,

@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { suggestedLectures } from "../../../../../src/data/lessons/suggestedLectures.ts";
-import { isLectureId } from "../../../../../src/view/store/lectureState.ts";
-import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
+import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
 import { parseUrlQuery } from "../../../../../src/view/ui/shell/share/urlQuery.ts";
 import { getNextLessonName } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";

@@ -21,8 +21,8 @@ import { type Story, selectStory } from "../../../../../src/view/narration/selec
 import { selectShardedStory } from "../../../../../src/view/narration/shardedStories.ts";
 import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
 import { countDrillFailures, type DrillResult } from "../../../../../src/view/store/drillResult.ts";
-import { countLostWrites, selectLossFigures } from "../../../../../src/view/store/lostWrites.ts";
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
+import { countLostWrites, selectLossFigures } from "../../../../../src/view/store/writes/lostWrites.ts";
 import {
   buildOutageBars,
   listOutageLabels,

@@ -11,8 +11,8 @@ import { showDrill } from "../../../../../src/view/controllers/drillNavigation.t
 import { seekTo } from "../../../../../src/view/controllers/seek.ts";
 import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
 import { selectDrillResult } from "../../../../../src/view/store/drillResult.ts";
-import { isPreviewShown } from "../../../../../src/view/store/searchPanel.ts";
-import { buildStorefrontResults } from "../../../../../src/view/store/storefrontResults.ts";
+import { isPreviewShown } from "../../../../../src/view/store/search/searchPanel.ts";
+import { buildStorefrontResults } from "../../../../../src/view/store/search/storefrontResults.ts";
 import { watchCell } from "../../../../../src/view/ui/views/drill/watchTrial.ts";
 import { planSetups } from "../../../../support/drills.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";

@@ -9,7 +9,7 @@ import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { PHONE_SEARCHES } from "../../../../../src/data/classroom/phoneSearches.ts";
 import { createTextQuery, setTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
-import { getStopTime } from "../../../../../src/view/store/lessonProgress.ts";
+import { getStopTime } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { PairOffer } from "../../../../../src/view/ui/shell/panels/search/PairOffer.tsx";

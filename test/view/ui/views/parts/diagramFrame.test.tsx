@@ -1,7 +1,7 @@
 // A diagram can mount once more after its scene has ended, and must not take the focus from the lesson then.
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { createLessonProgress } from "../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { useView } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { DiagramFrame } from "../../../../../src/view/ui/views/parts/diagramFrame/DiagramFrame.tsx";
 import { lessonNamed } from "../../../../support/lessonStops.ts";

@@ -7,7 +7,7 @@ import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
 import type { Placement } from "../../../../../src/model/protocol/shards/shards.ts";
 import { shardedGauges } from "../../../../../src/model/shards/shardedGauges.ts";
-import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { Diagram } from "../../../../../src/view/ui/views/Diagram.tsx";
 import { buildHashRing, layOutRing, type RingArc } from "../../../../../src/view/ui/views/ring/hashRing.ts";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { clientIds } from "../../../../../base/ids.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { selectSearchingClient, withSearchSource } from "../../../../store/searchPanel.ts";
+import { selectSearchingClient, withSearchSource } from "../../../../store/search/searchPanel.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 

@@ -6,7 +6,7 @@ import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { ReplicaPair, SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { showSearchPair } from "../../../../controllers/viewNavigation.ts";
 import { formatNames } from "../../../../store/format.ts";
-import { findDisagreeingReplicas } from "../../../../store/searchPair.ts";
+import { findDisagreeingReplicas } from "../../../../store/search/searchPair.ts";
 import { CRAMPED_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

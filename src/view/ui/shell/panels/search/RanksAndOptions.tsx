@@ -6,8 +6,8 @@ import type { UserSearch } from "../../../../../model/protocol/requests/receipt.
 import { describeSimilarityMetric } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/clientSearchText.ts";
-import { describeReadPath } from "../../../../store/readPrediction.ts";
-import { selectSearchingClient, withSearchSource } from "../../../../store/searchPanel.ts";
+import { describeReadPath } from "../../../../store/search/readPrediction.ts";
+import { selectSearchingClient, withSearchSource } from "../../../../store/search/searchPanel.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { Section } from "../../../shared/controls/Section.tsx";

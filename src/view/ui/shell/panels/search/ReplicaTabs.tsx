@@ -5,7 +5,7 @@ import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { type AnswerVerdict, judgeAnswer } from "../../../../narration/searchSourceText.ts";
-import { buildStorefrontResults } from "../../../../store/storefrontResults.ts";
+import { buildStorefrontResults } from "../../../../store/search/storefrontResults.ts";
 import { moveFocus } from "../../../shared/controls/moveFocus.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useIsAtRisk } from "./useIsAtRisk.ts";

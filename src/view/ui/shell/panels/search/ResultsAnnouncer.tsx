@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { buildSearchTable, summarizeSearchFaults } from "../../../../store/searchTable.ts";
+import { buildSearchTable, summarizeSearchFaults } from "../../../../store/search/searchTable.ts";
 import type { SearchQuery } from "../../../../store/uiState.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 

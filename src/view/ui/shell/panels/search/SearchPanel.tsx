@@ -10,8 +10,8 @@ import {
   areResultsWithheld,
   selectPanel,
   selectSentSearch,
-} from "../../../../store/searchPanel.ts";
-import { isShardOverview } from "../../../../store/shardSelection.ts";
+} from "../../../../store/search/searchPanel.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { EMPTY_QUERY } from "../../../../store/uiState.ts";
 import { takeBufferedTyping } from "../../../shared/actions/typeAheadBuffer.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

@@ -7,8 +7,8 @@ import { formatProductValue, getProductNote } from "../../../../narration/produc
 import { describePreview } from "../../../../narration/searchSourceText.ts";
 import type { StorefrontContext } from "../../../../narration/storefrontStories.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
-import { areResultMarksHidden } from "../../../../store/searchPanel.ts";
-import type { StorefrontProduct } from "../../../../store/storefrontResults.ts";
+import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
+import type { StorefrontProduct } from "../../../../store/search/storefrontResults.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";

@@ -18,8 +18,8 @@ import {
   type SearchColumn,
   type SearchRow,
   summarizeSearchFaults,
-} from "../../../../store/searchTable.ts";
-import { findWhyQuestion } from "../../../../store/searchWhy.ts";
+} from "../../../../store/search/searchTable.ts";
+import { findWhyQuestion } from "../../../../store/search/searchWhy.ts";
 import { Swatch } from "../../../drawing/productImages/Swatch.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";

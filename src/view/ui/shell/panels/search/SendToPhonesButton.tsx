@@ -1,7 +1,7 @@
 /** Lets a presenter send the current search to the students' phones when no lesson is open. */
 import { hasProductClients } from "../../../../../data/classroom/phoneOrders.ts";
-import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
-import { updateClassSession } from "../../../../store/updateClassSession.ts";
+import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { updateClassSession } from "../../../../store/lessons/updateClassSession.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

@@ -1,4 +1,4 @@
-import { selectEventsAtRisk } from "../../../../store/timelineMarks.ts";
+import { selectEventsAtRisk } from "../../../../store/timeline/timelineMarks.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Returns a test for an item with the mark "lost": true if its write still awaits the rollback. */

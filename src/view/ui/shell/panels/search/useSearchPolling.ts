@@ -4,7 +4,7 @@
  */
 import { useEffect } from "react";
 import { errorMessage } from "../../../../../base/formatText.ts";
-import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { type AppServices, useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
 

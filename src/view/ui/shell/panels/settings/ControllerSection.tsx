@@ -4,7 +4,7 @@ import { deepEqual } from "../../../../../base/equality.ts";
 import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
 import { setControllerOptions } from "../../../../controllers/failoverSettings.ts";
-import { findPlacement, listPlacements, moveController } from "../../../../store/controllerPlacements.ts";
+import { findPlacement, listPlacements, moveController } from "../../../../store/controller/controllerPlacements.ts";
 import { formatShortDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";

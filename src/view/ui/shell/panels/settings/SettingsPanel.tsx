@@ -7,7 +7,7 @@ import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../../
 import { timingWarnings } from "../../../../../model/protocol/config/timeouts.ts";
 import { longestLatency } from "../../../../../model/protocol/network/latency.ts";
 import { describeDuration } from "../../../../store/format.ts";
-import { isPuzzleOpen } from "../../../../store/puzzle.ts";
+import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { ControllerSection } from "./ControllerSection.tsx";
 import { EmbeddingSection } from "./EmbeddingSection.tsx";

@@ -9,7 +9,7 @@ import type { SearchComparison } from "../../../../../model/protocol/search/sear
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { getAnswerViaReplica } from "../../../../store/clientResults.ts";
+import { getAnswerViaReplica } from "../../../../store/search/clientResults.ts";
 import {
   buildRecommendations,
   describeMissingPrice,
@@ -20,7 +20,7 @@ import {
   type RecommendationMark,
   type ShopWindow,
   toPendingRecommendations,
-} from "../../../../store/recommendations.ts";
+} from "../../../../store/search/recommendations.ts";
 import { RowFinder } from "../../../files/importVectors/RowFinder.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

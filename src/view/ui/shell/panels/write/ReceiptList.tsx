@@ -12,8 +12,8 @@ import {
   type ReceiptState,
 } from "../../../../narration/writeReceiptText.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
-import { filterVoters } from "../../../../store/membershipView.ts";
-import { selectEventsAtRisk } from "../../../../store/timelineMarks.ts";
+import { filterVoters } from "../../../../store/membership/membershipView.ts";
+import { selectEventsAtRisk } from "../../../../store/timeline/timelineMarks.ts";
 import { Swatch } from "../../../drawing/productImages/Swatch.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Section } from "../../../shared/controls/Section.tsx";

@@ -5,8 +5,8 @@ import type { ControllerGroupView } from "../../../../../model/protocol/controll
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import { machineName } from "../../../../../model/protocol/shards/shards.ts";
 import { nameAsMachines } from "../../../../names/shownNames.ts";
-import { labelMember, roleOfMember } from "../../../../store/controllerStatusText.ts";
-import { type ControllerSummary, listShardCountdowns } from "../../../../store/shardedController.ts";
+import { labelMember, roleOfMember } from "../../../../store/controller/controllerStatusText.ts";
+import { type ControllerSummary, listShardCountdowns } from "../../../../store/shards/shardedController.ts";
 import { describeCountdown, describeVacancy } from "../../../drawing/figures/controllerText.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { buildControllerMenu } from "../stage/controllerMenu.ts";

@@ -3,7 +3,7 @@
  */
 import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
 import type { OutageForecast, ShardImpact } from "../../../../narration/shardAvailability.ts";
-import { shardNames } from "../../../../store/shardedSelectors.ts";
+import { shardNames } from "../../../../store/shards/shardedSelectors.ts";
 
 const IMPACT_LABELS: Readonly<Record<ShardImpact, string>> = {
   same: "unaffected",

@@ -5,9 +5,9 @@ import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { canAddMachine } from "../../../../narration/rebalancePlan.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
-import { findGroup, getRoleLabels, roleOfMember } from "../../../../store/controllerStatusText.ts";
-import { hasOpenQuestion, isLessonOpen, selectLessonProgress } from "../../../../store/lessonProgress.ts";
-import { getRunningMachinesInZone } from "../../../../store/shardedSelectors.ts";
+import { findGroup, getRoleLabels, roleOfMember } from "../../../../store/controller/controllerStatusText.ts";
+import { hasOpenQuestion, isLessonOpen, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { getRunningMachinesInZone } from "../../../../store/shards/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../../../store/uiState.ts";
 import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
 import { actionById } from "../../../shared/actions/actions.ts";

@@ -1,7 +1,7 @@
 /** Shows the load on a sharded cluster: each machine's message queue, and the overall write throughput. */
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import { formatCount, formatPercent } from "../../../../store/format.ts";
-import type { MachineSummary } from "../../../../store/shardedSelectors.ts";
+import type { MachineSummary } from "../../../../store/shards/shardedSelectors.ts";
 
 const MAX_SQUARES = 40;
 

@@ -9,7 +9,7 @@ import { describeNprobe } from "../../../../narration/commandText.ts";
 import { describeShardResponses, omitsShards } from "../../../../narration/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { describeDuration } from "../../../../store/format.ts";
-import { hasOpenQuestion } from "../../../../store/lessonProgress.ts";
+import { hasOpenQuestion } from "../../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Names the client or query, and the outcome. */

@@ -5,7 +5,7 @@
  * out of view.
  */
 import { healingTime } from "../../../../../model/protocol/config/effectiveConfig.ts";
-import { summarizeController } from "../../../../store/shardedController.ts";
+import { summarizeController } from "../../../../store/shards/shardedController.ts";
 import { ControllerRow } from "./ControllerRow.tsx";
 import "./shards.css";
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef } from "react";
@@ -22,7 +22,11 @@ import { type OutageForecast, predictOutage } from "../../../../narration/shardA
 import { diagnoseShards } from "../../../../narration/shardProblemLabels.ts";
 import { predictRepairs, type RepairForecast } from "../../../../narration/shardRepairText.ts";
 import { formatList } from "../../../../store/format.ts";
-import { findPartitionSides, summarizeMachines, withAttachedClients } from "../../../../store/shardedSelectors.ts";
+import {
+  findPartitionSides,
+  summarizeMachines,
+  withAttachedClients,
+} from "../../../../store/shards/shardedSelectors.ts";
 import { useRovingTabIndex } from "../../../shared/controls/useRovingTabIndex.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { SecondFailureRow, ShardImpactLabel } from "./FailurePreview.tsx";

@@ -2,8 +2,8 @@
 import { narrateSilentShards } from "../../../../narration/shardedSearchText.ts";
 import { selectShardedStory } from "../../../../narration/shardedStories.ts";
 import type { Story } from "../../../../narration/storyTypes.ts";
-import { isSearchOpen } from "../../../../store/searchPanel.ts";
-import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";

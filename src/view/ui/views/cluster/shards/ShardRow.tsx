@@ -15,7 +15,7 @@ import {
 } from "../../../../../model/protocol/shards/shards.ts";
 import { isSurvivorLabel, type ShardProblems } from "../../../../narration/shardProblemLabels.ts";
 import { getRebuildProgress } from "../../../../narration/shardRepairText.ts";
-import { getShardTerm } from "../../../../store/shardedSelectors.ts";
+import { getShardTerm } from "../../../../store/shards/shardedSelectors.ts";
 import { stableTermHues, type TermHues } from "../../../drawing/figures/termHues.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { RebuildProgress, UnderReplicatedLabel } from "./RebuildIndicators.tsx";

@@ -1,7 +1,7 @@
 /** The zone headers of the shard grid. Each brackets its machines and has a menu of actions for all of them. */
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import { type MachineId, type ShardsConfig, zoneOf } from "../../../../../model/protocol/shards/shards.ts";
-import { getRunningMachinesInZone } from "../../../../store/shardedSelectors.ts";
+import { getRunningMachinesInZone } from "../../../../store/shards/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../../../store/uiState.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 import { HeaderMenuButton } from "./HeaderMenuButton.tsx";

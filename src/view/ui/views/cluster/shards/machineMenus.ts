@@ -6,17 +6,17 @@ import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts
 import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
 import { createRollingRestart } from "../../../../controllers/membershipMenu.ts";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
-import { describeControllerFault } from "../../../../store/controllerStatusText.ts";
-import { getCompareBlockedReason } from "../../../../store/lessonProgress.ts";
-import { isVotingMember } from "../../../../store/membershipView.ts";
-import { summarizeController } from "../../../../store/shardedController.ts";
+import { describeControllerFault } from "../../../../store/controller/controllerStatusText.ts";
+import { getCompareBlockedReason } from "../../../../store/lessons/lessonProgress.ts";
+import { isVotingMember } from "../../../../store/membership/membershipView.ts";
+import { summarizeController } from "../../../../store/shards/shardedController.ts";
 import {
   findPartitionSides,
   getMachinesInZone,
   getRunningMachinesInZone,
   type MachineSummary,
   summarizeMachines,
-} from "../../../../store/shardedSelectors.ts";
+} from "../../../../store/shards/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../../../store/uiState.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
 import { commandMenuEntry, createCommandAction, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";

@@ -9,7 +9,7 @@ import { routeInShardRow, type ShardRowLayout, shardCellSize } from "../../../..
 import type { StageSize } from "../../../../layout/stageSizes.ts";
 import { TrafficEstimator, trafficWidth } from "../../../../layout/trafficEstimator.ts";
 import type { FrameSource } from "../../../../store/frameSource.ts";
-import { findPartitionSides } from "../../../../store/shardedSelectors.ts";
+import { findPartitionSides } from "../../../../store/shards/shardedSelectors.ts";
 import { CanvasSurface } from "../../../drawing/figures/canvasSurface.ts";
 import { type MessageArea, MessageCanvas } from "../../../drawing/figures/messageCanvas.ts";
 

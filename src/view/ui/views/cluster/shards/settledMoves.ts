@@ -1,6 +1,6 @@
 /** Decides when the shard grid stops marking the replicas that have moved. */
 import { seconds } from "../../../../../base/units.ts";
-import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 
 const MOVE_MARK_DURATION = seconds(3);

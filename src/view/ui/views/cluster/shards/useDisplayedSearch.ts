@@ -3,7 +3,7 @@
 import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
-import { isLessonOpen } from "../../../../store/lessonProgress.ts";
+import { isLessonOpen } from "../../../../store/lessons/lessonProgress.ts";
 import type { ShardedSearchState } from "../../../../store/uiState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

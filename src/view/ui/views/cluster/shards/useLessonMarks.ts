@@ -7,7 +7,7 @@ import {
   getStopTime,
   type LessonPhase,
   selectLessonProgress,
-} from "../../../../store/lessonProgress.ts";
+} from "../../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { getHighlightedMember } from "../../../teaching/lessons/LessonMarkers.tsx";
 

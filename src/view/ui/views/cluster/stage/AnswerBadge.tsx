@@ -4,7 +4,7 @@ import { LARGE_BADGE_SIZE, placeAnswerBadge } from "../../../../layout/answerBad
 import { type Box, centreOf, direction, movePoint } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stageLayout.ts";
 import { findRecentConflict } from "../../../../narration/conflictText.ts";
-import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { useCustomer } from "../../../shared/hooks/useCustomer.ts";
 import { getAnswerPins, placePins } from "../../../teaching/lessons/replicaPins.ts";

@@ -14,7 +14,7 @@ import {
 import { keepIfEqual } from "../../../../../base/equality.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../../../model/protocol/network/messages.ts";
-import { MEMBER_ROLE_LABELS, type MemberRole } from "../../../../store/controllerStatusText.ts";
+import { MEMBER_ROLE_LABELS, type MemberRole } from "../../../../store/controller/controllerStatusText.ts";
 import { ENVELOPE_SIZE, envelopePaths } from "../../../drawing/figures/hintIcon.ts";
 import { HOURGLASS_PATH } from "../../../drawing/figures/indexShapes.ts";
 import { itemCellPaths } from "../../../drawing/figures/itemShapes.ts";

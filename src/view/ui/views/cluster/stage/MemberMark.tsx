@@ -1,6 +1,6 @@
 /** The mark of a controller member, for the parts of the page that React draws. */
 import type { SVGProps } from "react";
-import type { MemberRole } from "../../../../store/controllerStatusText.ts";
+import type { MemberRole } from "../../../../store/controller/controllerStatusText.ts";
 import { MARK_BOX, MARK_SIGNS, MARK_VIEW_BOX } from "../../../drawing/figures/memberMark.ts";
 
 interface MemberMarkProps extends Pick<SVGProps<SVGSVGElement>, "x" | "y" | "width" | "height"> {

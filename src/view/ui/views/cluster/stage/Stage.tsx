@@ -5,7 +5,7 @@
 
 import { resetWhatIfValues } from "../../../../controllers/closePreview.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
-import { isPreviewShown } from "../../../../store/searchPanel.ts";
+import { isPreviewShown } from "../../../../store/search/searchPanel.ts";
 import "./stage.css";
 import "./figures.css";
 import "./nodes.css";
@@ -14,8 +14,8 @@ import "./controller.css";
 import "./tags.css";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { plural } from "../../../../../base/formatText.ts";
-import { getCompareBlockedReason, selectLessonProgress } from "../../../../store/lessonProgress.ts";
-import { filterVoters } from "../../../../store/membershipView.ts";
+import { getCompareBlockedReason, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { filterVoters } from "../../../../store/membership/membershipView.ts";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import type { FigureTarget } from "../gestures/figureInput.ts";

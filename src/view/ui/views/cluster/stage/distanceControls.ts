@@ -12,8 +12,8 @@ import {
 } from "../../../../layout/replicaDistances.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
 import { describeDuration } from "../../../../store/format.ts";
-import { getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessonProgress.ts";
-import { filterVoters } from "../../../../store/membershipView.ts";
+import { getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessons/lessonProgress.ts";
+import { filterVoters } from "../../../../store/membership/membershipView.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { setVisible } from "../../../drawing/figures/domUpdates.ts";
 import { createDragLabel } from "../../../drawing/figures/partitionPreview.ts";

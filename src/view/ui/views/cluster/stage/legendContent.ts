@@ -6,9 +6,14 @@ import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../../../model/protocol/network/messages.ts";
 import { isInFlight } from "../../../../layout/messagePositions.ts";
 import { describeOmittedEntries } from "../../../../narration/logGapText.ts";
-import { findGroup, getRoleLabels, type MemberRole, roleOfMember } from "../../../../store/controllerStatusText.ts";
-import { classifyLosses } from "../../../../store/lostWrites.ts";
-import { withCurrentMembers } from "../../../../store/membershipView.ts";
+import {
+  findGroup,
+  getRoleLabels,
+  type MemberRole,
+  roleOfMember,
+} from "../../../../store/controller/controllerStatusText.ts";
+import { withCurrentMembers } from "../../../../store/membership/membershipView.ts";
+import { classifyLosses } from "../../../../store/writes/lostWrites.ts";
 import { messageHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
 import { GREY_HUE, listGreyTerms, stageHues } from "../../../drawing/figures/termHues.ts";

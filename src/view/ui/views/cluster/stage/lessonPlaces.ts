@@ -2,7 +2,7 @@
 import { nameOf, replicaIds } from "../../../../../base/ids.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { ReservedPlaces } from "../../../../layout/stageInput.ts";
-import { selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";
 

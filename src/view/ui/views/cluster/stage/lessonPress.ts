@@ -1,7 +1,7 @@
 /** What pressing a part of the cluster does while a lesson asks a question. */
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { asksForReplica, getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessonProgress.ts";
+import { asksForReplica, getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessons/lessonProgress.ts";
 import { focusNarration } from "../../../shared/browser/useFocusRecovery.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
 

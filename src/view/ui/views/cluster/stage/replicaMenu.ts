@@ -11,7 +11,7 @@ import { replayWithLeader } from "../../../../controllers/runLifecycle.ts";
 import { searchOnReplica } from "../../../../controllers/storefront.ts";
 import { type ClusterKindText, selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
-import { isVotingMember } from "../../../../store/membershipView.ts";
+import { isVotingMember } from "../../../../store/membership/membershipView.ts";
 import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
 import { distanceMenuEntries } from "./distanceControls.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";

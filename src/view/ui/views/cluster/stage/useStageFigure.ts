@@ -12,9 +12,9 @@ import { SMALL_CLUSTER_SIZE } from "../../../../layout/layoutCandidates.ts";
 import { withUndrawnClients } from "../../../../layout/partitionFromLine.ts";
 import { type StageLayout, undirectedLinkKey } from "../../../../layout/stageLayout.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
-import { selectWithheld } from "../../../../store/indexState.ts";
-import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessonProgress.ts";
-import { isSearchOpen } from "../../../../store/searchPanel.ts";
+import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { selectWithheld } from "../../../../store/search/indexState.ts";
+import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
 import type { Selection } from "../../../../store/viewStore.ts";
 import {
   type ClusterFigure,

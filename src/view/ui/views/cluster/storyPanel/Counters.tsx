@@ -10,12 +10,12 @@ import { describeFailedWrites, summarizeFailedWrites } from "../../../../narrati
 import { describeModeResult } from "../../../../narration/modeResultText.ts";
 import { MODE_TITLES } from "../../../../store/clusterKind.ts";
 import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
-import { countFailedSearches, selectWriteFailures } from "../../../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../../../store/format.ts";
-import { countLateLosses, selectLossFigures } from "../../../../store/lostWrites.ts";
-import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { countFailedSearches, selectWriteFailures } from "../../../../store/requests/failedRequests.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import type { WriteListName } from "../../../../store/uiState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
+import { countLateLosses, selectLossFigures } from "../../../../store/writes/lostWrites.ts";
 import { Tooltip } from "../../../shared/controls/Tooltip.tsx";
 import { observeRow } from "../../../shared/controls/useCollapseLevel.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";

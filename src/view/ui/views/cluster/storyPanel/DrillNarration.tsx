@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { withDrillResult } from "../../../../narration/drillStory.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../../narration/shardedStories.ts";
-import { isPreviewShown } from "../../../../store/searchPanel.ts";
+import { isPreviewShown } from "../../../../store/search/searchPanel.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { useCustomerStory } from "../../../shared/hooks/useCustomerStory.ts";
 import { useRealRunView } from "../../../teaching/whatIf/useRealRunView.ts";

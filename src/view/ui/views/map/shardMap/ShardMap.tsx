@@ -8,7 +8,7 @@ import { useStore } from "zustand";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { analyzeShardedSearch, probesOnlyRelevantShards } from "../../../../narration/shardMapText.ts";
-import { hasOpenQuestion, isSceneOnMap, selectLessonProgress } from "../../../../store/lessonProgress.ts";
+import { hasOpenQuestion, isSceneOnMap, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
 import { ClockedSection } from "../../../shared/controls/ClockedSection.tsx";

@@ -1,7 +1,7 @@
 /** The cluster as one row at the top of every view that replaces the stage, with a wall between a partition's sides. */
 import { type CSSProperties, Fragment, memo, type ReactNode, useRef } from "react";
 import { type Address, isReplica, type ReplicaId } from "../../../../../base/ids.ts";
-import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useHighlightedMember } from "../../../teaching/lessons/LessonMarkers.tsx";
 import { type ClusterMember, listMachineMembers, listReplicaMembers } from "./clusterMembers.ts";

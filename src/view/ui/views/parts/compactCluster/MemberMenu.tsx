@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { isReplica } from "../../../../../base/ids.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import { summarizeMachines } from "../../../../store/shardedSelectors.ts";
-import { isShardOverview } from "../../../../store/shardSelection.ts";
+import { summarizeMachines } from "../../../../store/shards/shardedSelectors.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { buildMachineMenu, rollingRestartWarning } from "../../cluster/shards/machineMenus.ts";

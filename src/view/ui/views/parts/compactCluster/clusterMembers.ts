@@ -16,10 +16,10 @@ import {
   MEMBER_ROLE_LABELS,
   type MemberRole,
   type RoleLabels,
-} from "../../../../store/controllerStatusText.ts";
-import { REBUILDING_LABEL } from "../../../../store/indexState.ts";
-import { filterVoters, isVotingMember } from "../../../../store/membershipView.ts";
-import { type MachineSummary, summarizeMachines } from "../../../../store/shardedSelectors.ts";
+} from "../../../../store/controller/controllerStatusText.ts";
+import { filterVoters, isVotingMember } from "../../../../store/membership/membershipView.ts";
+import { REBUILDING_LABEL } from "../../../../store/search/indexState.ts";
+import { type MachineSummary, summarizeMachines } from "../../../../store/shards/shardedSelectors.ts";
 import { findUnsettledHue } from "../../../drawing/figures/leaderlessViewModel.ts";
 import { listMachineFaults, type MachineFault } from "../../../drawing/figures/machineFaults.ts";
 import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";

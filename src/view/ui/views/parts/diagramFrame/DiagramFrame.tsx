@@ -1,9 +1,9 @@
 /** The compact cluster, the heading and the outer box of a diagram that replaces the stage. */
 
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
-import { isLessonLoading } from "../../../../store/lectureState.ts";
-import { isLessonOpen, selectSceneDiagram } from "../../../../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../../../../store/puzzle.ts";
+import { isLessonLoading } from "../../../../store/lessons/lectureState.ts";
+import { isLessonOpen, selectSceneDiagram } from "../../../../store/lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
 import { ClockedSection } from "../../../shared/controls/ClockedSection.tsx";
 import { CloseViewButton } from "../../../shared/controls/CloseViewButton.tsx";
 import { useView } from "../../../shared/hooks/appContext.ts";

@@ -4,7 +4,7 @@
  */
 import "./searchLegend.css";
 import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, Hourglass, X } from "lucide-react";
-import type { SearchMark } from "../../../../store/searchTable.ts";
+import type { SearchMark } from "../../../../store/search/searchTable.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 export const MARK_NAMES: Record<SearchMark, string> = {

@@ -4,7 +4,7 @@ import { beforeEach, expect, it } from "vitest";
 import { replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../../../src/base/units.ts";
 import type { ShardsConfig } from "../../../../../../src/model/protocol/shards/shards.ts";
-import { createLessonProgress, type LessonPhase } from "../../../../../../src/view/store/lessonProgress.ts";
+import { createLessonProgress, type LessonPhase } from "../../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { describeSandbox } from "../../../../../../src/view/ui/teaching/lessons/SandboxPanel.tsx";
 import { getFaultTarget } from "../../../../../../src/view/ui/teaching/lessons/sandbox.ts";

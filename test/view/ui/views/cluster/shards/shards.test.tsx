@@ -12,7 +12,7 @@ import {
   INITIAL_HOLDINGS_CURSOR,
 } from "../../../../../../src/model/protocol/replication/replicaContents.ts";
 import { shardName } from "../../../../../../src/model/protocol/shards/shards.ts";
-import { isLectureId } from "../../../../../../src/view/store/lectureState.ts";
+import { isLectureId } from "../../../../../../src/view/store/lessons/lectureState.ts";
 import { replayEarlyInput } from "../../../../../../src/view/ui/shared/actions/keyboard.ts";
 import { recordEarlyInput, takeEarlyInput } from "../../../../../../src/view/ui/shared/startup/earlyInput.ts";
 import { buildLectureView } from "../../../../../../src/view/ui/teaching/presenter/lectureView.ts";

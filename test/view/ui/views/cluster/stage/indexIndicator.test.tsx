@@ -6,13 +6,13 @@ import { replicaId } from "../../../../../../src/base/ids.ts";
 import { millis } from "../../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../../src/model/protocol/frame.ts";
 import { selectStory } from "../../../../../../src/view/narration/selectStory.ts";
+import type { LessonPhase } from "../../../../../../src/view/store/lessons/lessonProgress.ts";
 import {
   describeIndexState,
   formatIndexState,
   selectWithheld,
   type Withheld,
-} from "../../../../../../src/view/store/indexState.ts";
-import type { LessonPhase } from "../../../../../../src/view/store/lessonProgress.ts";
+} from "../../../../../../src/view/store/search/indexState.ts";
 import { buildLegendContent } from "../../../../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import { IndexIndicator } from "../../../../../../src/view/ui/views/map/IndexIndicator.tsx";
 import {

@@ -4,7 +4,7 @@ import { present } from "../../../../../../src/base/assert.ts";
 import { computeFullLayout } from "../../../../../../src/view/layout/fullLayout.ts";
 import { segmentsCross, segmentsOf } from "../../../../../../src/view/layout/geometry.ts";
 import { buildStageInput } from "../../../../../../src/view/layout/stageInput.ts";
-import { withCurrentMembers } from "../../../../../../src/view/store/membershipView.ts";
+import { withCurrentMembers } from "../../../../../../src/view/store/membership/membershipView.ts";
 import { describeNonVoter } from "../../../../../../src/view/ui/drawing/figures/membershipIndicators.ts";
 import { reserveLessonPlaces } from "../../../../../../src/view/ui/views/cluster/stage/lessonPlaces.ts";
 import { findLayoutOverlaps } from "../../../../../support/layoutChecks.ts";

@@ -1,0 +1,33 @@
+/** Finds key events, such as elections and faults, before and after the playhead in the recorded history. */
+import { type Micros, seconds } from "../../../base/units.ts";
+import { type ClusterEvent, isKeyEvent } from "../../../model/protocol/events/events.ts";
+import type { RunState } from "../runState.ts";
+import { findRepeatedElections } from "./electionEvents.ts";
+
+type EventHistory = Pick<RunState, "feed" | "lanes">;
+
+/** Lists key events chronologically. Those too old for the feed come from the timeline's marks. */
+function listKeyEvents({ feed, lanes }: EventHistory): readonly ClusterEvent[] {
+  const first = feed[0]?.sequence ?? Number.POSITIVE_INFINITY;
+  const older = lanes.marks.map(({ event }) => event).filter((event) => event.sequence < first && isKeyEvent(event));
+  const repeated = findRepeatedElections(feed);
+  const turns = [...older, ...feed.filter((event) => isKeyEvent(event) && !repeated.has(event))];
+  return turns.filter((event, place) => !isTimeout(event) || !followsTimeout(event, turns[place - 1]));
+}
+
+function isTimeout({ fact }: ClusterEvent): boolean {
+  return fact.kind === "writeUnknown";
+}
+
+/** True within two seconds of a previous timeout. Only the first timeout in a series is a key event. */
+function followsTimeout(event: ClusterEvent, before: ClusterEvent | undefined): boolean {
+  return before !== undefined && isTimeout(before) && event.at - before.at <= seconds(2);
+}
+
+export function findPreviousKeyEvent(known: EventHistory, now: Micros): ClusterEvent | undefined {
+  return listKeyEvents(known).findLast(({ at }) => at < now);
+}
+
+export function findNextKeyEvent(known: EventHistory, now: Micros): ClusterEvent | undefined {
+  return listKeyEvents(known).find(({ at }) => at > now);
+}

@@ -1,0 +1,158 @@
+/** How the page names each fault and repair, and marks it on the timeline. */
+
+import type { Address, ReplicaId } from "../../../base/ids.ts";
+import { type Micros, micros } from "../../../base/units.ts";
+import type { ClusterKind } from "../../../model/protocol/config/config.ts";
+import {
+  type FaultCommand,
+  type FaultKind,
+  type FaultOf,
+  isControllerCommand,
+} from "../../../model/protocol/faults/faultTable.ts";
+import type { Leadership } from "../../../model/protocol/frame.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { describeDuration, formatAddress, formatNames, formatPercent } from "../format.ts";
+import type { MarkKind } from "../runState.ts";
+
+export interface FaultContext {
+  readonly leaderships: readonly Leadership[];
+  /** Kind of the cluster. Absent: a leader-based cluster. */
+  readonly kind?: ClusterKind | undefined;
+  readonly hasController?: boolean | undefined;
+}
+
+interface FaultDisplay<Kind extends FaultKind> {
+  readonly mark: MarkKind;
+  /** Its name in a comparison's list of faults. Undefined if it does not count as a fault there, such as a repair. */
+  readonly noun: string | undefined;
+  /** The event feed's sentence, without a full stop. `who` names the target. */
+  readonly text: (who: string, command: FaultOf<Kind>, context: FaultContext, at: Micros) => string;
+  /** This recovery is often what reveals lost writes, so it does not end a story about them. */
+  readonly revealsLoss?: true;
+}
+
+/** Phrases for a replica that starts or stops refusing writes while it continues otherwise. */
+const WRITE_REFUSAL_PHRASES: Readonly<Record<ClusterKind, { readonly begins: string; readonly ends: string }>> = {
+  led: { begins: "rejects replicated writes, but still votes", ends: "accepts replicated writes again" },
+  leaderless: { begins: "rejects writes, but still serves reads", ends: "accepts writes again" },
+};
+
+/** The term in which `replicaId` was the leader at `at`; undefined when it was not. */
+function termLed({ leaderships }: FaultContext, replicaId: ReplicaId, at: Micros): number | undefined {
+  const led = leaderships.filter((span) => span.replicaId === replicaId && span.from <= at);
+  return led.findLast((span) => span.to === undefined || span.to >= at)?.term;
+}
+
+function describePartition(groups: readonly (readonly Address[])[]): string {
+  const [first, second] = groups;
+  if (first === undefined || groups.every((group) => group.length === 0)) return "You created an empty partition";
+  if (second === undefined) return `You partitioned ${formatNames(first)} from the rest`;
+  return `You partitioned the network: ${groups.map((group) => formatNames(group)).join(" | ")}`;
+}
+
+function describeCrash(who: string, { replicaId }: FaultOf<"crash">, context: FaultContext, at: Micros): string {
+  const term = termLed(context, replicaId, at);
+  return `You killed ${who}${term === undefined ? "" : `, leader of term ${term}`}`;
+}
+
+function describeClock(who: string, { offset, drift }: FaultOf<"clock">): string {
+  if (offset === 0 && drift === 0) return `You corrected ${who}'s clock`;
+  const ahead = offset === 0 ? "" : ` ${describeDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`;
+  const rate =
+    drift === 0 ? "" : `${ahead === "" ? "" : " and"} ${formatPercent(Math.abs(drift))} ${drift > 0 ? "fast" : "slow"}`;
+  return `You set ${who}'s clock${ahead}${rate}`;
+}
+
+function describeDisk(who: string, { syncTime, lies }: FaultOf<"disk">): string {
+  if (lies) return `${who}'s disk now reports a sync before the data is safe`;
+  return syncTime === 0
+    ? `${who}'s disk is healthy again`
+    : `${who}'s disk now takes ${describeDuration(syncTime)} to sync`;
+}
+
+export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> } = {
+  crash: { mark: "crash", noun: "a crash", text: describeCrash },
+  restart: { mark: "restart", noun: undefined, text: (who) => `You restarted ${who}`, revealsLoss: true },
+  wipe: { mark: "restart", noun: "a wiped disk", text: (who) => `You restarted ${who} with an empty disk` },
+  pause: {
+    mark: "pause",
+    noun: "a pause",
+    text: (who, { lasts }) => `You paused ${who}${lasts === undefined ? "" : ` for ${describeDuration(lasts)}`}`,
+  },
+  resume: { mark: "resume", noun: undefined, text: (who) => `You resumed ${who}`, revealsLoss: true },
+  slow: {
+    mark: "settings",
+    noun: "a slow replica",
+    text: (who, { factor }) =>
+      factor === 1 ? `${who} is back to full speed` : `You made ${who} ${factor} times slower`,
+  },
+  refuseWrites: {
+    mark: "settings",
+    noun: "a replica that rejects writes",
+    text: (who, _, { hasController, kind = "led" }) =>
+      `${who} now ${hasController ? "rejects replicated writes, but still pings the controller" : WRITE_REFUSAL_PHRASES[kind].begins}`,
+  },
+  acceptWrites: {
+    mark: "settings",
+    noun: undefined,
+    text: (who, _, { kind = "led" }) => `${who} ${WRITE_REFUSAL_PHRASES[kind].ends}`,
+  },
+  clock: { mark: "settings", noun: "a clock error", text: describeClock },
+  disk: { mark: "settings", noun: "a disk fault", text: describeDisk },
+  distance: {
+    mark: "settings",
+    noun: undefined,
+    text: (who, { extra }) =>
+      extra === 0
+        ? `You moved ${who} back near the others`
+        : `You moved ${who} away: its messages take ${describeDuration(extra)} longer`,
+  },
+  corrupt: {
+    mark: "settings",
+    noun: "a corrupt record",
+    text: (who) => `You silently corrupted a record on ${who}'s disk`,
+  },
+  promote: {
+    mark: "leader",
+    noun: "a forced promotion",
+    text: (who, _, { hasController }) =>
+      hasController ? `You asked the controller to appoint ${who}` : `You promoted ${who} without an election`,
+  },
+  transfer: {
+    mark: "leader",
+    noun: "a leadership transfer",
+    text: (who) => `You requested a leadership transfer to ${who}`,
+  },
+  isolate: { mark: "partition", noun: "an isolated replica", text: (who) => `You isolated ${who}` },
+  removeReplica: { mark: "members", noun: "a removed replica", text: (who) => `You asked to remove ${who}` },
+  replaceReplica: { mark: "members", noun: "a replaced replica", text: (who) => `You asked to replace ${who}` },
+  forceNewCluster: {
+    mark: "leader",
+    noun: "a forced new cluster",
+    text: (who) => `You forced ${who} to form a one-replica cluster`,
+  },
+  crashController: { mark: "crash", noun: "a controller crash", text: (who) => `You killed ${who}` },
+  restartController: { mark: "restart", noun: undefined, text: (who) => `You restarted ${who}`, revealsLoss: true },
+  pauseController: { mark: "pause", noun: "a paused controller", text: (who) => `You paused ${who}` },
+  resumeController: { mark: "resume", noun: undefined, text: (who) => `You resumed ${who}`, revealsLoss: true },
+  partition: { mark: "partition", noun: "a partition", text: (_, { groups }) => describePartition(groups) },
+  heal: { mark: "heal", noun: undefined, text: (who) => `You healed ${who}`, revealsLoss: true },
+  cut: { mark: "partition", noun: "a disconnected link", text: (who) => `You disconnected ${who}` },
+  restore: { mark: "heal", noun: undefined, text: (who) => `You reconnected ${who}` },
+};
+
+function nameTarget(command: FaultCommand): string {
+  if ("replicaId" in command) return shownName(command.replicaId);
+  if ("from" in command) return `the link from ${formatAddress(command.from)} to ${formatAddress(command.to)}`;
+  if (!isControllerCommand(command)) return "the network";
+  return command.member === undefined ? "the controller" : `member #${command.member} of the controller`;
+}
+
+export function describeFault<Kind extends FaultKind>(
+  command: FaultOf<Kind>,
+  at: Micros,
+  context: FaultContext,
+): string {
+  const { text }: FaultDisplay<Kind> = FAULT_DISPLAY[command.kind];
+  return text(nameTarget(command), command, context, at);
+}

@@ -1,0 +1,30 @@
+/**
+ * Marks conflicting writes on the timeline. The marks are added afterwards, because a conflict is detected only when
+ * the partition heals.
+ */
+import { nameOf } from "../../../base/ids.ts";
+import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import type { PartitionConflict } from "../../../model/protocol/leaderless/conflict.ts";
+import type { LaneMark, LaneSeries } from "../runState.ts";
+
+/** Adds a mark for each conflicting write that is still in the event feed. */
+export function addConflictMarks(
+  lanes: LaneSeries,
+  { id, at, texts }: PartitionConflict,
+  feed: readonly ClusterEvent[],
+): LaneSeries {
+  const added = texts.flatMap(({ payload, writer, client }): readonly LaneMark[] => {
+    const event = feed.findLast(
+      ({ at: writtenAt, fact }) =>
+        writtenAt <= at &&
+        fact.kind === "writeAcknowledged" &&
+        fact.operation.id === id &&
+        fact.version.stamp?.coordinator === writer,
+    );
+    if (event === undefined || lanes.marks.some((mark) => mark.event === event)) return [];
+    const words = `${nameOf(writer)} accepted “${payload.name}” from ${nameOf(client)}, and the other side wrote a different version`;
+    return [{ at: event.at, kind: "text", event, words, label: payload.name }];
+  });
+  if (added.length === 0) return lanes;
+  return { ...lanes, marks: [...lanes.marks, ...added].sort((a, b) => a.event.sequence - b.event.sequence) };
+}

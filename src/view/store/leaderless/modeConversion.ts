@@ -1,0 +1,70 @@
+/**
+ * Converts a run's inputs between leader-based and leaderless replication. `view/controllers/replicationMode.ts` opens
+ * the result.
+ */
+import type { Micros } from "../../../base/units.ts";
+import type { Command, ReplicaSelectorCommand } from "../../../model/protocol/commands.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import { kindOfCluster, type ReplicationMode } from "../../../model/protocol/config/config.ts";
+import {
+  convertCommand,
+  convertConfig,
+  removeControllerFromCommands,
+} from "../../../model/protocol/config/convertClusterType.ts";
+import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import type { RunInputs } from "../../../model/protocol/session.ts";
+import { describeSkippedBackups } from "../backups/skippedBackups.ts";
+import { MODE_TITLES } from "../clusterKind.ts";
+import { CLUSTER_KIND_TEXT } from "../clusterKindText.ts";
+import { describeDroppedOptions } from "./droppedOptions.ts";
+
+type TargetReplica = Extract<Command, { replicaId: unknown }>["replicaId"];
+
+/**
+ * Returns a function that looks up in the feed which replica a scripted target such as "the leader" resolved to. Each
+ * event is matched only once, because several commands of one kind can share a timestamp.
+ */
+function createTargetResolver(
+  feed: readonly ClusterEvent[],
+): (at: Micros, command: ReplicaSelectorCommand) => TargetReplica | undefined {
+  const told = feed.filter(({ fact }) => fact.kind === "commandDone" && "replicaId" in fact.command);
+  return (at, { verb }) => {
+    const place = told.findIndex(
+      ({ at: then, fact }) => then === at && fact.kind === "commandDone" && fact.command.kind === verb.kind,
+    );
+    const fact = place < 0 ? undefined : told.splice(place, 1)[0]?.fact;
+    return fact?.kind === "commandDone" && "replicaId" in fact.command ? fact.command.replicaId : undefined;
+  };
+}
+
+/** Converts the whole script, and the user's commands up to `at`. `feed` holds the original run's events. */
+export function convertRunToMode(
+  mode: ReplicationMode,
+  inputs: RunInputs,
+  at: Micros,
+  feed: readonly ClusterEvent[],
+): RunInputs {
+  const hitBy = createTargetResolver(feed);
+  const told = removeControllerFromCommands(inputs.commands)
+    .filter((timed) => timed !== undefined)
+    .filter((timed) => timed.script === true || timed.at <= at);
+  return {
+    ...inputs,
+    config: convertConfig(mode, inputs.config, told),
+    commands: told.map((timed) => convertCommand(timed, (command) => hitBy(timed.at, command))),
+  };
+}
+
+/** The notice after the other cluster was opened. `kept` is the name of the branch that was left. */
+export function describeModeConversion(mode: ReplicationMode, kept: string, original: RunInputs): string {
+  const { name } = CLUSTER_KIND_TEXT[kindOfCluster({ mode })];
+  return [
+    `${MODE_TITLES[mode]}: the same events were replayed in ${name}.`,
+    hasController(original.config.cluster) ? "The controller and its faults are left out." : [],
+    describeDroppedOptions(original, [mode]) ?? [],
+    describeSkippedBackups(original, [mode]) ?? [],
+    `The earlier run is kept as “${kept}”.`,
+  ]
+    .flat()
+    .join(" ");
+}

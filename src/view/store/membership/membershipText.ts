@@ -1,0 +1,119 @@
+/** Describes membership changes for the event feed and screen readers. */
+
+import type { Command } from "../../../model/protocol/commands.ts";
+import type { ReplicaEvent, WorldEvent } from "../../../model/protocol/events/events.ts";
+import {
+  MAX_CATCH_UP_ROUNDS,
+  type Members,
+  type MembershipChange,
+  type OperatorRequest,
+} from "../../../model/protocol/membership/membership.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { describeDuration, formatNames } from "../format.ts";
+
+type MemberFact = Extract<
+  ReplicaEvent,
+  { kind: `members${string}` | `change${string}` | "roundEnded" | "removalHeard" }
+>;
+
+type OperatorCommand = Extract<
+  Command,
+  { kind: "addReplica" | "changeMembers" | "restartAll" | "cancelOrder" | "setMembership" }
+>;
+
+const CHANGE_STRATEGY_TEXT: Readonly<Record<MembershipChange, string>> = {
+  single: "one at a time",
+  joint: "by joint consensus",
+  atOnce: "all at once",
+};
+
+/** The members in words: "r1, r2 and r3 vote; r4 learns". */
+export function describeMembers({ voters, learners, outgoing }: Members, hasController = false): string {
+  const [one, several] = hasController ? ["is the only full member", "are full members"] : ["votes", "vote"];
+  const vote = voters.length === 1 ? one : several;
+  const before = outgoing === undefined ? "" : `, and a majority of ${formatNames(outgoing)} must also agree`;
+  const learn =
+    learners.length === 0
+      ? ""
+      : `; ${formatNames(learners)} ${learners.length === 1 ? "is a learner" : "are learners"}`;
+  return `${formatNames(voters)} ${vote}${before}${learn}`;
+}
+
+function describeRound({ learner, number, took, caughtUp }: Extract<MemberFact, { kind: "roundEnded" }>): string {
+  const who = shownName(learner);
+  if (caughtUp) return `${who} has caught up: round ${number} took ${describeDuration(took)}`;
+  return number < MAX_CATCH_UP_ROUNDS
+    ? `${who} is still catching up: round ${number} took ${describeDuration(took)}`
+    : `${who} has not caught up in ${number} rounds: its link is too slow for the write rate`;
+}
+
+/** Describes a membership event on the replica `who`, without a final full stop. */
+export function describeMembershipEvent(who: string, fact: MemberFact, hasController = false): string {
+  switch (fact.kind) {
+    case "membersWritten":
+      return `${who} appended a membership change as entry ${fact.configuration.logIndex}: ${describeMembers(fact.configuration.members, hasController)}`;
+    case "membersCommitted":
+      return `${who} knows that entry ${fact.configuration.logIndex} is committed: ${describeMembers(fact.configuration.members, hasController)}`;
+    case "membersUndone":
+      return `${who} rolled back the membership change in entry ${fact.undone.logIndex}`;
+    case "roundEnded":
+      return describeRound(fact);
+    case "changeDone":
+      return `${who} completed membership change ${fact.order}`;
+    case "changeRefused":
+      return `${who} rejected membership change ${fact.order}: it needs ${fact.needed} of ${fact.voters} voters, but only ${fact.answering} ${fact.answering === 1 ? "is" : "are"} responding`;
+    case "removalHeard":
+      return `${who} learned of its removal and shut down`;
+  }
+}
+
+/** Describes a membership request as a verb phrase, such as "add r4". */
+export function describeRequestGoal(order: OperatorRequest): string {
+  if (order.kind === "restarts") return "restart all replicas";
+  const { joining, leaving } = order;
+  const [add, remove] = [`add ${formatNames(joining)}`, `remove ${formatNames(leaving)}`];
+  return leaving.length === 0 ? add : joining.length === 0 ? remove : `${add}, and ${remove}`;
+}
+
+const ENDINGS = {
+  done: "is complete",
+  refused: "was rejected",
+  takenBack: "was cancelled",
+  abandoned: "has timed out",
+} as const;
+
+/** Says how a membership request ended, without a final full stop. */
+export function describeRequestOutcome({ order, how }: Extract<WorldEvent, { kind: "orderEnded" }>): string {
+  return `The request to ${describeRequestGoal(order)} ${ENDINGS[how]}`;
+}
+
+/** A command to the operator that names no single replica, as one sentence without a full stop. */
+export function describeMembershipCommand(command: OperatorCommand, hasController = false): string {
+  const member = hasController ? "full member" : "voter";
+  switch (command.kind) {
+    case "addReplica":
+      return command.voter
+        ? `You requested a new ${member}, skipping the learner phase`
+        : "You requested a new replica";
+    case "changeMembers":
+      return `You asked to make ${formatNames(command.voters)} ${command.voters.length === 1 ? `the only ${member}` : `the ${member}s`}`;
+    case "restartAll":
+      return `You started a rolling restart, ${command.byZone ? "zone by zone" : "one at a time"}, with ${describeDuration(command.lasts)} of downtime each`;
+    case "cancelOrder":
+      return "You cancelled a membership change or rolling restart";
+    case "setMembership":
+      return `Voters now change ${CHANGE_STRATEGY_TEXT[command.membershipChange]}, and a change takes effect once it is ${command.changeCounts}`;
+  }
+}
+
+/** Describes a command that the operator issued to carry out a request, without a final full stop. */
+export function describeOperatorCommand(command: Command): string | undefined {
+  if (command.kind === "crash") return `The operator stopped ${shownName(command.replicaId)} for its restart`;
+  if (command.kind === "restart") return `The operator restarted ${shownName(command.replicaId)}`;
+  if (command.kind === "replaceReplica")
+    return `The cluster gave up on ${shownName(command.replicaId)} and requested a replacement`;
+  if (command.kind === "removeReplica") return `The cluster asked to remove ${shownName(command.replicaId)}`;
+  if (command.kind === "cancelOrder") return "The cluster cancelled the replacement";
+  if (command.kind !== "transfer") return undefined;
+  return `The operator requested a leadership transfer to ${shownName(command.replicaId)}`;
+}

@@ -1,0 +1,17 @@
+/** The latency that a link has in addition to its settings, because one of its ends was moved away. */
+import type { Address } from "../../../base/ids.ts";
+import { after, type Micros, ZERO } from "../../../base/units.ts";
+import type { RunState } from "../runState.ts";
+
+/** A client moves with its replica, as in `model/cluster/distanceLatency.ts`. */
+export function distanceBetween(
+  { replicas, clients }: Pick<RunState, "replicas" | "clients">,
+  from: Address,
+  to: Address,
+): Micros {
+  const [here, there] = [from, to].map((end) => {
+    const place = clients.find(({ clientId }) => clientId === end)?.home ?? end;
+    return replicas.find(({ replicaId }) => replicaId === place);
+  });
+  return here === there ? ZERO : after(here?.conditions.distance ?? ZERO, there?.conditions.distance ?? ZERO);
+}

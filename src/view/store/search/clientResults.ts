@@ -1,0 +1,53 @@
+/** Works out which search results a client would receive. The main app and the students' phones share this code. */
+
+import type { ClientId, ReplicaId } from "../../../base/ids.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { Frame } from "../../../model/protocol/frame.ts";
+import { votersByDistance } from "../../../model/protocol/network/roundTrips.ts";
+import type { ReplicaAnswer, SearchComparison } from "../../../model/protocol/search/searchComparison.ts";
+import { type ConnectivityState, reachableFrom } from "../clusterSelectors.ts";
+import { predictRead } from "./readPrediction.ts";
+import {
+  buildStorefrontResults,
+  mergeReplicaAnswers,
+  type StorefrontProduct,
+  type StorefrontResults,
+} from "./storefrontResults.ts";
+
+export interface ClientResults {
+  /** The replica that the client queries, or undefined if no reachable replica would answer. */
+  readonly server: ReplicaId | undefined;
+  /** Undefined if no replica answers, or if the client must wait for fresher data. */
+  readonly answer: StorefrontResults | undefined;
+}
+
+/**
+ * The answer that the replica `server` returns. A leaderless coordinator merges the answers of the R nearest reachable
+ * replicas.
+ */
+export function getAnswerViaReplica(
+  comparison: SearchComparison,
+  facts: ConnectivityState & { readonly config: RunConfig },
+  server: ReplicaId,
+): ReplicaAnswer | undefined {
+  const { config } = facts;
+  const own = comparison.answers.find(({ replicaId }) => replicaId === server);
+  if (own?.alive !== true || hasLeader(config.cluster)) return own;
+  const reached = reachableFrom(facts, server);
+  const asked = votersByDistance(config, server).filter((id) => id === server || reached.includes(id));
+  const { confirmNeighbours } = leaderlessConfigOf(config.cluster);
+  return mergeReplicaAnswers(comparison, asked.slice(0, config.cluster.readQuorum), confirmNeighbours);
+}
+
+export function getClientResults(frame: Frame, comparison: SearchComparison, shop: ClientId): ClientResults {
+  const { replicaId: server, waits } = predictRead(frame, shop);
+  const own = server === undefined || waits === "yes" ? undefined : getAnswerViaReplica(comparison, frame, server);
+  return { server, answer: own?.alive === true ? buildStorefrontResults(comparison, own) : undefined };
+}
+
+/** True if the displayed price differs from the latest acknowledged price. */
+export function hasStalePrice({ item: { payload }, isShown, now }: StorefrontProduct): boolean {
+  return isShown && payload.kind === "product" && now?.kind === "product" && now.priceCents !== payload.priceCents;
+}

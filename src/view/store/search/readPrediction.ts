@@ -1,0 +1,309 @@
+/** Predicts who would answer a client's search now, and why. Messages take time, so the real answer may differ. */
+
+import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import {
+  type ClusterConfig,
+  type ClusterKind,
+  kindOfCluster,
+  type ReadPolicy,
+} from "../../../model/protocol/config/config.ts";
+import { mayWaitForRefresh, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { ClientFrame, Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
+import { compareVersions } from "../../../model/protocol/item.ts";
+import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { isConnected } from "../clusterSelectors.ts";
+import { describeDuration, formatNames } from "../format.ts";
+import { filterVoters, listReplicaIds, withCurrentMembers } from "../membership/membershipView.ts";
+
+const POLICY_TEXT: Readonly<Record<ReadPolicy, string>> = {
+  any: "any replica may answer",
+  session: "a replica answers once it has applied the client’s last write",
+  monotonic: "a replica answers once it has everything that the client has read",
+  bounded: "a replica answers if its data is recent enough",
+  leader: "the leader answers",
+  linearizable: "the leader answers once a majority confirms its leadership",
+  quorum: "all replicas are asked, and the most up-to-date of the first R to reply answers",
+};
+
+function describePolicy(cluster: ClusterConfig): string {
+  return cluster.readPolicy === "linearizable" && hasController(cluster)
+    ? "the leader answers once the in-sync set confirms its leadership"
+    : POLICY_TEXT[cluster.readPolicy];
+}
+
+interface ReadPredictor {
+  readonly words: (cluster: ClusterConfig) => string;
+  readonly answer: (facts: PolicyFacts, client: ClientFrame) => ReadPrediction;
+}
+
+const PREDICTORS: Readonly<Record<ClusterKind, ReadPredictor>> = {
+  led: { words: (cluster) => `Read policy: ${describePolicy(cluster)}.`, answer: predictByPolicy },
+  leaderless: {
+    words: () => "All replicas are asked. The first R replies are merged, keeping each item’s latest version.",
+    answer: (facts, client) => predictQuorumRead(facts, client, predictLeaderlessMerge),
+  },
+};
+
+/** A sentence about how a client's search is answered in this cluster. */
+export function describeReadPath(cluster: ClusterConfig): string {
+  return PREDICTORS[kindOfCluster(cluster)].words(cluster);
+}
+
+/** The replica that would answer a client's search now, or the reason why no replica would. */
+export interface ReadPrediction {
+  readonly replicaId: ReplicaId | undefined;
+  readonly reason: string;
+  /** "yes" when the client has to wait for more recent data; "perhaps" when messages on their way decide that. */
+  readonly waits: "no" | "perhaps" | "yes";
+}
+
+type PolicyFacts = Pick<
+  Frame,
+  "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "sharded" | "group" | "controller"
+>;
+
+/** The reason why a client asks a replica that is not the nearest one. */
+function explainRouting({ sharded }: PolicyFacts, { clientId, home }: ClientFrame, asked: string): string {
+  const me = shownName(clientId);
+  switch (sharded?.config.routing) {
+    case "random":
+      return `${me} asks a random replica, most recently ${asked}`;
+    case "leastBusy":
+      return `${me} asks the replica on the least busy machine, most recently ${asked}`;
+    default:
+      return `${me} has not heard from ${shownName(home)} recently, so it asks ${asked}`;
+  }
+}
+
+function reaches({ cuts }: PolicyFacts, a: Address, b: Address): boolean {
+  return a === b || isConnected(cuts, a, b);
+}
+
+/** True when a replica runs, is not paused, and has no damaged log. */
+function canServe({ alive, status }: ReplicaFrame): boolean {
+  return alive && !status.conditions.paused && !status.quarantined;
+}
+
+function noAnswer(reason: string): ReadPrediction {
+  return { replicaId: undefined, reason, waits: "no" };
+}
+
+/**
+ * Finds the replica where a read ends up, given that a refused connection makes the client try the next replica
+ * immediately.
+ */
+function afterRefusals(facts: PolicyFacts, { clientId, readsAt }: ClientFrame): ReplicaId {
+  const { replicas } = facts;
+  const first = Math.max(
+    0,
+    replicas.findIndex(({ replicaId }) => replicaId >= readsAt),
+  );
+  const inTurn = [...replicas.slice(first), ...replicas.slice(0, first)];
+  const taker = inTurn.find(({ replicaId, refuses }) => refuses !== true || !reaches(facts, clientId, replicaId));
+  return taker?.replicaId ?? readsAt;
+}
+
+/** Under the policy "any", the rules refuse a read for no other reason. */
+function knowsItIsOutOfSync(
+  { config, replicas, controller }: PolicyFacts,
+  { replicaId, status }: ReplicaFrame,
+): boolean {
+  if (controller === undefined) return false;
+  const rules = quorumRulesAmong({ ...config.cluster, readPolicy: "any" }, listReplicaIds(replicas), { controller });
+  return !rules.canRead(replicaId, [replicaId], status.role === "leader" ? replicaId : undefined);
+}
+
+/** The replica that the client asks now, or the reason why that replica gives no answer. */
+function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFrame | ReadPrediction {
+  const { clientId } = client;
+  const readsAt = afterRefusals(facts, client);
+  const replica = facts.replicas.find(({ replicaId }) => replicaId === readsAt);
+  if (replica === undefined) return noAnswer(`There is no replica ${shownName(readsAt)}.`);
+  const connected = reaches(facts, clientId, readsAt);
+  if (connected && canServe(replica)) {
+    const isOutOfSync = knowsItIsOutOfSync(facts, replica);
+    if (replica.status.needsCatchUp !== true && !isOutOfSync) return replica;
+    const redirected = predictLeaderRead(facts, client, false);
+    const reason = `${shownName(readsAt)} is ${isOutOfSync ? "outside the in-sync set" : "still catching up"}, so it redirects the search.`;
+    return redirected.replicaId === undefined
+      ? noAnswer(reason)
+      : { ...redirected, reason: `${reason} ${redirected.reason}` };
+  }
+  const why = !replica.alive
+    ? "is down"
+    : !connected
+      ? "is unreachable"
+      : replica.status.conditions.paused
+        ? "is paused"
+        : "has a corrupt log";
+  const timeout = describeDuration(facts.config.workload.clientTimeout);
+  return noAnswer(
+    `${shownName(clientId)} asks ${shownName(readsAt)}, which ${why}. After ${timeout} without an answer, it will try another replica.`,
+  );
+}
+
+/** The read quorum of `coordinator`, with the replicas that would respond and count towards it. */
+function tallyReadQuorum(
+  facts: PolicyFacts,
+  coordinator: ReplicaId,
+): QuorumTally & { readonly answering: readonly ReplicaFrame[] } {
+  const { config, replicas } = facts;
+  const reachable = replicas.filter((replica) => canServe(replica) && reaches(facts, coordinator, replica.replicaId));
+  const { awaited, conditions } = replicas.find(({ replicaId }) => replicaId === coordinator)?.status ?? {};
+  const quorum = quorumRulesAmong(config.cluster, listReplicaIds(replicas), {
+    awaited,
+    excluded: conditions?.excluded,
+  }).readQuorum(coordinator);
+  const tally = tallyQuorum(quorum, listReplicaIds(reachable));
+  return { ...tally, answering: reachable.filter(({ replicaId }) => tally.among.includes(replicaId)) };
+}
+
+function predictLeaderRead(facts: PolicyFacts, client: ClientFrame, confirmed: boolean): ReadPrediction {
+  const me = shownName(client.clientId);
+  const leaders = facts.replicas
+    .filter((replica) => canServe(replica) && replica.status.role === "leader")
+    .filter(({ replicaId }) => reaches(facts, client.clientId, replicaId))
+    .sort((one, other) => other.status.currentTerm - one.status.currentTerm);
+  const leader = leaders[0];
+  if (leader === undefined) return noAnswer(`${me} cannot reach a leader, so it gets no answer.`);
+  const name = shownName(leader.replicaId);
+  const { reached, needed } = tallyReadQuorum(facts, leader.replicaId);
+  if (confirmed && reached < needed) {
+    return noAnswer(
+      `${name} reaches only ${reached} of the ${needed} replicas needed to confirm its leadership, so it does not answer.`,
+    );
+  }
+  return {
+    replicaId: leader.replicaId,
+    reason: `${name} answers because it is the leader in term ${leader.status.currentTerm}.`,
+    waits: "no",
+  };
+}
+
+/** The replicas whose answers count, coordinator first. */
+type Responders = readonly [ReplicaFrame, ...ReplicaFrame[]];
+
+/** Combines the first R answers with `together`, provided that the coordinator can reach R replicas. */
+function predictQuorumRead(
+  facts: PolicyFacts,
+  client: ClientFrame,
+  together: (facts: PolicyFacts, took: Responders, answering: number) => ReadPrediction,
+): ReadPrediction {
+  const coordinator = findQueriedReplica(facts, client);
+  if ("reason" in coordinator) return coordinator;
+  const { replicaId } = coordinator;
+  const { answering, reached, needed } = tallyReadQuorum(facts, replicaId);
+  if (reached < needed) {
+    return noAnswer(
+      `${shownName(replicaId)} reaches only ${reached} of the ${needed} replicas in a read quorum, so it cannot answer.`,
+    );
+  }
+  const others = answering.filter((replica) => replica !== coordinator);
+  return together(facts, [coordinator, ...others.slice(0, needed - 1)], reached);
+}
+
+function pickMostUpToDate({ config }: PolicyFacts, took: Responders, answering: number): ReadPrediction {
+  const { rules } = config.cluster;
+  const readQuorum = took.length;
+  const best = took.reduce((one, other) =>
+    compareVersions(other.status.appliedTo, one.status.appliedTo) > 0 ? other : one,
+  );
+  const name = shownName(took[0].replicaId);
+  const ids = took.map(({ replicaId }) => replicaId);
+  const furthest = `${shownName(best.replicaId)} is the most up to date`;
+  const who =
+    readQuorum === 1
+      ? `${name} answers by itself: one answer is enough.`
+      : answering === readQuorum
+        ? `${name} asks all replicas, but only ${formatNames(ids)} can answer; ${furthest}.`
+        : `${name} asks all replicas and uses the first ${readQuorum} replies. If they come from ${formatNames(ids)}, ${furthest}.`;
+  const mayWait = rules.quorumReadWaits && took.some((replica) => hasMore(replica, best));
+  const wait = mayWait ? " One of their logs has a newer entry, so the search waits until it is applied." : "";
+  return { replicaId: best.replicaId, reason: `${who}${wait}`, waits: mayWait ? "perhaps" : "no" };
+}
+
+/** The answer without a leader: the newest version of each item in the first R answers. */
+function predictLeaderlessMerge(_: PolicyFacts, took: Responders): ReadPrediction {
+  const readQuorum = took.length;
+  const [{ replicaId }] = took;
+  const name = shownName(replicaId);
+  const reason =
+    readQuorum === 1
+      ? `${name} answers by itself: one answer is enough.`
+      : `${name} asks all replicas and merges the first ${readQuorum} replies, keeping each item’s latest version.`;
+  // The contributions of the other replicas are not known yet.
+  return { replicaId, reason, waits: readQuorum === 1 ? "no" : "perhaps" };
+}
+
+/** True when the log of `replica` has entries that `best` has not applied. */
+function hasMore({ lastLogTerm, lastLogIndex }: ReplicaFrame, best: ReplicaFrame): boolean {
+  return compareVersions({ term: lastLogTerm, logIndex: lastLogIndex }, best.status.appliedTo) > 0;
+}
+
+/** Predicts the replica that would answer a search of this client now, and the reason. */
+export function predictRead(frame: PolicyFacts, clientId: ClientId): ReadPrediction {
+  const now = withCurrentMembers(frame);
+  // Only voters answer reads. Other replicas redirect the client.
+  const facts = { ...now, replicas: filterVoters(now.replicas) };
+  const client = facts.clients.find((known) => known.clientId === clientId);
+  if (client === undefined) return noAnswer(`There is no client ${shownName(clientId)}.`);
+  return addRefreshWait(PREDICTORS[kindOfCluster(facts.config.cluster)].answer(facts, client), facts, client);
+}
+
+function addRefreshWait(
+  prediction: ReadPrediction,
+  { replicas, config }: PolicyFacts,
+  client: ClientFrame,
+): ReadPrediction {
+  if (prediction.waits === "yes" || !mayWaitForRefresh(config.cluster)) return prediction;
+  const status = replicas.find(({ replicaId }) => replicaId === prediction.replicaId)?.status;
+  if (status?.refresh === undefined) return prediction;
+  const { readPolicy } = config.cluster;
+  const needed = (readPolicy === "session" ? client.lastWrite : client.newestRead)?.logIndex ?? status.lastApplied;
+  if (status.refresh.searchableIndex >= needed) return prediction;
+  const isCertain = readPolicy !== "bounded";
+  const reason = `${prediction.reason} The search ${isCertain ? "waits" : "may wait"} for the next refresh.`;
+  return { ...prediction, reason, waits: isCertain ? "yes" : "perhaps" };
+}
+
+function predictByPolicy(facts: PolicyFacts, client: ClientFrame): ReadPrediction {
+  const { clientId } = client;
+  const { readPolicy } = facts.config.cluster;
+  if (onlyLeaderAnswers(readPolicy)) {
+    return predictLeaderRead(facts, client, readPolicy === "linearizable");
+  }
+  if (readPolicy === "quorum") return predictQuorumRead(facts, client, pickMostUpToDate);
+  const found = findQueriedReplica(facts, client);
+  if ("reason" in found) return found;
+  const [name, me] = [shownName(found.replicaId), shownName(clientId)];
+  const place =
+    found.replicaId === client.home ? `${me}’s local replica is ${name}` : explainRouting(facts, client, name);
+  const wait = describeWait(facts, found, client);
+  const reason = wait === undefined ? `${place}, and ${POLICY_TEXT[readPolicy]}.` : `${place}. ${wait}`;
+  return { replicaId: found.replicaId, reason, waits: wait === undefined ? "no" : "yes" };
+}
+
+/** The reason why a client has to wait for `replica`; undefined when it answers immediately. */
+function describeWait(
+  { config, virtualNow }: PolicyFacts,
+  replica: ReplicaFrame,
+  client: ClientFrame,
+): string | undefined {
+  const { readPolicy, stalenessBound } = config.cluster;
+  const { appliedTo, freshUntil } = replica.status;
+  const [name, me] = [shownName(replica.replicaId), shownName(client.clientId)];
+  // A negative index means that the replica lacks even the initial data, which has index 0.
+  if (appliedTo.logIndex < 0) return `${name} started with an empty disk and needs a snapshot, so ${me} waits.`;
+  if (readPolicy === "session") {
+    if (compareVersions(appliedTo, client.lastWrite) >= 0) return undefined;
+    return `${name} has not applied ${me}’s own last write yet, so ${me} waits.`;
+  }
+  if (client.newestRead !== undefined && compareVersions(appliedTo, client.newestRead) < 0) {
+    return `${name} is behind what ${me} has already read, so ${me} waits.`;
+  }
+  if (readPolicy !== "bounded" || freshUntil >= virtualNow) return undefined;
+  const bound = describeDuration(stalenessBound);
+  return `${name} cannot confirm that it was up to date within the last ${bound}, so ${me} waits.`;
+}

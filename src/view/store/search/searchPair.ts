@@ -1,0 +1,71 @@
+/** Judges one search on two replicas, with the same marks as the table of results. */
+import type { ReplicaId } from "../../../base/ids.ts";
+import type { PathNode, SearchPath } from "../../../model/protocol/search/indexReports.ts";
+import {
+  countUnsharedItems,
+  type PairedSearch,
+  type ReplicaAnswer,
+  type ReplicaPair,
+  type SearchComparison,
+} from "../../../model/protocol/search/searchComparison.ts";
+import { buildSearchTable, type SearchColumn, type SearchMark } from "./searchTable.ts";
+
+/** An item that a replica returned, or should have returned. */
+export interface MarkedItem extends PathNode {
+  readonly name: string;
+  readonly isReturned: boolean;
+  readonly mark: SearchMark | undefined;
+}
+
+export interface ReplicaSearch extends SearchColumn {
+  readonly path: SearchPath | undefined;
+  /** The results in their order, followed by the best matches that are not among them. */
+  readonly items: readonly MarkedItem[];
+  /** The number of correct results. */
+  readonly outOf: number;
+}
+
+/** Returns undefined if the replica is not a member. */
+export function judgeReplicaSearch({ comparison, paths }: PairedSearch, id: ReplicaId): ReplicaSearch | undefined {
+  const { columns, rows, strangers, outOf } = buildSearchTable(comparison);
+  const slot = columns.findIndex(({ replicaId }) => replicaId === id);
+  const [column, answer] = [columns[slot], comparison.answers[slot]];
+  if (column === undefined || answer === undefined) return undefined;
+  const marks = new Map([...rows, ...strangers].map(({ item, cells }) => [item.id, cells[slot]?.mark]));
+  const { neighbours, alive } = answer;
+  const absent = alive ? comparison.truth.filter((match) => neighbours.every((found) => found.id !== match.id)) : [];
+  const items = [...neighbours, ...absent].map(({ item, score }, position) => ({
+    id: item.id,
+    score,
+    name: item.payload.name,
+    isReturned: position < neighbours.length,
+    mark: marks.get(item.id),
+  }));
+  return { ...column, path: paths.find(({ replicaId }) => replicaId === id), items, outOf };
+}
+
+/** Two versions of an item count as different results. */
+function listResults({ neighbours }: ReplicaAnswer): readonly string[] {
+  return neighbours.map(({ id, version }) => JSON.stringify([id, version.term, version.logIndex, version.stamp]));
+}
+
+/** The two running replicas whose answers differ most; undefined if all running replicas return the same items. */
+export function findDisagreeingReplicas({ answers }: SearchComparison): ReplicaPair | undefined {
+  const running = answers.filter(({ alive }) => alive);
+  let most: { readonly pair?: ReplicaPair; readonly count: number } = { count: 0 };
+  for (const [position, one] of running.entries()) {
+    for (const other of running.slice(position + 1)) {
+      const count = countUnsharedItems(listResults(one), listResults(other));
+      if (count > most.count) most = { pair: [one.replicaId, other.replicaId], count };
+    }
+  }
+  return most.pair;
+}
+
+/** Whether two replicas return the same items, in whatever version. Undefined unless both are running. */
+export function compareResults({ answers }: SearchComparison, pair: ReplicaPair): "same" | "different" | undefined {
+  const [one, other] = answers
+    .filter(({ replicaId, alive }) => alive && pair.includes(replicaId))
+    .map(({ neighbours }) => neighbours.map(({ id }) => id));
+  return one && other && (countUnsharedItems(one, other) === 0 ? "same" : "different");
+}

@@ -1,0 +1,132 @@
+/**
+ * Turns a replica's search results into the product list that a customer sees, with stale products marked and gaps for
+ * missing products.
+ */
+import type { ReplicaId } from "../../../base/ids.ts";
+import { compareVersions, type Item, type ItemPayload, type Version } from "../../../model/protocol/item.ts";
+import type {
+  JudgedNeighbour,
+  ReplicaAnswer,
+  SearchComparison,
+} from "../../../model/protocol/search/searchComparison.ts";
+import { buildSearchTable, isAnswerWrong, type SearchCell, type SearchMark, type SearchRow } from "./searchTable.ts";
+
+/** One position in the list of products that a customer sees. */
+export interface StorefrontProduct {
+  /** The product as the customer sees it, or as it should be when it is missing. */
+  readonly item: Item;
+  /** False for a product that is missing in the answer. */
+  readonly isShown: boolean;
+  readonly mark: SearchMark | undefined;
+  /** The true state of a product that is wrong; undefined when it was deleted. */
+  readonly now: ItemPayload | undefined;
+  /** Version of the write that this replica lacks and that will correct the product; undefined when no write will. */
+  readonly awaited: Version | undefined;
+  /** True if the replica has only an older version, which is too far from the query to be returned. */
+  readonly hasOlder: boolean;
+  /** The missing product whose place this one takes; undefined if this product belongs here, or is itself wrong. */
+  readonly insteadOf: Item | undefined;
+}
+
+export interface StorefrontResults {
+  readonly products: readonly StorefrontProduct[];
+  /** True when the answer differs from what the newest acknowledged data gives. The customer cannot know this. */
+  readonly isWrong: boolean;
+  /** All marks that occur in the answer. */
+  readonly marks: ReadonlySet<SearchMark>;
+}
+
+/** Marks of faults that disappear when the replica gets the writes that it lacks. */
+export const FIXED_BY_CATCH_UP: ReadonlySet<SearchMark> = new Set(["missing", "outdated", "ghost"]);
+
+interface Judged {
+  readonly row: SearchRow;
+  readonly cell: SearchCell;
+}
+
+/** Inserts each missing product after the one that precedes it in the true answer. */
+function insertMissing(shown: readonly Judged[], absent: readonly Judged[]): readonly Judged[] {
+  const places = [...shown];
+  for (const hole of absent) {
+    const rank = hole.row.rank ?? 0;
+    const before = places.findLastIndex(({ row }) => row.rank !== undefined && row.rank < rank);
+    places.splice(before + 1, 0, hole);
+  }
+  return places;
+}
+
+/** The answer of one replica as a list of products, with marks for those that are wrong or missing. */
+export function buildStorefrontResults(comparison: SearchComparison, answer: ReplicaAnswer): StorefrontResults {
+  const { rows, strangers, columns } = buildSearchTable({ ...comparison, answers: [answer] });
+  const judged = [...rows, ...strangers].flatMap((row): readonly Judged[] => {
+    const [cell] = row.cells;
+    return cell === undefined ? [] : [{ row, cell }];
+  });
+  const shown = judged.filter(({ cell }) => cell.rank !== undefined);
+  shown.sort((one, other) => (one.cell.rank ?? 0) - (other.cell.rank ?? 0));
+  const absent = judged.filter(({ cell }) => cell.rank === undefined && cell.mark !== undefined);
+  const standings = new Map(comparison.standing.map((standing) => [standing.id, standing]));
+  const held = new Map(answer.neighbours.map(({ id, item }) => [id, item]));
+  /** The missing products whose places are still free. Each product that only moved up takes one of them. */
+  const free = absent.map(({ row }) => row.item);
+  const products = insertMissing(shown, absent).map(({ row, cell }): StorefrontProduct => {
+    const { mark } = cell;
+    const standing = standings.get(row.item.id);
+    const isShown = cell.rank !== undefined;
+    return {
+      item: (isShown ? held.get(row.item.id) : undefined) ?? row.item,
+      isShown,
+      mark,
+      now: mark === undefined || mark === "unconfirmed" ? undefined : standing?.payload,
+      awaited: mark !== undefined && FIXED_BY_CATCH_UP.has(mark) ? standing?.version : undefined,
+      hasOlder: !isShown && answer.older?.includes(row.item.id) === true,
+      insteadOf: isShown && mark === undefined && row.rank === undefined ? free.shift() : undefined,
+    };
+  });
+  const [column] = columns;
+  const marks = new Set(products.flatMap(({ mark }) => mark ?? []));
+  return { products, isWrong: column !== undefined && isAnswerWrong(column), marks };
+}
+
+/** True when this item would be in the answer if the replica had it. */
+function wouldRankInTopK({ neighbours }: ReplicaAnswer, k: number, { score }: JudgedNeighbour): boolean {
+  const last = neighbours.at(-1);
+  return neighbours.length < k || last === undefined || last.score < score;
+}
+
+/**
+ * Merges the answers of the leaderless replicas in `took`, keeping the newest version of each item. With `isConfirmed`,
+ * drops an item whose version one of them has superseded. Other fields come from the first replica.
+ */
+export function mergeReplicaAnswers(
+  { answers, k, standing }: SearchComparison,
+  took: readonly ReplicaId[],
+  isConfirmed: boolean,
+): ReplicaAnswer | undefined {
+  const asked = took.flatMap((id) => answers.find(({ replicaId, alive }) => alive && replicaId === id) ?? []);
+  const [first, ...others] = asked;
+  if (first === undefined || others.length === 0) return first;
+  const newest = new Map<string, JudgedNeighbour>();
+  for (const neighbour of asked.flatMap(({ neighbours }) => neighbours)) {
+    const before = newest.get(neighbour.id);
+    if (before === undefined || compareVersions(neighbour.version, before.version) > 0)
+      newest.set(neighbour.id, neighbour);
+  }
+  const isReplaced = (found: JudgedNeighbour) => {
+    const known = standing.find(({ id }) => id === found.id);
+    const isOld = known !== undefined && (known.deleted || compareVersions(found.version, known.version) < 0);
+    return (
+      isOld && asked.some((one) => one.neighbours.every(({ id }) => id !== found.id) && wouldRankInTopK(one, k, found))
+    );
+  };
+  const neighbours = [...newest.values()]
+    .filter((found) => !isConfirmed || !isReplaced(found))
+    .sort((one, other) => other.score - one.score || (one.id < other.id ? -1 : 1))
+    .slice(0, k);
+  const isAbsent = (id: string) => neighbours.every((found) => found.id !== id);
+  const together = (of: "unanswered" | "unconfirmed" | "older") =>
+    asked.flatMap((one) => one[of] ?? []).filter(isAbsent);
+  const [unanswered, unconfirmed, older] = [together("unanswered"), together("unconfirmed"), together("older")];
+  const replaced = asked.flatMap((one) => one.replaced ?? []);
+  return { ...first, neighbours, unanswered, unconfirmed, older, replaced };
+}

@@ -1,0 +1,71 @@
+/**
+ * Adapts commands for a sharded cluster. The stage shows one shard's replicas, but most commands target the machines
+ * that host them.
+ */
+import { type Address, CONTROLLER, isReplica, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import { type Command, isForOneShard, type UserCommand } from "../../../model/protocol/commands.ts";
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import type { MachineId } from "../../../model/protocol/shards/shards.ts";
+import { isShardOverview, type ShardSelection } from "./shardSelection.ts";
+
+/** A command in the form that the session accepts. */
+export interface RoutedCommand {
+  readonly command: UserCommand;
+  /** The shard of the targeted replica, message or request. Undefined for commands that target machines. */
+  readonly shard?: number;
+}
+
+/** The groups of a partition. All machines that are in no group are added to the largest one. */
+export function withRemainingMembers(
+  groups: readonly (readonly Address[])[],
+  all: readonly Address[],
+): readonly (readonly Address[])[] {
+  const rest = all.filter((one) => !groups.some((group) => group.includes(one)));
+  const largest = groups.reduce<readonly Address[]>((most, group) => (group.length > most.length ? group : most), []);
+  return groups.map((group) => (group === largest ? [...group, ...rest] : group));
+}
+
+/** Replaces the visible shard's replica ids with the ids of their machines. */
+function retargetToMachines(command: Command, { shards, shown, machines }: ShardedClusterFrame): Command {
+  const machineOf = (copy: ReplicaId): MachineId => shards[shown]?.copies[slotOf(copy)]?.machine ?? copy;
+  const placeOf = (member: Address): Address => (isReplica(member) ? machineOf(member) : member);
+  if ("replicaId" in command) return { ...command, replicaId: machineOf(command.replicaId) };
+  switch (command.kind) {
+    case "partition": {
+      const groups = command.groups.map((group) => group.map(placeOf));
+      // A single group is isolated from all other machines, including those that do not host this shard.
+      const all = machines.map(({ id }) => id);
+      return { ...command, groups: groups.length < 2 ? groups : withRemainingMembers(groups, all) };
+    }
+    case "cut":
+    case "restore":
+    case "setLink":
+      return { ...command, from: placeOf(command.from), to: placeOf(command.to) };
+    case "read":
+    case "write":
+      return command.to === undefined ? command : { ...command, to: machineOf(command.to) };
+    default:
+      return command;
+  }
+}
+
+/** Puts an unlisted controller on the largest side of a partition, which would otherwise isolate it. */
+function withController(command: UserCommand, { shards }: ShardedClusterFrame): UserCommand {
+  if (command.kind !== "partition" || command.groups.length < 2 || !shards[0]?.controller) return command;
+  return { ...command, groups: withRemainingMembers(command.groups, [CONTROLLER]) };
+}
+
+/** Addresses a user's command to the right machines or shard. In an unsharded run the command is unchanged. */
+export function routeCommand(shown: ShardSelection, command: UserCommand): RoutedCommand {
+  const { sharded } = shown;
+  if (sharded === undefined) return { command };
+  const meant = withController(command, sharded);
+  if (isShardOverview(shown)) return { command: meant };
+  if (isForOneShard(command)) return { command, shard: sharded.shown };
+  return meant.kind === "nextMessage" ? { command } : { command: retargetToMachines(meant, sharded) };
+}
+
+/** Returns a hint about a command's effect in a sharded cluster. Most commands have none. */
+export function getShardedCommandHint({ kind }: UserCommand): string | undefined {
+  return kind === "write" ? "The item's id determines its shard. You will find the receipt there." : undefined;
+}

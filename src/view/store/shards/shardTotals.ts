@@ -1,0 +1,81 @@
+/**
+ * Totals over all shards. The frame loop needs them synchronously, so this file is part of the first download. Put
+ * other selectors for sharded clusters in `shardedSelectors.ts`, which is not.
+ */
+
+import { replicaId, slotOf } from "../../../base/ids.ts";
+import type { Counters, Frame, ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { machineAt, shardName } from "../../../model/protocol/shards/shards.ts";
+import type { LaneMark, RunState } from "../runState.ts";
+import { createTimelineMark } from "../timeline/timeSeries.ts";
+
+function marksOf({ commands }: ShardedClusterFrame): readonly LaneMark[] {
+  return commands.flatMap(({ at, command, shard, script, isRandom }, sequence) => {
+    const aimed = command.kind === "aimed";
+    const done = aimed ? { ...command.verb, replicaId: command.was ?? replicaId(1) } : command;
+    if (done.kind === "leftOut" || done.kind === "nextMessage") return [];
+    const by = isRandom ? { by: "gameDay" as const } : script === true ? { by: "script" as const } : {};
+    const mark = createTimelineMark({
+      at,
+      sequence,
+      source: "world",
+      fact: { kind: "commandDone", command: done, ...by },
+    });
+    const label = done.kind === "addMachine" ? "joins" : done.kind === "removeMachine" ? "leaves" : mark?.label;
+    return mark === undefined ? [] : [{ ...mark, ofStore: { shard, isAimed: aimed }, ...(label && { label }) }];
+  });
+}
+
+/** Computes cluster-wide values for the fields that a frame reports for only one shard. */
+export function aggregateShards(
+  frame: Pick<Frame, "counters" | "runId" | "virtualNow" | "travelled">,
+  sharded: ShardedClusterFrame,
+  before: Pick<RunState, "runId" | "travelled" | "allShards">,
+): Pick<Frame, "counters" | "doomedWrites" | "pendingLosses" | "stranded" | "verdicts" | "cuts"> &
+  Pick<RunState, "allShards"> {
+  const { counters, virtualNow, travelled } = frame;
+  const sum = (of: (counters: Counters) => number) =>
+    sharded.shards.reduce((total, shard) => total + of(shard.counters), 0);
+  // After rewinding, a frame lacks later history, so keep what is already known.
+  const isSame = before.runId === frame.runId && before.travelled.branch === travelled.branch;
+  const known = isSame && virtualNow < travelled.end ? before.allShards : undefined;
+  const leaders = sharded.shards.map(({ leaderships, copies }, shard) =>
+    leaderships.map((span) => {
+      const { replicaId: copy, from } = span;
+      const replaced = sharded.rebuilt.find((one) => one.shard === shard && one.lost === copy);
+      const now = copies[slotOf(copy)]?.machine ?? replaced?.from ?? copy;
+      return { ...span, machine: machineAt(sharded.arrived, { shard, copy }, from, now) };
+    }),
+  );
+  const stranded = sharded.shards.reduce((total, shard) => total + (shard.stranded?.count ?? 0), 0);
+  return {
+    counters: {
+      ...counters,
+      writesAcknowledged: sum(({ writesAcknowledged }) => writesAcknowledged),
+      acknowledgedWritesLost: sum(({ acknowledgedWritesLost }) => acknowledgedWritesLost),
+      eventsProcessed: sum(({ eventsProcessed }) => eventsProcessed),
+    },
+    doomedWrites: sharded.shards.reduce((total, { doomedWrites }) => total + doomedWrites, 0),
+    pendingLosses: sharded.shards.reduce((total, { pendingLosses }) => total + pendingLosses, 0),
+    stranded: stranded === 0 ? undefined : { count: stranded, holders: [] },
+    verdicts: sharded.verdicts,
+    cuts: sharded.cuts,
+    allShards: {
+      worst: findWorstShards(sharded),
+      ...(known ?? { leaders, marks: marksOf(sharded) }),
+    },
+  };
+}
+
+/**
+ * Names the shards that violated a guarantee, or else those that lost acknowledged writes, or else those with any
+ * anomaly.
+ */
+function findWorstShards({ shards }: ShardedClusterFrame): readonly string[] {
+  const named = (isBad: (shard: ShardedClusterFrame["shards"][number]) => boolean) =>
+    shards.flatMap((shard, at) => (isBad(shard) ? [shardName(at)] : []));
+  const broken = named((shard) => shard.broken.some(({ brokenPromise }) => brokenPromise));
+  if (broken.length > 0) return broken;
+  const lossy = named((shard) => shard.counters.acknowledgedWritesLost + shard.doomedWrites > 0);
+  return lossy.length > 0 ? lossy : named((shard) => shard.broken.length > 0);
+}

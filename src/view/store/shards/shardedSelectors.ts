@@ -1,0 +1,157 @@
+/** Selectors for a sharded cluster: its machines, zones and partitions. */
+import {
+  type Address,
+  type ClientId,
+  CONTROLLER,
+  clientSlotOf,
+  isClient,
+  isReplica,
+  replicaId,
+  slotOf,
+} from "../../../base/ids.ts";
+import { ZERO } from "../../../base/units.ts";
+import type { DisconnectedLink, ShardedClusterFrame, ShardFrame } from "../../../model/protocol/frame.ts";
+import { type MachineId, shardName, zoneOf } from "../../../model/protocol/shards/shards.ts";
+import { isConnected } from "../clusterSelectors.ts";
+import type { ReplicaSummary, RunState } from "../runState.ts";
+
+export type MachineSummary = ShardedClusterFrame["machines"][number] & {
+  /** The indexes of the shards that have a replica on this machine. */
+  readonly shards: readonly number[];
+  /** Numbers of the shards whose leader is on this machine. */
+  readonly leads: readonly number[];
+};
+
+/** Lists the machines with the shards that each one hosts and leads. */
+export function summarizeMachines({ machines, shards }: ShardedClusterFrame): readonly MachineSummary[] {
+  return machines.map((machine) => {
+    const here = shards.flatMap(({ copies, leader }, shard) => {
+      const slot = copies.findIndex((copy) => copy.machine === machine.id);
+      return slot < 0 ? [] : [{ shard, isLeader: leader !== undefined && slotOf(leader) === slot }];
+    });
+    const leads = here.filter(({ isLeader }) => isLeader).map(({ shard }) => shard);
+    return { ...machine, shards: here.map(({ shard }) => shard), leads };
+  });
+}
+
+export function getMachinesInZone(
+  { config, machines }: ShardedClusterFrame,
+  zone: string,
+): ShardedClusterFrame["machines"] {
+  return machines.filter(({ id }) => zoneOf(config, id)?.name === zone);
+}
+
+export function getRunningMachinesInZone(sharded: ShardedClusterFrame, zone: string): readonly MachineId[] {
+  return getMachinesInZone(sharded, zone).flatMap(({ id, isUp }) => (isUp ? [id] : []));
+}
+
+/** The machine that the key K kills: the one with most leaders, else the one that took the shown shard's last write. */
+export function pickMachineToKill({ sharded, lanes }: Pick<RunState, "sharded" | "lanes">): MachineId | undefined {
+  if (sharded === undefined) return undefined;
+  const up = summarizeMachines(sharded).filter(({ isUp, shards }) => isUp && shards.length > 0);
+  const most = Math.max(0, ...up.map(({ leads }) => leads.length));
+  if (most > 0) return up.find(({ leads }) => leads.length === most)?.id;
+  const writer = lanes.writes.at(-1)?.writer;
+  const last = writer === undefined ? undefined : sharded.shards[sharded.shown]?.copies[slotOf(writer)]?.machine;
+  return (up.find(({ id }) => id === last) ?? up[0])?.id;
+}
+
+/** The term of a shard's leader; undefined while the shard has no leader. */
+export function getShardTerm({ copies, leader }: ShardFrame): number | undefined {
+  return leader === undefined ? undefined : copies[slotOf(leader)]?.status.currentTerm;
+}
+
+/** A sharded frame has less detail per replica, so fields such as lag are filled with zero. */
+export function getShardReplicas({ shards }: ShardedClusterFrame, shard: number): readonly ReplicaSummary[] {
+  const copies = shards[shard]?.copies ?? [];
+  return copies.map(
+    ({ alive, status, membership }, slot): ReplicaSummary => ({
+      replicaId: replicaId(slot + 1),
+      alive,
+      membership,
+      awaited: status.awaited,
+      dropped: status.dropped,
+      role: status.role,
+      term: status.currentTerm,
+      lag: ZERO,
+      lagEntries: 0,
+      queueDepth: 0,
+      doomedCount: 0,
+      keeps: [],
+      inboxDepth: status.inboxDepth,
+      vectorCount: status.vectorCount,
+      conditions: status.conditions,
+      quarantined: status.quarantined,
+      handsOverTo: status.handsOverTo,
+      takeover: status.takeover,
+      ...(status.indexRebuild && { indexRebuild: status.indexRebuild }),
+      lacksFollowers: status.lacksFollowers,
+      disk: { lies: false, damaged: false },
+    }),
+  );
+}
+
+/** Translates blocked links between machines into blocked links between one shard's replicas and other addresses. */
+export function getShardBlockedLinks(
+  { shards, cuts }: ShardedClusterFrame,
+  shard: number,
+): readonly DisconnectedLink[] {
+  const copies = shards[shard]?.copies ?? [];
+  const copyOn = (member: Address): Address | undefined => {
+    const slot = copies.findIndex(({ machine }) => machine === member);
+    return !isReplica(member) ? member : slot < 0 ? undefined : replicaId(slot + 1);
+  };
+  return cuts.flatMap((cut) => {
+    const [from, to] = [copyOn(cut.from), copyOn(cut.to)];
+    return from === undefined || to === undefined ? [] : [{ from, to }];
+  });
+}
+
+/**
+ * Returns the connected components of the machine network. A side that reaches the controller comes first, then a
+ * larger side, then a side that more clients can reach.
+ */
+export function findPartitionSides({
+  machines,
+  cuts,
+}: Pick<ShardedClusterFrame, "machines" | "cuts">): readonly (readonly MachineId[])[] {
+  const sides: MachineId[][] = [];
+  for (const { id } of machines) {
+    const near = sides.filter((side) => side.some((other) => isConnected(cuts, id, other)));
+    for (const side of near) sides.splice(sides.indexOf(side), 1);
+    sides.push([...near.flat(), id]);
+  }
+  const rank = (side: readonly MachineId[]): number => Number(side.some((id) => isConnected(cuts, id, CONTROLLER)));
+  const countLostClients = ([first]: readonly MachineId[]): number =>
+    cuts.filter(({ from, to }) => isClient(from) && to === first).length;
+  return sides
+    .map((side) => side.sort((a, b) => a - b))
+    .sort(
+      (a, b) =>
+        rank(b) - rank(a) ||
+        b.length - a.length ||
+        countLostClients(a) - countLostClients(b) ||
+        (a[0] ?? 0) - (b[0] ?? 0),
+    );
+}
+
+/**
+ * Adds the clients attached to `machines`. Client n is attached to machine n, or to the next machine if that one has
+ * left.
+ */
+export function withAttachedClients(
+  machines: readonly MachineId[],
+  clients: readonly ClientId[],
+  { machines: all }: Pick<ShardedClusterFrame, "machines">,
+): readonly Address[] {
+  const isBeside = (client: ClientId) => {
+    const place = clientSlotOf(client) % all.length;
+    const { id } = all.find((machine) => slotOf(machine.id) >= place) ?? all[0] ?? {};
+    return machines.some((machine) => machine === id);
+  };
+  return [...machines, ...clients.filter(isBeside)];
+}
+
+export function shardNames(shards: readonly number[]): readonly string[] {
+  return shards.map(shardName);
+}

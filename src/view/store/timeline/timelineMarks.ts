@@ -1,0 +1,57 @@
+/** The loss events whose writes are still only at risk, and the timeline's markers with those events relabelled. */
+import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import type { LaneMark, RunState } from "../runState.ts";
+import { classifyLosses } from "../writes/lostWrites.ts";
+
+type Marks = readonly LaneMark[];
+
+interface Relabelled {
+  readonly events: readonly ClusterEvent[];
+  readonly marks: Marks;
+}
+
+const NO_EVENTS: readonly ClusterEvent[] = [];
+
+/** Views compare lists by identity, so an unchanged result must be the same list. */
+const relabelled = new WeakMap<Marks, Relabelled>();
+
+function relabel(state: RunState): Relabelled | undefined {
+  const { marks } = state.allShards ?? state.lanes;
+  // Doomed writes have no marker yet, and earlier markers belong to earlier losses.
+  const count = classifyLosses(state).pending - state.doomedWrites;
+  if (count <= 0) return undefined;
+  const past = marks.filter(({ kind, event }) => kind === "lost" && event.sequence <= state.travelled.fact);
+  const events = past.slice(-count).map(({ event }) => event);
+  if (events.length === 0) return undefined;
+  const known = relabelled.get(marks);
+  if (known?.events.length === events.length && known.events[0] === events[0]) return known;
+  const atRisk = new Set(events);
+  const result: Relabelled = {
+    events,
+    marks: marks.map((mark) => (atRisk.has(mark.event) ? { ...mark, kind: "atRisk" } : mark)),
+  };
+  relabelled.set(marks, result);
+  return result;
+}
+
+export function selectTimelineMarks(state: RunState): Marks {
+  return relabel(state)?.marks ?? (state.allShards ?? state.lanes).marks;
+}
+
+/** The `writeLost` events of the writes that an old leader has yet to roll back, oldest first. */
+export function selectEventsAtRisk(state: RunState): readonly ClusterEvent[] {
+  return relabel(state)?.events ?? NO_EVENTS;
+}
+
+const majorMarks = new WeakMap<Marks, Marks>();
+
+/** Omits timeouts, which the outage bars show, and the election with which a run starts. */
+export function omitMinorMarks(marks: Marks): Marks {
+  const known = majorMarks.get(marks);
+  if (known !== undefined) return known;
+  const first = marks.findIndex(({ kind }) => kind !== "election");
+  const start = marks[first]?.kind === "leader" ? first + 1 : 0;
+  const major = marks.slice(start).filter(({ kind }) => kind !== "stalled");
+  majorMarks.set(marks, major);
+  return major;
+}

@@ -1,0 +1,156 @@
+/**
+ * Pure reducers for undo, redo and branches. A future that the user abandons is saved as a branch. Commands, branch
+ * switches and opening another run can all be undone.
+ */
+import { formatClock } from "../../../base/formatTime.ts";
+import type { Micros } from "../../../base/units.ts";
+import { MAX_BRANCHES, type RunInputs } from "../../../model/protocol/session.ts";
+import type { SavedRun, UiState } from "../uiState.ts";
+import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
+
+const MAX_UNDO_STEPS = 50;
+
+type BranchState = Pick<UiState, "branches" | "currentBranch" | "branchesMade" | "undoRuns" | "redoRuns" | "lesson">;
+
+/** A change that the user made to the run, with the data needed for undo and the branch list. */
+export interface UndoableChange {
+  /** Inputs of the run before the change, including commands that were still to come. */
+  readonly before: RunInputs;
+  /** When the change took effect. */
+  readonly at: Micros;
+  /** How far the run had been simulated before the change. */
+  readonly end: Micros;
+  /** Name of the change, which becomes the name of its branch. */
+  readonly name: string;
+  /** True when the change ended the script; otherwise the script continues. */
+  readonly endsScript?: boolean;
+  /** Playback speed before the change, if the change sets another one. Undo restores it. */
+  readonly rate?: number | undefined;
+  /** Set when the change replays the run with a different cluster or settings. This always starts a branch. */
+  readonly tellsAnew?: boolean;
+}
+
+/** True if the change discards a future worth saving: one that was already simulated, or that has pending commands. */
+export function startsNewBranch({ before, at, end, endsScript = false, tellsAnew = false }: UndoableChange): boolean {
+  if (tellsAnew) return true;
+  return end > at || before.commands.some((timed) => timed.at > at && (endsScript || timed.script !== true));
+}
+
+function withStep(steps: readonly SavedRun[], step: SavedRun): readonly SavedRun[] {
+  return [...steps, step].slice(-MAX_UNDO_STEPS);
+}
+
+function withBranch(branches: readonly Branch[], branch: Branch): readonly Branch[] {
+  return [...branches.filter(({ id }) => id !== branch.id), branch].slice(-MAX_BRANCHES);
+}
+
+/** Saves the redo stack as branches when a new change would otherwise discard it. */
+function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "branchesMade" | "redoRuns"> {
+  let { branches, branchesMade } = state;
+  const seen = new Set(branches.map(({ id }) => id));
+  // The step that was undone first contains the whole branch; later ones contain only a part of it.
+  for (const { branch, inputs, at, siblings = [] } of state.redoRuns) {
+    for (const sibling of siblings) if (!seen.has(sibling.id)) branches = withBranch(branches, sibling);
+    if (branch === undefined || seen.has(branch.id)) continue;
+    seen.add(branch.id);
+    const isOpen = branch.id === state.currentBranch.id;
+    if (isOpen) branchesMade += 1;
+    const name = isOpen
+      ? { ...branch, id: branchesMade, name: `${branch.name}, undone at ${formatClock(at)}` }
+      : branch;
+    branches = withBranch(branches, { ...name, inputs, at });
+  }
+  return { branches, branchesMade, redoRuns: [] };
+}
+
+/** A new branch keeps the results of the earlier modes, but the replay's result only if it shares the whole replay. */
+function inheritModeSwitch({ modeSwitch }: BranchName, { at, tellsAnew }: UndoableChange): BranchName["modeSwitch"] {
+  return modeSwitch && (tellsAnew || at < modeSwitch.at) ? { ...modeSwitch, replayed: undefined } : modeSwitch;
+}
+
+/** Adds an undo step for a change, and saves any replaced future as a branch. */
+export function recordChange(state: BranchState, given: UndoableChange): Partial<UiState> {
+  const kept = convertRedoToBranches(state);
+  const { currentBranch, lesson } = state;
+  const step: SavedRun = { inputs: given.before, at: given.at, lesson, branch: currentBranch, rate: given.rate };
+  const undoRuns = withStep(state.undoRuns, step);
+  if (!startsNewBranch(given)) return { ...kept, undoRuns };
+  const old = { ...currentBranch, inputs: given.before, at: given.end };
+  const branchesMade = kept.branchesMade + 1;
+  return {
+    ...kept,
+    undoRuns,
+    branches: withBranch(kept.branches, old),
+    branchesMade,
+    currentBranch: { id: branchesMade, name: given.name, modeSwitch: inheritModeSwitch(currentBranch, given) },
+  };
+}
+
+/** The state after another run was opened instead of `left`. The new run has no branches yet. */
+export function recordRunOpened(state: BranchState, left: SavedRun): Partial<UiState> {
+  const { branches, branchesMade } = convertRedoToBranches(state);
+  const step: SavedRun = { ...left, branch: state.currentBranch, siblings: branches };
+  return {
+    undoRuns: withStep(state.undoRuns, step),
+    redoRuns: [],
+    branches: [],
+    branchesMade: branchesMade + 1,
+    currentBranch: { id: branchesMade + 1, name: FIRST_BRANCH.name },
+  };
+}
+
+/** Records a switch to the branch `target`. `left` is the run being left. */
+export function recordBranchSwitch(state: BranchState, left: SavedRun, target: Branch): Partial<UiState> {
+  const kept = convertRedoToBranches(state);
+  const step: SavedRun = { ...left, branch: state.currentBranch };
+  return {
+    ...kept,
+    undoRuns: withStep(state.undoRuns, step),
+    ...activateBranch({ ...state, branches: kept.branches }, left, { ...target, branch: target }),
+  };
+}
+
+/** The branches of the run and its open branch, after `saved` was opened instead of `left`. */
+function activateBranch(
+  { branches, currentBranch }: Pick<BranchState, "branches" | "currentBranch">,
+  left: SavedRun,
+  saved: SavedRun,
+): Pick<UiState, "branches" | "currentBranch"> {
+  const next = saved.branch ?? currentBranch;
+  const current = { id: next.id, name: next.name, modeSwitch: next.modeSwitch };
+  if (saved.siblings !== undefined) return { branches: saved.siblings, currentBranch: current };
+  if (current.id === currentBranch.id) return { branches, currentBranch };
+  const others = branches.filter(({ id }) => id !== current.id);
+  return {
+    branches: withBranch(others, { ...currentBranch, inputs: left.inputs, at: left.at }),
+    currentBranch: current,
+  };
+}
+
+/** The run that undo or redo leaves, with everything that is needed to return to it. */
+function createReturnStep(state: BranchState, left: SavedRun, saved: SavedRun): SavedRun {
+  const crosses = saved.siblings !== undefined;
+  return { ...left, branch: state.currentBranch, siblings: crosses ? state.branches : undefined };
+}
+
+/** The state after the newest step in `undoRuns` was undone. `left` is the run that was open until then. */
+export function applyUndo(state: BranchState, left: SavedRun): Partial<UiState> {
+  const saved = state.undoRuns.at(-1);
+  if (saved === undefined) return {};
+  return {
+    undoRuns: state.undoRuns.slice(0, -1),
+    redoRuns: withStep(state.redoRuns, createReturnStep(state, left, saved)),
+    ...activateBranch(state, left, saved),
+  };
+}
+
+/** The state after the newest step in `redoRuns` was done again. `left` is the run that was open until then. */
+export function applyRedo(state: BranchState, left: SavedRun): Partial<UiState> {
+  const saved = state.redoRuns.at(-1);
+  if (saved === undefined) return {};
+  return {
+    redoRuns: state.redoRuns.slice(0, -1),
+    undoRuns: withStep(state.undoRuns, createReturnStep(state, left, saved)),
+    ...activateBranch(state, left, saved),
+  };
+}

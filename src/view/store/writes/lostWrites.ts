@@ -1,0 +1,55 @@
+/** Counts the acknowledged writes that the screen calls lost (red), and those that it calls at risk (amber). */
+
+import type { ModeCounts } from "../../../model/protocol/writes/modeCounts.ts";
+import { type RunWithHistory, selectDrillResult } from "../drillResult.ts";
+import type { RunState } from "../runState.ts";
+
+export interface LossCounts {
+  readonly total: number;
+  /** The part of `total` that is still on some disk. */
+  readonly doomed: number;
+}
+
+/** The number of acknowledged writes that are lost or will be, without those that a restore has recovered. */
+export function countLostWrites({
+  counters,
+  doomedWrites,
+}: Pick<RunState | ModeCounts, "counters" | "doomedWrites">): LossCounts {
+  const { acknowledgedWritesLost = 0, writesRecovered = 0 } = counters ?? {};
+  return { total: Math.max(0, acknowledgedWritesLost - writesRecovered) + doomedWrites, doomed: doomedWrites };
+}
+
+/** The two parts of {@link LossCounts.total}. */
+export interface LossSplit {
+  readonly lost: number;
+  /** Writes that await their rollback. Like stranded writes, they are shown as at risk. */
+  readonly pending: number;
+}
+
+export function classifyLosses(
+  facts: Pick<RunState | ModeCounts, "counters" | "doomedWrites" | "pendingLosses">,
+): LossSplit {
+  const { total } = countLostWrites(facts);
+  const pending = Math.min(total, facts.pendingLosses);
+  return { lost: total - pending, pending };
+}
+
+/** Disjoint counts, which every counter and the list of writes share. */
+export interface LossFigures {
+  readonly lost: number;
+  /** Lost writes that were acknowledged late, if the drill's table counts them separately for this run. */
+  readonly omittedLate: number;
+  readonly atRisk: number;
+}
+
+/** After a recovery, it is unknown how many of the writes that are still lost were acknowledged late. */
+export function countLateLosses({ requests, counters }: Pick<RunState, "requests" | "counters">): number {
+  return counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0;
+}
+
+export function selectLossFigures(state: RunState & RunWithHistory): LossFigures {
+  const { lost, pending } = classifyLosses(state);
+  const late = countLateLosses(state);
+  const omittedLate = selectDrillResult(state) !== undefined && late < lost ? late : 0;
+  return { lost: lost - omittedLate, omittedLate, atRisk: pending + (state.stranded?.count ?? 0) };
+}

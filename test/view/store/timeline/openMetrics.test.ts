@@ -1,0 +1,164 @@
+// Checks the OpenMetrics export against the specification and against Prometheus itself.
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { micros, millis, seconds } from "../../../../src/base/units.ts";
+import { createEmptyRunState, type RunState } from "../../../../src/view/store/runState.ts";
+import { collectMetrics, type Metric } from "../../../../src/view/store/timeline/metricsExport.ts";
+import { computeStartTimestamp, formatOpenMetrics } from "../../../../src/view/store/timeline/openMetrics.ts";
+import { aFrame, aLeadership, r1, r2 } from "../../../support/frames.ts";
+
+/** An hour of samples, two of them in one millisecond. */
+const SAMPLES = 360;
+const facts: RunState = {
+  ...createEmptyRunState(),
+  counters: { ...aFrame().counters, acknowledgedWritesLost: 3 },
+  requests: aFrame().requests,
+  virtualNow: seconds(3_600),
+  lanes: {
+    samples: [
+      ...Array.from({ length: SAMPLES }, (_, at) => ({
+        at: seconds(at * 10),
+        lag: [0, at * 1_000, Number.NaN],
+        queueDepth: [0, at, 0],
+      })),
+      { at: micros(seconds(3_590) + 100), lag: [0, 7_000_000, Number.NaN], queueDepth: [0, 1, 0] },
+    ],
+    recalls: [{ at: seconds(5), recall: [1, 0.875, Number.NaN] }],
+    writes: [],
+    leaderships: [aLeadership(r1, 2, millis(200)), aLeadership(r2, 3, seconds(1_800))],
+    marks: [],
+  },
+};
+const stretches = [0, 1].map((at) => ({
+  ...{ at: seconds(5 + at), p50: millis(26), p99: millis(80 + at), availability: 0.75 },
+}));
+
+/** Thursday, 17 December 2026, 12:00 UTC. */
+const NOW = Date.UTC(2026, 11, 17, 12);
+const text = formatOpenMetrics(collectMetrics(facts, stretches), computeStartTimestamp(NOW, seconds(3_600)));
+const lines = text.trimEnd().split("\n");
+
+type Sample = readonly [series: string, value: number, stamp: number];
+
+function samplesOf(file: string): readonly Sample[] {
+  return file
+    .trimEnd()
+    .split("\n")
+    .filter((line) => !line.startsWith("#"))
+    .map((line) => {
+      const [series = "", value, stamp] = line.split(" ");
+      return [series, Number(value), Number(stamp)];
+    });
+}
+
+/** The specification requires each metric's samples to be contiguous, with increasing timestamps. */
+function findOrderViolations(told: readonly Sample[]): readonly string[] {
+  const metricOf = (series = "") => series.replace(/,?quantile="[^"]*"/, "");
+  const closed = new Set<string>();
+  return told.flatMap(([series, , stamp], at) => {
+    const [before, , earlier = 0] = told[at - 1] ?? [];
+    if (before !== undefined && metricOf(before) !== metricOf(series)) closed.add(metricOf(before));
+    if (closed.has(metricOf(series))) return [`${series} comes back`];
+    const goesOn = metricOf(before) === metricOf(series) && before !== undefined;
+    return goesOn && (stamp < earlier || (stamp === earlier && before === series)) ? [`${series} goes back`] : [];
+  });
+}
+
+const metrics: fc.Arbitrary<Metric> = fc.constantFrom("summary" as const, "gauge" as const).chain((kind) =>
+  fc.record({
+    name: fc.constant("m"),
+    kind: fc.constant(kind),
+    help: fc.constant("Some."),
+    values: fc.array(
+      fc.record({
+        at: fc.integer({ min: 0, max: 9_000 }).map(micros),
+        labels: fc.record({
+          replica: fc.constantFrom("r1", "r2"),
+          ...(kind === "summary" ? { quantile: fc.constantFrom("0.5", "0.99") } : {}),
+        }),
+        value: fc.integer(),
+      }),
+      { minLength: 1, maxLength: 12 },
+    ),
+  }),
+);
+
+describe("series as OpenMetrics", () => {
+  it("end with EOF and contain no empty lines", () => {
+    expect(text.endsWith("\n# EOF\n")).toBe(true);
+    expect(lines.filter((line) => line === "")).toEqual([]);
+  });
+
+  it("use Unix timestamps that end at the time of the export", () => {
+    expect(lines).toContain(`search_recall_at_k{replica="r2"} 0.875 ${NOW / 1_000 - 3_595}.000`);
+    expect(lines).toContain(`acknowledged_writes_lost_total 3 ${NOW / 1_000}.000`);
+    expect(lines).toContain(`raft_term{replica="r1"} 2 ${NOW / 1_000 - 3_600}.200`);
+  });
+
+  it("keep the later of two values in one millisecond", () => {
+    expect(lines).toContain(`replication_lag_seconds{replica="r2"} 7 ${NOW / 1_000 - 10}.000`);
+  });
+
+  it("keep each label set contiguous and chronological, with quantiles grouped by time", () => {
+    expect(findOrderViolations(samplesOf(text))).toEqual([]);
+    fc.assert(
+      fc.property(fc.array(metrics, { maxLength: 3 }), (several) => {
+        const named = several.map((metric, at) => ({ ...metric, name: `${metric.name}_${at}` }));
+        const told = samplesOf(formatOpenMetrics(named, NOW));
+        expect(findOrderViolations(told)).toEqual([]);
+        // Only values superseded within the same millisecond are dropped.
+        const stamps = named.flatMap(({ name, values }) =>
+          values.map(({ at, labels }) => `${name} ${JSON.stringify(labels)} ${Math.round(NOW + at / 1_000)}`),
+        );
+        expect(told).toHaveLength(new Set(stamps).size);
+      }),
+    );
+    // The check itself must reject samples that are grouped by quantile.
+    const apart = ["0.5", "0.99"].flatMap((quantile) =>
+      [1, 2].map((stamp): Sample => [`write_latency_seconds{quantile="${quantile}"}`, 1, stamp]),
+    );
+    expect(findOrderViolations(apart)).not.toEqual([]);
+  });
+
+  it("strip the suffix from counter families and declare units", () => {
+    expect(lines).toContain("# TYPE acknowledged_writes_lost counter");
+    expect(lines).toContain("# UNIT replication_lag_seconds seconds");
+    const types = lines.filter((line) => line.startsWith("# TYPE ")).map((line) => line.split(" ")[2]);
+    expect(new Set(types).size).toBe(types.length);
+  });
+});
+
+function versionOfPromtool(): string | undefined {
+  try {
+    return execFileSync("promtool", ["--version"], { encoding: "utf8", stdio: "pipe" });
+  } catch {
+    return undefined;
+  }
+}
+
+describe("Prometheus", () => {
+  it("imports every sample", ({ skip }) => {
+    if (versionOfPromtool() === undefined) skip("promtool is not installed (Debian: apt-get install prometheus)");
+    const folder = mkdtempSync(join(tmpdir(), "open-metrics-"));
+    const promtool = (...args: readonly string[]) =>
+      execFileSync("promtool", ["tsdb", ...args], { cwd: folder, encoding: "utf8", stdio: "pipe" });
+    try {
+      writeFileSync(join(folder, "run.prom"), text);
+      promtool("create-blocks-from", "openmetrics", "run.prom", "data");
+      // `dump` expects a data folder with a write-ahead log.
+      mkdirSync(join(folder, "data", "wal"));
+      const kept = promtool("dump", "data").trimEnd().split("\n");
+      expect(kept).toHaveLength(samplesOf(text).length);
+      expect(kept).toContain(`{__name__="search_recall_at_k", replica="r2"} 0.875 ${NOW - 3_595_000}`);
+      // Confirm that promtool validates its input: a file without EOF is rejected.
+      writeFileSync(join(folder, "cut.prom"), text.replace("# EOF\n", ""));
+      expect(() => promtool("create-blocks-from", "openmetrics", "cut.prom", "other")).toThrow(/EOF/);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});
