@@ -10,7 +10,7 @@ import { openSession, type PageSession } from "./host/openSession.ts";
 import { isRpcTimeout } from "./host/rpcConnection.ts";
 import { allowWorkerPreloading, startSpareWorker } from "./host/workerLauncher.ts";
 import { notifyOnError } from "./view/controllers/notifyOnError.ts";
-import { SLOW_RATE } from "./view/layout/playbackSpeeds.ts";
+import { SLOW_RATE } from "./view/layout/timeline/playbackSpeeds.ts";
 import { importLecturerTokenFromUrl } from "./view/storage/lecturerToken.ts";
 import { getPreviousAutosaveId } from "./view/storage/tabId.ts";
 import { FrameSource } from "./view/store/frameSource.ts";

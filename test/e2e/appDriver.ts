@@ -7,7 +7,7 @@ import type { Micros } from "../../src/base/units.ts";
 import { linkFragment } from "../../src/data/link/link.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
-import { SLOW_RATE } from "../../src/view/layout/playbackSpeeds.ts";
+import { SLOW_RATE } from "../../src/view/layout/timeline/playbackSpeeds.ts";
 import { TAB_ID_KEY } from "../../src/view/storage/tabId.ts";
 
 /** Opens the app and waits for the first frame. */

@@ -1,5 +1,5 @@
 /** Computes the embedding map's projection plane in one call, instead of incrementally. */
-import { computePcaPlane, type PcaPlane } from "../../src/view/layout/pca.ts";
+import { computePcaPlane, type PcaPlane } from "../../src/view/layout/search/pca.ts";
 
 export function computePlaneSync(rows: Float32Array, dimension: number): PcaPlane {
   const work = computePcaPlane(rows, dimension);

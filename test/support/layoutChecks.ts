@@ -1,5 +1,6 @@
 // Inputs for layout tests, and checks for overlapping elements.
 import { type Address, clientIds, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
+import { partitionGroupIndex } from "../../src/view/layout/faults/partitionGroups.ts";
 import {
   type Box,
   cornersOf,
@@ -14,13 +15,12 @@ import {
   segmentIntersectsBox,
   segmentsOf,
 } from "../../src/view/layout/geometry.ts";
-import { labelBox } from "../../src/view/layout/linkLabels.ts";
-import { withPartitionCrossing } from "../../src/view/layout/linkPaths.ts";
-import { partitionGroupIndex } from "../../src/view/layout/partitionGroups.ts";
-import type { StageInput } from "../../src/view/layout/stageInput.ts";
-import type { ReplicaLayout, StageLayout } from "../../src/view/layout/stageLayout.ts";
-import type { StageScope, StageSize } from "../../src/view/layout/stageSizes.ts";
-import { PARTITION_EDGE_WIDTH } from "../../src/view/layout/stageSizes.ts";
+import { labelBox } from "../../src/view/layout/network/linkLabels.ts";
+import { withPartitionCrossing } from "../../src/view/layout/network/linkPaths.ts";
+import type { StageInput } from "../../src/view/layout/stage/stageInput.ts";
+import type { ReplicaLayout, StageLayout } from "../../src/view/layout/stage/stageLayout.ts";
+import type { StageScope, StageSize } from "../../src/view/layout/stage/stageSizes.ts";
+import { PARTITION_EDGE_WIDTH } from "../../src/view/layout/stage/stageSizes.ts";
 
 /** Stage sizes from a large screen down to a small phone, with and without side panels. */
 export const TEST_STAGE_SIZES: readonly StageSize[] = (

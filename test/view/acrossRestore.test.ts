@@ -16,7 +16,7 @@ import { inEveryMode } from "../../src/model/protocol/comparison.ts";
 import { REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replicaContents.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { handlePhoneRequest } from "../../src/phone/run/workerProtocol.ts";
-import { buildLifelineIntervals } from "../../src/view/layout/spacetime.ts";
+import { buildLifelineIntervals } from "../../src/view/layout/events/spacetime.ts";
 import { formatExplanation } from "../../src/view/narration/causalExplanation.ts";
 import { summarizeGuarantees } from "../../src/view/narration/guaranteeText.ts";
 import { selectStory } from "../../src/view/narration/selectStory.ts";

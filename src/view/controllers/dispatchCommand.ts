@@ -2,7 +2,7 @@
 
 import type { Command, UserCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
-import { REAL_RATE, SLOW_RATE } from "../layout/playbackSpeeds.ts";
+import { REAL_RATE, SLOW_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import { withShownNames } from "../names/shownNames.ts";
 import { extractFrameState } from "../store/applyFrame.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";

@@ -4,7 +4,7 @@ import { replicaId } from "../../base/ids.ts";
 import { later, millis, seconds, ZERO } from "../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
 import { onlyLeaderAnswers } from "../../model/protocol/config/effectiveConfig.ts";
-import { REAL_RATE } from "../layout/playbackSpeeds.ts";
+import { REAL_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import { configForNewRun } from "../store/membership/membershipView.ts";
 import { createRunInputs } from "../store/runInputs.ts";
 import { replaceRun } from "./runLifecycle.ts";

@@ -4,7 +4,7 @@ import { markAllScripted } from "../../data/scenarios/actions/scriptedCommands.t
 import { checkScenario, compileScenario } from "../../data/scenarios/scenario.ts";
 import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { DiagramName } from "../../model/protocol/lessons/diagrams.ts";
-import { REAL_RATE } from "../layout/playbackSpeeds.ts";
+import { REAL_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import { replaceRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
 

@@ -1,7 +1,7 @@
 /**
  * Switches to real-time playback after commands that take seconds to have an effect. Undo restores the previous rate.
  */
-import { isSameRate, REAL_RATE } from "../layout/playbackSpeeds.ts";
+import { isSameRate, REAL_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import type { AppServices } from "./services.ts";
 
 export const REAL_TIME_NOTICE = "Switched to real speed.";

@@ -12,7 +12,7 @@ import type { TimedCommand } from "../../model/protocol/commands.ts";
 import { FIRST_SEED, firstPageRun, type RunConfig } from "../../model/protocol/config/config.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { SLOW_RATE } from "../layout/playbackSpeeds.ts";
+import { SLOW_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import { configForNewRun } from "../store/membership/membershipView.ts";
 import { withViews } from "../store/openViews.ts";

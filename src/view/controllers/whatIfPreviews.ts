@@ -10,7 +10,7 @@ import type { ChronicleSpan } from "../../model/protocol/events/chronicle.ts";
 import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { MAX_SEQUENCE_EVENTS } from "../layout/messageSequence.ts";
+import { MAX_SEQUENCE_EVENTS } from "../layout/events/messageSequence.ts";
 import { selectScenePair } from "../store/lessons/lessonProgress.ts";
 import {
   getSelectedOutcome,

@@ -1,6 +1,6 @@
 /** Charts of compared runs: a common scale for all of them, and the line of each run as an SVG path. */
 import type { ComparedSpan, SeriesPoint } from "../../model/protocol/comparison.ts";
-import { niceAxisMax } from "./laneScales.ts";
+import { niceAxisMax } from "./timeline/laneScales.ts";
 
 /** Returns the value that a chart shows for a point; null when the point has none. */
 export type PointAccessor = (point: SeriesPoint) => number | null;

@@ -3,7 +3,7 @@ import { expect, it, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../../src/host/firstRun.ts";
 import { startDefaultRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
-import { SLOW_RATE } from "../../../src/view/layout/playbackSpeeds.ts";
+import { SLOW_RATE } from "../../../src/view/layout/timeline/playbackSpeeds.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 it("opens the default run, and undo restores the previous run and speed", async () => {

@@ -12,7 +12,7 @@ import { createQuorumWhatIf } from "../../../src/view/controllers/quorumReplay.t
 import type { AppServices } from "../../../src/view/controllers/services.ts";
 import { describeWhatIfResult } from "../../../src/view/controllers/whatIfHeadline.ts";
 import { startWhatIf, type WhatIfOffer } from "../../../src/view/controllers/whatIfPreviews.ts";
-import { extractMessageSequence } from "../../../src/view/layout/messageSequence.ts";
+import { extractMessageSequence } from "../../../src/view/layout/events/messageSequence.ts";
 import {
   getSelectedOutcome,
   isPreviewPending,

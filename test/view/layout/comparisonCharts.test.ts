@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { micros, ZERO } from "../../../src/base/units.ts";
 import type { SeriesPoint } from "../../../src/model/protocol/comparison.ts";
 import { heightFraction, seriesPath, sharedAxisMax, timeFraction } from "../../../src/view/layout/comparisonCharts.ts";
-import { lastSampleAt } from "../../../src/view/layout/laneScales.ts";
+import { lastSampleAt } from "../../../src/view/layout/timeline/laneScales.ts";
 
 function point(at: number, writeMs: number | null): SeriesPoint {
   return { at: micros(at), lag: ZERO, queueDepth: 0, writeMs, acknowledged: 0, lost: 0, stale: 0, recall: null };

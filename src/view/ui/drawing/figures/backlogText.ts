@@ -1,6 +1,6 @@
 /** Fits a replica's lag and queue on its card in the plain drawing, whatever the replica's role and kind of cluster. */
 import { type Micros, seconds } from "../../../../base/units.ts";
-import { type DisplayVariant, SMALL_TEXT_SIZE } from "../../../layout/stageSizes.ts";
+import { type DisplayVariant, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
 import type { CardText } from "./replicaCard.ts";
 import type { TextSpan } from "./textLine.ts";
 

@@ -2,8 +2,8 @@
 
 import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClientFrame, OperationFrame } from "../../../../model/protocol/frame.ts";
-import type { ClientLayout } from "../../../layout/stageLayout.ts";
-import { CLIENT_NAME_WIDTHS, type StageSizes } from "../../../layout/stageSizes.ts";
+import type { ClientLayout } from "../../../layout/stage/stageLayout.ts";
+import { CLIENT_NAME_WIDTHS, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import { describeDuration } from "../../../store/format.ts";

@@ -7,26 +7,26 @@
 import { type Address, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
-import { SMALL_CLUSTER_SIZE } from "../../../layout/layoutCandidates.ts";
-import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/linkLabels.ts";
-import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/linkState.ts";
-import { isInFlight, locateMessage } from "../../../layout/messagePositions.ts";
-import type { ReplicaDrag } from "../../../layout/replicaDistances.ts";
+import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/network/linkLabels.ts";
+import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/network/linkState.ts";
+import { isInFlight, locateMessage } from "../../../layout/network/messagePositions.ts";
+import type { ReplicaDrag } from "../../../layout/network/replicaDistances.ts";
+import { TrafficEstimator } from "../../../layout/network/trafficEstimator.ts";
+import { SMALL_CLUSTER_SIZE } from "../../../layout/stage/layoutCandidates.ts";
 import {
   buildStageInput,
   layoutKey,
   membersKey,
   type ReservedPlaces,
   type StageInput,
-} from "../../../layout/stageInput.ts";
+} from "../../../layout/stage/stageInput.ts";
 import {
   type ClientLayout,
   computeStageLayout,
   type StageLayout,
   undirectedLinkKey,
-} from "../../../layout/stageLayout.ts";
-import { convertToStageUnits, type StageScope, type StageSize } from "../../../layout/stageSizes.ts";
-import { TrafficEstimator } from "../../../layout/trafficEstimator.ts";
+} from "../../../layout/stage/stageLayout.ts";
+import { convertToStageUnits, type StageScope, type StageSize } from "../../../layout/stage/stageSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import type { StoryTrace } from "../../../narration/selectStory.ts";
 import { filterVoters, isVotingMember, withCurrentMembers } from "../../../store/membership/membershipView.ts";

@@ -3,11 +3,11 @@
 import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { CountdownBox } from "../../../layout/controllerOverlays.ts";
-import { placeController } from "../../../layout/controllerPlacement.ts";
-import type { ControllerBox, StageInput } from "../../../layout/stageInput.ts";
-import type { StageLayout } from "../../../layout/stageLayout.ts";
-import type { StageSize } from "../../../layout/stageSizes.ts";
+import type { CountdownBox } from "../../../layout/controller/controllerOverlays.ts";
+import { placeController } from "../../../layout/controller/controllerPlacement.ts";
+import type { ControllerBox, StageInput } from "../../../layout/stage/stageInput.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
+import type { StageSize } from "../../../layout/stage/stageSizes.ts";
 import { createMemberBadges, createMemberRow } from "./controllerMembersFigure.ts";
 import {
   buildControllerLines,

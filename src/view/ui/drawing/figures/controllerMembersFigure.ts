@@ -4,8 +4,8 @@ import type { Address } from "../../../../base/ids.ts";
 import type { ControllerGroupView } from "../../../../model/protocol/controller/controller.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import { centreOf } from "../../../layout/geometry.ts";
-import type { ControllerBox } from "../../../layout/stageInput.ts";
-import type { ReplicaLayout, StageLayout } from "../../../layout/stageLayout.ts";
+import type { ControllerBox } from "../../../layout/stage/stageInput.ts";
+import type { ReplicaLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import {
   findMemberRoleBeside,

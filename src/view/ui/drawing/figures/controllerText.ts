@@ -6,7 +6,7 @@ import type { ControllerFrame, Countdown } from "../../../../model/protocol/cont
 import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { countUnitedMembers } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
-import type { ControllerBox } from "../../../layout/stageInput.ts";
+import type { ControllerBox } from "../../../layout/stage/stageInput.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { CONDITION_LABELS, describeMembers } from "../../../store/controller/controllerStatusText.ts";
 import { formatNames } from "../../../store/format.ts";

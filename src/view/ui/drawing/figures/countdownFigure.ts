@@ -1,7 +1,7 @@
 /** A labelled bar for a timeout that will run out unless something is repaired. */
 import type { Micros } from "../../../../base/units.ts";
 import type { Countdown } from "../../../../model/protocol/controller/controller.ts";
-import type { CountdownBox } from "../../../layout/controllerOverlays.ts";
+import type { CountdownBox } from "../../../layout/controller/controllerOverlays.ts";
 import { describeCountdown } from "./controllerText.ts";
 import { appendHtml, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 

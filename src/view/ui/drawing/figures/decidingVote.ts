@@ -3,7 +3,7 @@
 import { isReplica } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import { isMajorityOf, voterSetsOf } from "../../../../model/protocol/membership/membership.ts";
-import { isInFlight } from "../../../layout/messagePositions.ts";
+import { isInFlight } from "../../../layout/network/messagePositions.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { membersKnownTo } from "../../../store/membership/membershipView.ts";
 

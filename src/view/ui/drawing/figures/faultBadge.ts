@@ -1,8 +1,8 @@
 /** The badge that names the faults of a replica's machine. It shows the longest wording that fits, and never clips it. */
 import { plural } from "../../../../base/formatText.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
-import type { AnchoredBox } from "../../../layout/labelPlacement.ts";
-import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
+import type { AnchoredBox } from "../../../layout/stage/labelPlacement.ts";
+import type { ReplicaLayout } from "../../../layout/stage/stageLayout.ts";
 import { appendHtml, appendSvg, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { FAULT_ICONS, type MachineFault } from "./machineFaults.ts";
 

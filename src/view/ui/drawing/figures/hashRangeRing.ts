@@ -2,7 +2,7 @@
  * Draws a leaderless replica's hash-tree ranges as ring segments, clockwise from the top. A range that differs from the
  * merged data of all replicas is amber, outlined and thicker.
  */
-import type { StageSizes } from "../../../layout/stageSizes.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { appendSvg, writeAttribute } from "./domUpdates.ts";
 
 /** Sizes in CSS pixels: the gap between two pieces, and how far a piece projects when it differs. */

@@ -1,6 +1,6 @@
 /** The outline of the in-sync set. Screen readers get the set from the names of the controller and the replicas. */
 
-import type { InSyncLabel, InSyncOutline } from "../../../layout/controllerOverlays.ts";
+import type { InSyncLabel, InSyncOutline } from "../../../layout/controller/controllerOverlays.ts";
 import { centreOf } from "../../../layout/geometry.ts";
 import { appendHtml, appendSvg, writeBox, writeText } from "./domUpdates.ts";
 

@@ -1,6 +1,6 @@
 /** Draws a leaderless replica. Its glyph shows how much it is missing, and its card shows recently written items. */
-import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
-import type { StageSizes } from "../../../layout/stageSizes.ts";
+import type { ReplicaLayout } from "../../../layout/stage/stageLayout.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
 import { detailedLeaderlessCardText, simpleLeaderlessCardText } from "./leaderlessCardText.ts";
 import { createLeaderlessGlyph } from "./leaderlessGlyph.ts";

@@ -2,7 +2,7 @@
  * A leaderless replica's glyph: its name and number of stale items, inside a ring of hash ranges. The disc is coloured
  * while the replica has a write that has not reached every replica.
  */
-import type { StageSizes } from "../../../layout/stageSizes.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { formatCount } from "../../../store/format.ts";
 import { appendSvg, setVisible, writeAttribute, writeText } from "./domUpdates.ts";
 import { createHashRangeRing } from "./hashRangeRing.ts";

@@ -6,10 +6,16 @@
 import { type Address, isClient } from "../../../../base/ids.ts";
 import { micros } from "../../../../base/units.ts";
 import { direction, movePoint, type Point } from "../../../layout/geometry.ts";
-import type { LinkLayout } from "../../../layout/linkLabels.ts";
-import { headingOnPath, type LinkPath, pointOnPath, reversePath } from "../../../layout/linkPaths.ts";
-import { describeLinkState, type LinkState, linkDashes, linkLabel, linkStyle } from "../../../layout/linkState.ts";
-import { trafficWidth } from "../../../layout/trafficEstimator.ts";
+import type { LinkLayout } from "../../../layout/network/linkLabels.ts";
+import { headingOnPath, type LinkPath, pointOnPath, reversePath } from "../../../layout/network/linkPaths.ts";
+import {
+  describeLinkState,
+  type LinkState,
+  linkDashes,
+  linkLabel,
+  linkStyle,
+} from "../../../layout/network/linkState.ts";
+import { trafficWidth } from "../../../layout/network/trafficEstimator.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatLatency } from "../../../store/format.ts";
 import {

@@ -9,8 +9,8 @@
 import type { LogIndex } from "../../../../base/ids.ts";
 import type { LogCell } from "../../../../model/protocol/frame.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
-import { entryCentreX, entryEndX, type LogCellLayout, layoutLogCells } from "../../../layout/logCells.ts";
-import { MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
+import { entryCentreX, entryEndX, type LogCellLayout, layoutLogCells } from "../../../layout/stage/logCells.ts";
+import { MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import type { TermHues } from "./termHues.ts";
 

@@ -6,10 +6,15 @@
 import { isClient } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import type { Point } from "../../../layout/geometry.ts";
-import { type LinkPath, linkPathLength } from "../../../layout/linkPaths.ts";
-import { burstProgress, isInFlight, locateMessage, type MessagePosition } from "../../../layout/messagePositions.ts";
-import { type StageLayout, undirectedLinkKey } from "../../../layout/stageLayout.ts";
-import type { StageSizes } from "../../../layout/stageSizes.ts";
+import { type LinkPath, linkPathLength } from "../../../layout/network/linkPaths.ts";
+import {
+  burstProgress,
+  isInFlight,
+  locateMessage,
+  type MessagePosition,
+} from "../../../layout/network/messagePositions.ts";
+import { type StageLayout, undirectedLinkKey } from "../../../layout/stage/stageLayout.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { canvasPath, fitCanvas } from "./canvasSurface.ts";
 import { messageHue } from "./coordinatorHues.ts";
 import { decidingVoteCaption } from "./decidingVote.ts";

@@ -1,7 +1,7 @@
 /** Draws a partition as a hatched band, or as short marks if the groups are interleaved. */
 
-import type { PartitionBoundary } from "../../../layout/partitionBoundary.ts";
-import { PARTITION_EDGE_WIDTH } from "../../../layout/stageSizes.ts";
+import type { PartitionBoundary } from "../../../layout/faults/partitionBoundary.ts";
+import { PARTITION_EDGE_WIDTH } from "../../../layout/stage/stageSizes.ts";
 import { appendSvg, setVisible, writeAttributes, writeStyle } from "./domUpdates.ts";
 
 /** Gives each hatch pattern a unique id. */

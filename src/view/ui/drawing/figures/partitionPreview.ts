@@ -1,7 +1,8 @@
 /** Previews a partition during the drag: a solid line, dashed extensions to the edges, and the resulting groups. */
+
+import type { DrawnPartition } from "../../../layout/faults/partitionFromLine.ts";
 import { clampBetween, direction, type Point, rayToEdge } from "../../../layout/geometry.ts";
-import type { DrawnPartition } from "../../../layout/partitionFromLine.ts";
-import type { StageSize } from "../../../layout/stageSizes.ts";
+import type { StageSize } from "../../../layout/stage/stageSizes.ts";
 import {
   appendHtml,
   appendSvg,

@@ -1,8 +1,8 @@
 /** Draws the arc around the leader on a region map that shows how long a write waits for its quorum. */
 import { micros } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import { layoutQuorumArc } from "../../../layout/quorumArc.ts";
-import type { StageLayout } from "../../../layout/stageLayout.ts";
+import { layoutQuorumArc } from "../../../layout/network/quorumArc.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { formatLatency } from "../../../store/format.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import { findLiveLeader } from "./replicaViewModel.ts";

@@ -1,7 +1,7 @@
 /** Draws a replica of a leader-based cluster. Its glyph shows the role and term, and its card shows the log. */
-import { SMALL_CLUSTER_SIZE } from "../../../layout/layoutCandidates.ts";
-import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
-import type { StageSizes } from "../../../layout/stageSizes.ts";
+import { SMALL_CLUSTER_SIZE } from "../../../layout/stage/layoutCandidates.ts";
+import type { ReplicaLayout } from "../../../layout/stage/stageLayout.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { writeAttributes } from "./domUpdates.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
 import { createLogFigure, type LogFigureView } from "./logFigure.ts";

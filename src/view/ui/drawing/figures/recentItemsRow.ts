@@ -2,7 +2,7 @@
  * Shows the most recently written items on a leaderless replica, in the same order on every replica. A cell has the
  * colour of the write's coordinator until all replicas have that version, and then turns grey.
  */
-import type { StageSizes } from "../../../layout/stageSizes.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { appendSvg, setVisible, translate, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import { type ItemCell, itemCellPaths } from "./itemShapes.ts";
 import { slideCells } from "./logFigure.ts";

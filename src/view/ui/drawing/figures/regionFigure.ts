@@ -1,7 +1,7 @@
 /** Regions as coloured areas behind everything else on the stage, with their names on the edges of the areas. */
 import { nameOf } from "../../../../base/ids.ts";
 import { centreOf } from "../../../layout/geometry.ts";
-import type { RegionOutline } from "../../../layout/regionOutlines.ts";
+import type { RegionOutline } from "../../../layout/network/regionOutlines.ts";
 import { appendHtml, appendSvg, writeBox, writeStyle } from "./domUpdates.ts";
 
 /** Adds the areas of the regions to `parent`, and their names to `labels`. Screen readers get them from the areas. */

@@ -1,7 +1,7 @@
 /** The card next to a replica: a title, a row of cells and, with protocol marks, two more lines of text. */
 import type { Box } from "../../../layout/geometry.ts";
-import type { CardPlacement } from "../../../layout/labelPlacement.ts";
-import { hasBacklogSpace, LOG_CELLS, LOG_LABEL_WIDTH, type StageSizes } from "../../../layout/stageSizes.ts";
+import type { CardPlacement } from "../../../layout/stage/labelPlacement.ts";
+import { hasBacklogSpace, LOG_CELLS, LOG_LABEL_WIDTH, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import {
   appendHtml,
   appendSvg,

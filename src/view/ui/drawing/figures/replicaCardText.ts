@@ -1,5 +1,5 @@
 /** Builds the text and icons on the card of a replica in a leader-based cluster. */
-import { hasBacklogSpace, SMALL_TEXT_SIZE } from "../../../layout/stageSizes.ts";
+import { hasBacklogSpace, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
 import { formatCount } from "../../../store/format.ts";
 import { arrangeBacklog, type CardSpace, hasQueueLine } from "./backlogText.ts";
 import { buildQuorumIcons } from "./membershipIndicators.ts";

@@ -1,7 +1,7 @@
 /** The HTML element shared by both kinds of replica figure. It holds the glyph, the card and a fault badge. */
 
-import type { ReplicaLayout } from "../../../layout/stageLayout.ts";
-import type { StageSizes } from "../../../layout/stageSizes.ts";
+import type { ReplicaLayout } from "../../../layout/stage/stageLayout.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { appendHtml, appendSvg, writeAttribute, writeBox, writeStyle } from "./domUpdates.ts";
 import { createFaultBadge } from "./faultBadge.ts";
 import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";

@@ -3,7 +3,7 @@
 import { present } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { ReplicaLayout, StageLayout } from "../../../layout/stageLayout.ts";
+import type { ReplicaLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
 import type { Withheld } from "../../../store/search/indexState.ts";
 import { FigureSet } from "./figureSet.ts";
 import type { createLeaderlessFigure } from "./leaderlessFigure.ts";

@@ -4,7 +4,7 @@
  * The outline changes with a CSS transition of 180 ms (none with reduced motion), everything else immediately.
  */
 import { clampBetween } from "../../../layout/geometry.ts";
-import { type computeGlyphSizes, MIN_TERM_RADIUS, type StageSizes } from "../../../layout/stageSizes.ts";
+import { type computeGlyphSizes, MIN_TERM_RADIUS, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import type { ReplicaViewModel } from "./replicaViewModel.ts";
 import { defaultTermHue } from "./termHues.ts";

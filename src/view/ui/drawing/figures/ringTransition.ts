@@ -3,10 +3,10 @@
  * messages reappear afterwards. The new layout applies at once; only CSS transforms are animated.
  */
 
-import { computeFullLayout } from "../../../layout/fullLayout.ts";
-import { findProjectorGrowth } from "../../../layout/projectorGrowth.ts";
-import { withDistances } from "../../../layout/replicaDistances.ts";
-import { nonVotersKey, type StageInput } from "../../../layout/stageInput.ts";
+import { withDistances } from "../../../layout/network/replicaDistances.ts";
+import { computeFullLayout } from "../../../layout/stage/fullLayout.ts";
+import { findProjectorGrowth } from "../../../layout/stage/projectorGrowth.ts";
+import { nonVotersKey, type StageInput } from "../../../layout/stage/stageInput.ts";
 import { createControllerFigure } from "./controllerFigure.ts";
 import { STAGE_INDEX_INDICATOR } from "./indexFigure.ts";
 import { createLeaderlessFigure } from "./leaderlessFigure.ts";

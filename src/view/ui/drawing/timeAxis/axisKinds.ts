@@ -2,7 +2,7 @@
 
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
-import type { LaneName } from "../../../layout/timelineRows.ts";
+import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

@@ -4,10 +4,15 @@ import { formatClock } from "../../../../base/formatTime.ts";
 import { type ReplicaId, replicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import { type Micros, micros } from "../../../../base/units.ts";
 import type { Leadership, WriteSample } from "../../../../model/protocol/frame.ts";
-import { highestReplicaValue, lastSampleAt, lowestReplicaValue, type SlotValue } from "../../../layout/laneScales.ts";
-import { type LeaderInterval, leaderIntervalAt } from "../../../layout/leaderIntervals.ts";
-import type { LaneName } from "../../../layout/timelineRows.ts";
-import { bucketAt, type WriteBucket } from "../../../layout/writeBuckets.ts";
+import {
+  highestReplicaValue,
+  lastSampleAt,
+  lowestReplicaValue,
+  type SlotValue,
+} from "../../../layout/timeline/laneScales.ts";
+import { type LeaderInterval, leaderIntervalAt } from "../../../layout/timeline/leaderIntervals.ts";
+import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
+import { bucketAt, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeDuration, formatPercent } from "../../../store/format.ts";
 import type { LaneSeries, ReplicaSummary } from "../../../store/viewStore.ts";

@@ -2,7 +2,7 @@
 import { plural } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { formatDuration } from "../../../layout/timeFormat.ts";
+import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
 import { selectDrillResult } from "../../../store/drillResult.ts";
 import { formatList, formatNames } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";

@@ -1,5 +1,5 @@
 /** Lays out the text below an exported image. */
-import type { StageSize } from "../../../layout/stageSizes.ts";
+import type { StageSize } from "../../../layout/stage/stageSizes.ts";
 import { svgElement } from "./svgElement.ts";
 
 /** The texts below the picture, from the largest to the smallest. Empty ones are omitted. */

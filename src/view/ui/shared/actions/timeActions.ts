@@ -8,7 +8,7 @@ import {
   skipCountdown,
   stepBack,
 } from "../../../controllers/seek.ts";
-import { REAL_RATE, SLOW_RATE } from "../../../layout/playbackSpeeds.ts";
+import { REAL_RATE, SLOW_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { findNextCountdown } from "../../../store/controller/countdowns.ts";
 import { getLessonPauseReason } from "../../../store/lessons/lessonProgress.ts";
 import { hasRun, opensDialog } from "./actionParts.ts";

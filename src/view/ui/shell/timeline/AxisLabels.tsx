@@ -1,5 +1,5 @@
 /** Each row's name, left of the axis, and its value, right of it. `labelColumn.ts` writes the values. */
-import { type AxisRows, LANES } from "../../../layout/timelineRows.ts";
+import { type AxisRows, LANES } from "../../../layout/timeline/timelineRows.ts";
 import { type AxisKind, rowName } from "../../drawing/timeAxis/axisKinds.ts";
 import { selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
 import { useView } from "../../shared/hooks/appContext.ts";

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { ZERO } from "../../../../base/units.ts";
 import { seekTo } from "../../../controllers/seek.ts";
-import { parseTimeInput, TIME_INPUT_HELP } from "../../../layout/parseTimeInput.ts";
+import { parseTimeInput, TIME_INPUT_HELP } from "../../../layout/timeline/parseTimeInput.ts";
 import { formatShortcut } from "../../shared/actions/performAction.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

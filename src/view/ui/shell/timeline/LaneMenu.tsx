@@ -2,7 +2,7 @@
 
 import { Menu } from "@base-ui/react/menu";
 import { useStore } from "zustand";
-import { AVAILABLE_LANES, type LaneName } from "../../../layout/timelineRows.ts";
+import { AVAILABLE_LANES, type LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { SHORT_VIEWPORT } from "../../shared/browser/breakpoints.ts";

@@ -13,8 +13,13 @@ import {
   rateToSliderPosition,
   SLOW_RATE,
   sliderPositionToRate,
-} from "../../../layout/playbackSpeeds.ts";
-import { describeRate, describeRateBriefly, describeRateShortfall, formatRate } from "../../../layout/timeFormat.ts";
+} from "../../../layout/timeline/playbackSpeeds.ts";
+import {
+  describeRate,
+  describeRateBriefly,
+  describeRateShortfall,
+  formatRate,
+} from "../../../layout/timeline/timeFormat.ts";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { usePlaybackRate, useSpeedShortfall } from "./usePlaybackRate.ts";
 

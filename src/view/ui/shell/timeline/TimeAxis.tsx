@@ -2,7 +2,12 @@
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../../base/assert.ts";
-import { type AxisSize, fitsChosenLanes, layoutAxisRows, layoutShardRows } from "../../../layout/timelineRows.ts";
+import {
+  type AxisSize,
+  fitsChosenLanes,
+  layoutAxisRows,
+  layoutShardRows,
+} from "../../../layout/timeline/timelineRows.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { readUiScale } from "../../drawing/figures/palette.ts";
 import { AXIS_KINDS } from "../../drawing/timeAxis/axisKinds.ts";

@@ -3,8 +3,8 @@ import "./foot.css";
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { RecallSample } from "../../../../model/protocol/frame.ts";
-import type { AxisSize } from "../../../layout/timelineRows.ts";
-import { INITIAL_TIME_VIEW, timeViewForSpeed } from "../../../layout/timeWindow.ts";
+import type { AxisSize } from "../../../layout/timeline/timelineRows.ts";
+import { INITIAL_TIME_VIEW, timeViewForSpeed } from "../../../layout/timeline/timeWindow.ts";
 import {
   INLINE_AXIS_VIEWPORT,
   NARROW_VIEWPORT,

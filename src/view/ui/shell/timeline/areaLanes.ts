@@ -5,10 +5,10 @@
 import { plural } from "../../../../base/formatText.ts";
 import { seconds } from "../../../../base/units.ts";
 import type { LagSample } from "../../../../model/protocol/frame.ts";
-import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/laneColumns.ts";
-import { lagAxisMax, queueAxisMax } from "../../../layout/laneScales.ts";
-import { formatDuration } from "../../../layout/timeFormat.ts";
-import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/timeline/laneColumns.ts";
+import { lagAxisMax, queueAxisMax } from "../../../layout/timeline/laneScales.ts";
+import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
 import { paintPeakLabels } from "./peakLabels.ts";

@@ -4,7 +4,7 @@
  */
 import { micros, seconds } from "../../../../base/units.ts";
 import { seekBy, seekTo } from "../../../controllers/seek.ts";
-import { cursorStep, type TimeWindow, timeToX, xToTime } from "../../../layout/timeWindow.ts";
+import { cursorStep, type TimeWindow, timeToX, xToTime } from "../../../layout/timeline/timeWindow.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import type { ActionId } from "../../shared/actions/actionTypes.ts";
 import { performAction } from "../../shared/actions/performAction.ts";

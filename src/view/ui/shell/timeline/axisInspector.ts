@@ -2,10 +2,10 @@
 
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { LeaderInterval } from "../../../layout/leaderIntervals.ts";
-import { formatDuration } from "../../../layout/timeFormat.ts";
-import type { AxisRows } from "../../../layout/timelineRows.ts";
-import { bucketLength } from "../../../layout/writeBuckets.ts";
+import type { LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
+import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
+import type { AxisRows } from "../../../layout/timeline/timelineRows.ts";
+import { bucketLength } from "../../../layout/timeline/writeBuckets.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { axisKindOf, rowName } from "../../drawing/timeAxis/axisKinds.ts";

@@ -10,7 +10,7 @@ import {
   DEFAULT_LANES,
   type LaneName,
   type LanesByClusterKind,
-} from "../../../layout/timelineRows.ts";
+} from "../../../layout/timeline/timelineRows.ts";
 import {
   followRun,
   INITIAL_TIME_VIEW,
@@ -19,7 +19,7 @@ import {
   revealTime,
   type TimeView,
   zoomTimeView,
-} from "../../../layout/timeWindow.ts";
+} from "../../../layout/timeline/timeWindow.ts";
 
 /** A row of the timeline that can be under the pointer. */
 export type RowName = "marks" | "band" | "ruler" | LaneName;

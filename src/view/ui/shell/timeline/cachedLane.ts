@@ -1,7 +1,7 @@
 /** The interface and shared helpers for lanes that `LaneCache` can scroll instead of repainting. */
-import type { LaneSource } from "../../../layout/laneColumns.ts";
-import { indicesBetween } from "../../../layout/laneScales.ts";
-import type { AxisRow } from "../../../layout/timelineRows.ts";
+import type { LaneSource } from "../../../layout/timeline/laneColumns.ts";
+import { indicesBetween } from "../../../layout/timeline/laneScales.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import type { AxisPaintData, LaneContext } from "./axisPaintData.ts";
 
 /** A lane, split into scrollable history and a fixed frame. */

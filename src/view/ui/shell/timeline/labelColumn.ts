@@ -1,6 +1,6 @@
 /** Writes metric values into the column beside the timeline, outside React. */
 import { millis } from "../../../../base/units.ts";
-import { LANES } from "../../../layout/timelineRows.ts";
+import { LANES } from "../../../layout/timeline/timelineRows.ts";
 import { writeText } from "../../drawing/figures/domUpdates.ts";
 import { formatLaneValues, type LaneText, type LaneValues } from "../../drawing/timeAxis/laneValues.ts";
 

@@ -2,7 +2,7 @@
  * Works out how much of the cached lane image must be repainted. It is reusable only if the view scrolled by whole
  * device pixels and samples were only appended.
  */
-import { pixelColumnAt } from "../../../layout/laneColumns.ts";
+import { pixelColumnAt } from "../../../layout/timeline/laneColumns.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { type CachedLane, SAMPLE_OVERDRAW_PX } from "./cachedLane.ts";
 

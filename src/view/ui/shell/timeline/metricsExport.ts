@@ -1,8 +1,8 @@
 /** Samples the timeline's metrics for the table, and exports them as CSV or Prometheus text. */
 import { later, type Micros, micros } from "../../../../base/units.ts";
 import { formatCsv } from "../../../../data/csv.ts";
-import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/leaderIntervals.ts";
-import { bucketLength, bucketsBetween } from "../../../layout/writeBuckets.ts";
+import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
+import { bucketLength, bucketsBetween } from "../../../layout/timeline/writeBuckets.ts";
 import { buildMetricRows, collectMetrics, type IntervalStats } from "../../../store/timeline/metricsExport.ts";
 import { computeStartTimestamp, formatOpenMetrics } from "../../../store/timeline/openMetrics.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

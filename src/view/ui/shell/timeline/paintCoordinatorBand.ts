@@ -1,7 +1,7 @@
 /** Replaces the leader band in a leaderless cluster: a mark where each write finished, in its coordinator's colour. */
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
-import { indicesBetween } from "../../../layout/laneScales.ts";
-import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { indicesBetween } from "../../../layout/timeline/laneScales.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { coordinatorHue } from "../../drawing/figures/coordinatorHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 

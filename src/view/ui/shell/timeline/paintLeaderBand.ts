@@ -5,8 +5,12 @@
 
 import type { Leadership } from "../../../../model/protocol/frame.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { assignLeaderRows, type LeaderInterval, leaderIntervalsBetween } from "../../../layout/leaderIntervals.ts";
-import type { AxisRow } from "../../../layout/timelineRows.ts";
+import {
+  assignLeaderRows,
+  type LeaderInterval,
+  leaderIntervalsBetween,
+} from "../../../layout/timeline/leaderIntervals.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { nameAsOf, shownName } from "../../../names/shownNames.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import { GREY_HUE, stableTermHues, type TermHues } from "../../drawing/figures/termHues.ts";

@@ -1,5 +1,5 @@
 /** Draws write outages as amber bars. A label inside, or else hatching, tells them from lag and from the colours of terms. */
-import type { AxisRow } from "../../../layout/timelineRows.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { describeOmittedOutages, listOutageLabels, type OutageBar } from "../../drawing/timeAxis/outageBars.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { textWidth } from "./textWidths.ts";

@@ -1,5 +1,5 @@
 /** Labels the past peaks of a lane with their replicas and values. */
-import type { AxisRow } from "../../../layout/timelineRows.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { formatReplicaNames } from "./replicaLines.ts";
 import { textWidth } from "./textWidths.ts";

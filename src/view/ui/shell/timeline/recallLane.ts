@@ -1,8 +1,8 @@
 /** The lane of search recall on the timeline: a thin line for every replica, and a thick one for the lowest recall. */
 import type { RecallSample } from "../../../../model/protocol/frame.ts";
-import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/laneColumns.ts";
-import { recallFloor } from "../../../layout/laneScales.ts";
-import type { AxisRow } from "../../../layout/timelineRows.ts";
+import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/timeline/laneColumns.ts";
+import { recallFloor } from "../../../layout/timeline/laneScales.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { type AxisPaintData, strokeLine } from "./axisPaintData.ts";
 import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
 import { paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";

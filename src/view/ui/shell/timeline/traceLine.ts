@@ -2,7 +2,7 @@
  * Adds the line of a lane to a path. Points on a horizontal line are omitted, because most values of a healthy run are
  * equal.
  */
-import type { LaneColumns } from "../../../layout/laneColumns.ts";
+import type { LaneColumns } from "../../../layout/timeline/laneColumns.ts";
 
 /** The values of a lane, and how they are connected to a line. */
 export interface LineShape {

@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from "react";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { isSameRate } from "../../../layout/playbackSpeeds.ts";
+import { isSameRate } from "../../../layout/timeline/playbackSpeeds.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 /** Wall-clock milliseconds after which the slider gives up a requested speed that the run has not confirmed. */

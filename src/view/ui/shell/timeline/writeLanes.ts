@@ -1,9 +1,9 @@
 /** The timeline's three write lanes: individual writes, latency percentiles and availability. */
 import type { WriteSample } from "../../../../model/protocol/frame.ts";
-import type { LaneSource } from "../../../layout/laneColumns.ts";
-import { isUnacknowledged, latencyHeight, MAX_LATENCY } from "../../../layout/laneScales.ts";
-import type { AxisRow } from "../../../layout/timelineRows.ts";
-import { bucketLength, bucketsBetween, type WriteBucket } from "../../../layout/writeBuckets.ts";
+import type { LaneSource } from "../../../layout/timeline/laneColumns.ts";
+import { isUnacknowledged, latencyHeight, MAX_LATENCY } from "../../../layout/timeline/laneScales.ts";
+import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
+import { bucketLength, bucketsBetween, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
 

@@ -2,7 +2,7 @@
 import { type Address, CONTROLLER } from "../../../../base/ids.ts";
 import { explainWrongGuess, explanationHolds } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import { type Box, centreOf, inflateBox, type Point } from "../../../layout/geometry.ts";
-import type { StageLayout } from "../../../layout/stageLayout.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import {
   getCurrentScene,
   getSceneAnswer,

@@ -16,7 +16,7 @@ import {
   type MessageSequence,
   type SequenceArrow,
   sequenceParticipants,
-} from "../../../layout/messageSequence.ts";
+} from "../../../layout/events/messageSequence.ts";
 import { selectMessageDiagramSpan } from "../../../store/lessons/lessonProgress.ts";
 import { getPreviousWriteLatency } from "../../../store/lessons/whatIfState.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";

@@ -1,8 +1,8 @@
 /** The labels that a lesson pins beside replicas, and their places on the stage. */
 import type { Address } from "../../../../base/ids.ts";
 import type { Box } from "../../../layout/geometry.ts";
-import { findSpaceBeside } from "../../../layout/replicaAnnotations.ts";
-import type { StageLayout } from "../../../layout/stageLayout.ts";
+import { findSpaceBeside } from "../../../layout/stage/replicaAnnotations.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../store/lessons/lessonProgress.ts";
 
 /** A label on a replica, after a question was answered. */

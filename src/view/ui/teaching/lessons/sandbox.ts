@@ -21,7 +21,7 @@ import { queueConfigChange } from "../../../controllers/configQueue.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replicationMode.ts";
-import { REAL_RATE } from "../../../layout/playbackSpeeds.ts";
+import { REAL_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";

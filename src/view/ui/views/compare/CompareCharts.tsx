@@ -9,8 +9,8 @@ import {
   sharedAxisMax,
   timeFraction,
 } from "../../../layout/comparisonCharts.ts";
-import { lastSampleAt, SMALLEST_LAG_AXIS, SMALLEST_QUEUE_AXIS } from "../../../layout/laneScales.ts";
-import { timeTicks } from "../../../layout/timeTicks.ts";
+import { lastSampleAt, SMALLEST_LAG_AXIS, SMALLEST_QUEUE_AXIS } from "../../../layout/timeline/laneScales.ts";
+import { timeTicks } from "../../../layout/timeline/timeTicks.ts";
 import { describeDuration, formatCount, formatPercent } from "../../../store/format.ts";
 import { LineSample, RunLine } from "./LineSample.tsx";
 import type { Playhead } from "./playhead.ts";

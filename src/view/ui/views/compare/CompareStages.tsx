@@ -2,7 +2,7 @@
 import { useEffect, useRef, useSyncExternalStore } from "react";
 import { present } from "../../../../base/assert.ts";
 import type { ComparedRun } from "../../../../model/protocol/comparison.ts";
-import { lastSampleAt } from "../../../layout/laneScales.ts";
+import { lastSampleAt } from "../../../layout/timeline/laneScales.ts";
 import { formatCount } from "../../../store/format.ts";
 import { LineSample } from "./LineSample.tsx";
 import type { Playhead } from "./playhead.ts";

@@ -3,7 +3,7 @@
 import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { StageSize } from "../../../layout/stageSizes.ts";
+import type { StageSize } from "../../../layout/stage/stageSizes.ts";
 import { formatList } from "../../../store/format.ts";
 import { withCurrentMembers } from "../../../store/membership/membershipView.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";

@@ -17,7 +17,7 @@ import { parseDuration } from "../../../../data/scenarios/parsing/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { mayDropFollowers } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { formatDuration } from "../../../layout/timeFormat.ts";
+import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
 import type { CellOutage, DrillResult, WrongAnswer } from "../../../store/drillResult.ts";
 import { listMoments, listPhaseEndings, type Milestone, withWrongAnswer } from "./drillMoments.ts";
 

@@ -1,7 +1,13 @@
 /** The dot of one operation: a slider that works by mouse, touch and keyboard. */
 import { Check, MoveHorizontal, X } from "lucide-react";
 import type { KeyboardEvent, PointerEvent } from "react";
-import { type HistoryDot, isOffBar, NEVER_OFFSET_EM, placeDot, stepDot } from "../../../layout/historyDots.ts";
+import {
+  type HistoryDot,
+  isOffBar,
+  NEVER_OFFSET_EM,
+  placeDot,
+  stepDot,
+} from "../../../layout/guarantees/historyDots.ts";
 
 const ICONS = { write: MoveHorizontal, explained: Check, unexplained: X } as const;
 

@@ -3,8 +3,8 @@
 import { Fragment } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
-import { type HistoryBar, type HistoryLayout, listLanes } from "../../../layout/historyBars.ts";
-import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
+import { type HistoryBar, type HistoryLayout, listLanes } from "../../../layout/guarantees/historyBars.ts";
+import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../shared/hooks/appContext.ts";

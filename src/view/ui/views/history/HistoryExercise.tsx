@@ -1,8 +1,14 @@
 /** Lets the user look for a sequence that explains every read, and shows the solution on request. */
 import { useMemo, useState } from "react";
 import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
-import { layOutHistory } from "../../../layout/historyBars.ts";
-import { applyDots, arrangeDots, centreDots, type HistoryDot, isUnexplained } from "../../../layout/historyDots.ts";
+import { layOutHistory } from "../../../layout/guarantees/historyBars.ts";
+import {
+  applyDots,
+  arrangeDots,
+  centreDots,
+  type HistoryDot,
+  isUnexplained,
+} from "../../../layout/guarantees/historyDots.ts";
 import { getSceneQuestion, isLessonOpen, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { Button } from "../../shared/controls/Button.tsx";

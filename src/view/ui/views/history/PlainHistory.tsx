@@ -1,6 +1,6 @@
 /** A history with only its bars, for a scene in which the dots would distract or suggest an answer. */
 import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
-import { layOutHistory } from "../../../layout/historyBars.ts";
+import { layOutHistory } from "../../../layout/guarantees/historyBars.ts";
 import { getCurrentScene, getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { HistoryChart } from "./HistoryChart.tsx";

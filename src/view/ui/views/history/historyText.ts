@@ -10,9 +10,9 @@ import {
   type WriteRetry,
 } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
-import { getSlowDuration } from "../../../layout/historyBars.ts";
-import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
-import { formatDuration } from "../../../layout/timeFormat.ts";
+import { getSlowDuration } from "../../../layout/guarantees/historyBars.ts";
+import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
+import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/productNotes.ts";
 import { formatList } from "../../../store/format.ts";

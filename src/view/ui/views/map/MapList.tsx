@@ -2,7 +2,7 @@
 
 import { useStore } from "zustand";
 import { REPLICA_ITEM_STATES } from "../../../../model/protocol/replication/replicaContents.ts";
-import { STATES_BY_SEVERITY } from "../../../layout/mapLayout.ts";
+import { STATES_BY_SEVERITY } from "../../../layout/search/mapLayout.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Swatch } from "../../drawing/productImages/Swatch.tsx";

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import { fitExtent } from "../../../layout/mapLayout.ts";
+import { fitExtent } from "../../../layout/search/mapLayout.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { PathNode } from "../../../../model/protocol/search/indexReports.ts";
-import type { SearchRoute, Target } from "../../../layout/searchTarget.ts";
+import type { SearchRoute, Target } from "../../../layout/search/searchTarget.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import type { ReplicaSearch } from "../../../store/search/searchPair.ts";
 import { summarizeSearchFaults } from "../../../store/search/searchTable.ts";

@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import { formatCount } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
-import { createTarget, findRoute, type Target } from "../../../layout/searchTarget.ts";
+import { createTarget, findRoute, type Target } from "../../../layout/search/searchTarget.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { countVisibleSearches, listScriptedSearches } from "../../../store/lessons/lessonSearches.ts";

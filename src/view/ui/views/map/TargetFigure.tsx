@@ -9,7 +9,7 @@ import {
   type Target,
   toPixels,
   traceSpiral,
-} from "../../../layout/searchTarget.ts";
+} from "../../../layout/search/searchTarget.ts";
 import type { MarkedItem } from "../../../store/search/searchPair.ts";
 import { describeItemMark, getItemShape, Mark } from "./TargetMarks.tsx";
 import { type BoxSize, useBoxSize } from "./useBoxSize.ts";

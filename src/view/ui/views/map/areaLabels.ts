@@ -12,8 +12,8 @@ import {
   overlapArea,
   type Point,
 } from "../../../layout/geometry.ts";
-import { keepLabelVisible, type PlacedMapLabel, placeCategoryLabels } from "../../../layout/mapLabels.ts";
-import { itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";
+import { keepLabelVisible, type PlacedMapLabel, placeCategoryLabels } from "../../../layout/search/mapLabels.ts";
+import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import type { MapModel } from "./mapModel.ts";
 import { type MapPaintContext, measureTextWidth, paintText } from "./paintQuery.ts";
 

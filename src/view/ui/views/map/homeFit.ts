@@ -1,7 +1,7 @@
 /** Fits the whole map into its window, around the texts that lie over it. */
 import type { Box } from "../../../layout/geometry.ts";
-import { fitExtent, type MapTransform } from "../../../layout/mapLayout.ts";
-import { chooseMapOrientation, NO_ROTATION } from "../../../layout/mapOrientation.ts";
+import { fitExtent, type MapTransform } from "../../../layout/search/mapLayout.ts";
+import { chooseMapOrientation, NO_ROTATION } from "../../../layout/search/mapOrientation.ts";
 import type { MapModel } from "./mapModel.ts";
 import { NAME_SIZE } from "./paintQuery.ts";
 

@@ -5,7 +5,7 @@
 
 import { type D3ZoomEvent, select, type ZoomBehavior, type ZoomTransform, zoom, zoomIdentity } from "d3";
 import { type Box, clampBetween, distance, type Point } from "../../../layout/geometry.ts";
-import { applyZoom, itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";
+import { applyZoom, itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import { selectLessonProgress, selectSceneItem } from "../../../store/lessons/lessonProgress.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
 import { dismissOnEscape } from "../../shared/browser/dismissTooltips.ts";

@@ -3,7 +3,7 @@
  * are permanent.
  */
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
-import { STATES_BY_SEVERITY } from "../../../layout/mapLayout.ts";
+import { STATES_BY_SEVERITY } from "../../../layout/search/mapLayout.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 
 /** In paint order: the most severe state comes last, so that it is on top. */

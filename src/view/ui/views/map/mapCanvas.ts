@@ -1,6 +1,6 @@
 /** Paints a map's points to an oversized offscreen canvas, so that panning only needs to copy it. */
 import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
-import type { MapTransform } from "../../../layout/mapLayout.ts";
+import type { MapTransform } from "../../../layout/search/mapLayout.ts";
 import { type CanvasSurface, fitCanvas } from "../../drawing/figures/canvasSurface.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import { paintStateIcon, STATES_WITH_ICONS } from "./itemStateIcons.ts";

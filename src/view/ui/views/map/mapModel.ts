@@ -13,12 +13,17 @@ import {
   type ReplicaItemState,
   type ShardedItems,
 } from "../../../../model/protocol/replication/replicaContents.ts";
-import { type EmbeddingSpaces, extentOfSpaces, separateSpaces, toOtherSpace } from "../../../layout/embeddingSpaces.ts";
 import type { Point } from "../../../layout/geometry.ts";
-import { buildQuadtree, type Extent, extentOf, worstItemStates } from "../../../layout/mapLayout.ts";
-import { geometricMedian, nearestRows } from "../../../layout/mapNeighbours.ts";
-import { applyRotation, type MapRotation, NO_ROTATION } from "../../../layout/mapOrientation.ts";
-import { type PcaPlane, projectOntoPlane } from "../../../layout/pca.ts";
+import {
+  type EmbeddingSpaces,
+  extentOfSpaces,
+  separateSpaces,
+  toOtherSpace,
+} from "../../../layout/search/embeddingSpaces.ts";
+import { buildQuadtree, type Extent, extentOf, worstItemStates } from "../../../layout/search/mapLayout.ts";
+import { geometricMedian, nearestRows } from "../../../layout/search/mapNeighbours.ts";
+import { applyRotation, type MapRotation, NO_ROTATION } from "../../../layout/search/mapOrientation.ts";
+import { type PcaPlane, projectOntoPlane } from "../../../layout/search/pca.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import { areSame, countByModel, markLostItems, shardedItemStates, tallyOf } from "./itemStates.ts";
 

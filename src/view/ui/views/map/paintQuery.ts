@@ -1,8 +1,8 @@
 /** Draws the current search on the large map: the cross, its nearest items, and their names. */
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
-import { calloutEnd, placeItemLabels } from "../../../layout/mapLabels.ts";
-import { itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";
+import { calloutEnd, placeItemLabels } from "../../../layout/search/mapLabels.ts";
+import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import { paintStateIcon } from "./itemStateIcons.ts";
 import type { MapModel } from "./mapModel.ts";

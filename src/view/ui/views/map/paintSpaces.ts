@@ -2,7 +2,7 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import type { Box } from "../../../layout/geometry.ts";
-import type { Extent, MapTransform } from "../../../layout/mapLayout.ts";
+import type { Extent, MapTransform } from "../../../layout/search/mapLayout.ts";
 import { type MapModel, REEMBEDDED_COLOUR } from "./mapModel.ts";
 import { type MapPaintContext, measureTextWidth, NAME_SIZE, paintText } from "./paintQuery.ts";
 

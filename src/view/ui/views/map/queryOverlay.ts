@@ -4,10 +4,10 @@
  */
 
 import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
-import { toOtherSpace } from "../../../layout/embeddingSpaces.ts";
 import type { Point } from "../../../layout/geometry.ts";
-import { findNearestOnMap } from "../../../layout/mapLayout.ts";
-import { placeNearestToFirst } from "../../../layout/mapNeighbours.ts";
+import { toOtherSpace } from "../../../layout/search/embeddingSpaces.ts";
+import { findNearestOnMap } from "../../../layout/search/mapLayout.ts";
+import { placeNearestToFirst } from "../../../layout/search/mapNeighbours.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
 import { describeItemState } from "./itemStateText.ts";
 import type { MapModel, MapReplicaFilter } from "./mapModel.ts";

@@ -1,5 +1,5 @@
 /** Computes the map's PCA projection in a worker, falling back to short time slices on the main thread. */
-import { computePcaPlane, type PcaPlane } from "../../../layout/pca.ts";
+import { computePcaPlane, type PcaPlane } from "../../../layout/search/pca.ts";
 import { type OnProgress, type ProjectionTask, runWorkerTask, WorkerFailedError } from "./workerTask.ts";
 
 /** How long the main thread works before yielding. */

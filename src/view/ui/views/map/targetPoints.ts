@@ -2,7 +2,7 @@
 import { range } from "d3";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
-import type { MappedItem } from "../../../layout/searchTarget.ts";
+import type { MappedItem } from "../../../layout/search/searchTarget.ts";
 import type { MapModel } from "./mapModel.ts";
 import { itemCoordinates } from "./queryOverlay.ts";
 

@@ -1,5 +1,5 @@
 /** Finds the items in the visible part of the map, for its list. */
-import { itemPixel, type MapTransform } from "../../../layout/mapLayout.ts";
+import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import type { MapModel } from "./mapModel.ts";
 
 /** Returns the indices of the items within a viewport of the given size. */

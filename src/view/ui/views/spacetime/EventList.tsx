@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useStore } from "zustand";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ChronicleEvent } from "../../../../model/protocol/events/chronicle.ts";
-import { eventsWithin } from "../../../layout/spacetimeLayout.ts";
+import { eventsWithin } from "../../../layout/events/spacetimeLayout.ts";
 import type { NarrationContext } from "../../../narration/eventText.ts";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

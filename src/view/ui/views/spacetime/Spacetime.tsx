@@ -12,8 +12,8 @@ import type {
 } from "../../../../model/protocol/events/chronicle.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { seekTo } from "../../../controllers/seek.ts";
-import type { RunSegment } from "../../../layout/spacetime.ts";
-import type { DiagramHit } from "../../../layout/spacetimeLayout.ts";
+import type { RunSegment } from "../../../layout/events/spacetime.ts";
+import type { DiagramHit } from "../../../layout/events/spacetimeLayout.ts";
 import type { NarrationContext } from "../../../narration/eventText.ts";
 import type { DiagramSelection } from "../../../store/openViews.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";

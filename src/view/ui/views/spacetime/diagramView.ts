@@ -14,14 +14,14 @@ import {
   type RunSegment,
   type TimeScale,
   timeScale,
-} from "../../../layout/spacetime.ts";
+} from "../../../layout/events/spacetime.ts";
 import {
   type DiagramHit,
   hitTestDiagram,
   layoutSpacetime,
   type SpacetimeLayout,
   type TimeDirection,
-} from "../../../layout/spacetimeLayout.ts";
+} from "../../../layout/events/spacetimeLayout.ts";
 import { CanvasSurface, prepareCanvas } from "../../drawing/figures/canvasSurface.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
 import { dismissOnEscape } from "../../shared/browser/dismissTooltips.ts";

@@ -6,14 +6,14 @@
 import { CONTROLLER } from "../../../../base/ids.ts";
 import type { EventId } from "../../../../model/protocol/events/chronicle.ts";
 import type { MessageShape } from "../../../../model/protocol/network/messages.ts";
-import { labelDecisions } from "../../../layout/decisionLabels.ts";
-import type { Point } from "../../../layout/geometry.ts";
+import { labelDecisions } from "../../../layout/controller/decisionLabels.ts";
 import type {
   PositionedArrow,
   PositionedEvent,
   PositionedInterval,
   SpacetimeLayout,
-} from "../../../layout/spacetimeLayout.ts";
+} from "../../../layout/events/spacetimeLayout.ts";
+import type { Point } from "../../../layout/geometry.ts";
 import { MESSAGE_GLYPHS } from "../../drawing/figures/messageShapes.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import type { TermHues } from "../../drawing/figures/termHues.ts";

@@ -1,8 +1,8 @@
 /** Fetches events from the session for the visible range of the space-time diagram. */
 import { micros } from "../../../../base/units.ts";
 import type { Chronicle } from "../../../../model/protocol/events/chronicle.ts";
-import { EMPTY_SEGMENT, type RunSegment } from "../../../layout/spacetime.ts";
-import { extendSegment, MAX_SEGMENT_EVENTS } from "../../../layout/spacetimeSegments.ts";
+import { EMPTY_SEGMENT, type RunSegment } from "../../../layout/events/spacetime.ts";
+import { extendSegment, MAX_SEGMENT_EVENTS } from "../../../layout/events/spacetimeSegments.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
 /** Shortest real time in milliseconds between two requests while the run plays. */

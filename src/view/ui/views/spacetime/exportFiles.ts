@@ -1,7 +1,7 @@
 /** Saves the space-time diagram as files: the visible part as SVG or PNG, and the whole run as a log for ShiViz. */
 import { formatClock } from "../../../../base/formatTime.ts";
 import { micros, toSeconds, ZERO } from "../../../../base/units.ts";
-import { SHIVIZ_PATTERN, ShivizWriter } from "../../../layout/shivizLog.ts";
+import { SHIVIZ_PATTERN, ShivizWriter } from "../../../layout/events/shivizLog.ts";
 import { describeQuorumSettings } from "../../../narration/quorumSettingsText.ts";
 import { getEventContext } from "../../../store/clusterKind.ts";
 import { formatCount, formatPercent } from "../../../store/format.ts";

@@ -1,8 +1,8 @@
 /** Paints the complete space-time diagram, adding the ruler, lifeline names and playhead to its display list. */
 
 import { type Address, isClient } from "../../../../base/ids.ts";
-import { orientPoint, type SpacetimeLayout } from "../../../layout/spacetimeLayout.ts";
-import { timeTicks } from "../../../layout/timeTicks.ts";
+import { orientPoint, type SpacetimeLayout } from "../../../layout/events/spacetimeLayout.ts";
+import { timeTicks } from "../../../layout/timeline/timeTicks.ts";
 import { nameAsOf, shownName } from "../../../names/shownNames.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import type { DisplayList } from "./displayList.ts";

@@ -4,8 +4,8 @@
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Explanation } from "../../../../model/protocol/events/chronicle.ts";
-import { EMPTY_SEGMENT, type EventSpacing, type RunSegment } from "../../../layout/spacetime.ts";
-import type { TimeDirection } from "../../../layout/spacetimeLayout.ts";
+import { EMPTY_SEGMENT, type EventSpacing, type RunSegment } from "../../../layout/events/spacetime.ts";
+import type { TimeDirection } from "../../../layout/events/spacetimeLayout.ts";
 
 /** The state of the answer to a question "why?". */
 export type ExplanationState =

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replicaIds } from "../../../../../src/base/ids.ts";
 import { micros } from "../../../../../src/base/units.ts";
-import { computeFullLayout } from "../../../../../src/view/layout/fullLayout.ts";
+import { computeFullLayout } from "../../../../../src/view/layout/stage/fullLayout.ts";
 import { MessageCanvas } from "../../../../../src/view/ui/drawing/figures/messageCanvas.ts";
 import { readPalette } from "../../../../../src/view/ui/drawing/figures/palette.ts";
 import { aFlight, aFrame, aLostFlight, r1, r2 } from "../../../../support/frames.ts";

@@ -1,6 +1,6 @@
 // Tests that the term label fits inside a replica's glyph.
 import { expect, it } from "vitest";
-import { computeGlyphSizes } from "../../../../../src/view/layout/stageSizes.ts";
+import { computeGlyphSizes } from "../../../../../src/view/layout/stage/stageSizes.ts";
 import { createReplicaGlyph, glyphTextMetrics } from "../../../../../src/view/ui/drawing/figures/replicaGlyph.ts";
 
 /** Width and height of a digit or letter in the line, as shares of the type size. Measured in "term 1" in Chromium. */

@@ -6,7 +6,7 @@ import { type Micros, seconds } from "../../../../../src/base/units.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
 import { attachMonitor } from "../../../../../src/model/observers/monitor.ts";
 import { sampleLeaderlessLag } from "../../../../../src/model/observers/replication/replicationLag.ts";
-import { DEFAULT_LANES, layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { DEFAULT_LANES, layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import { EMPTY_LANES } from "../../../../../src/view/store/timeline/timeSeries.ts";
 import { AXIS_KINDS } from "../../../../../src/view/ui/drawing/timeAxis/axisKinds.ts";
 import {

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { LANES, layoutAxisRows, layoutShardRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { LANES, layoutAxisRows, layoutShardRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import { countFailedWrites } from "../../../../../src/view/store/requests/failedRequests.ts";
 import { NO_OUTAGES } from "../../../../../src/view/store/requests/outageHistory.ts";
 import {

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { term } from "../../../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../../src/base/units.ts";
 import type { LagSample, RecallSample, WriteSample } from "../../../../../src/model/protocol/frame.ts";
-import { buildLeaderIntervals } from "../../../../../src/view/layout/leaderIntervals.ts";
-import { LANES, layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { buildLeaderIntervals } from "../../../../../src/view/layout/timeline/leaderIntervals.ts";
+import { LANES, layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import {
   panTimeView,
   resolveTimeView,
@@ -12,7 +12,7 @@ import {
   type TimeView,
   timeToX,
   zoomTimeView,
-} from "../../../../../src/view/layout/timeWindow.ts";
+} from "../../../../../src/view/layout/timeline/timeWindow.ts";
 import type { Palette } from "../../../../../src/view/ui/drawing/figures/palette.ts";
 import type { AxisPaintData } from "../../../../../src/view/ui/shell/timeline/axisPaintData.ts";
 import { aLeadership, r1, r2 } from "../../../../support/frameBuilders.ts";

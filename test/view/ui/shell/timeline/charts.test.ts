@@ -1,7 +1,7 @@
 // Tests the heights of the timeline's charts, and the peaks that they label.
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import { DEFAULT_LANES, layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { DEFAULT_LANES, layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import { findPeaks, placePeakLabel } from "../../../../../src/view/ui/shell/timeline/peakLabels.ts";
 
 describe("the heights of the charts", () => {

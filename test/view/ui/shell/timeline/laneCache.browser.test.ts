@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import { layoutAxisRows } from "../../../../../src/view/layout/timelineRows.ts";
+import { layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import { LaneCache } from "../../../../../src/view/ui/shell/timeline/laneCache.ts";
 import { paintAxis } from "../../../../../src/view/ui/shell/timeline/paintAxis.ts";
 import { caseCount } from "../../../../support/cases.ts";

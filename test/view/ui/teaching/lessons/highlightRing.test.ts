@@ -1,8 +1,8 @@
 // Checks that the highlight ring around a replica leaves its label readable.
 import { expect, it } from "vitest";
 import { replicaIds } from "../../../../../src/base/ids.ts";
-import { computeFullLayout } from "../../../../../src/view/layout/fullLayout.ts";
 import { distanceToBox } from "../../../../../src/view/layout/geometry.ts";
+import { computeFullLayout } from "../../../../../src/view/layout/stage/fullLayout.ts";
 import { getHighlightRadius } from "../../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
 
 it.each([

@@ -4,8 +4,8 @@ import { clientId } from "../../../../../src/base/ids.ts";
 import { millis, ZERO } from "../../../../../src/base/units.ts";
 import { selectExcerpt } from "../../../../../src/model/checkers/historyExcerpt.ts";
 import { MAX_RECORDED_OPERATIONS } from "../../../../../src/model/protocol/guarantees/itemHistory.ts";
-import { layOutHistory } from "../../../../../src/view/layout/historyBars.ts";
-import { applyDots, centreDots } from "../../../../../src/view/layout/historyDots.ts";
+import { layOutHistory } from "../../../../../src/view/layout/guarantees/historyBars.ts";
+import { applyDots, centreDots } from "../../../../../src/view/layout/guarantees/historyDots.ts";
 import { describeSequence, labelDetails } from "../../../../../src/view/ui/views/history/historyText.ts";
 
 it.each([

@@ -7,7 +7,7 @@ import type { ReplicaId } from "../../../../../base/ids.ts";
 import { indexSettingsOf } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import type { SearchPath } from "../../../../../model/protocol/search/indexReports.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { type LayerMark, layoutHnswDiagram } from "../../../../layout/hnswDiagram.ts";
+import { type LayerMark, layoutHnswDiagram } from "../../../../layout/search/hnswDiagram.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

@@ -1,8 +1,8 @@
 /** Lets the user partition the network by drawing a line across the stage. Escape cancels the drag. */
 
 import { drag } from "d3";
+import { type DrawnPartition, partitionAlongLine } from "../../../../layout/faults/partitionFromLine.ts";
 import { distance, type Point } from "../../../../layout/geometry.ts";
-import { type DrawnPartition, partitionAlongLine } from "../../../../layout/partitionFromLine.ts";
 import type { LineDraft } from "../../../drawing/figures/partitionPreview.ts";
 import { WHOLE_FIGURES } from "./figureInput.ts";
 import {

@@ -12,8 +12,8 @@ import {
   distanceStep,
   LAST_DISTANCE_STEP,
   type ReplicaDrag,
-} from "../../../../layout/replicaDistances.ts";
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
+} from "../../../../layout/network/replicaDistances.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import {
   attachDrag,
   cancelOnEscape,

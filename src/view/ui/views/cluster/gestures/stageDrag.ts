@@ -3,7 +3,7 @@
  */
 import { type D3DragEvent, type DragBehavior, select } from "d3";
 import type { Point } from "../../../../layout/geometry.ts";
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 
 /** The elements and layout that a drag gesture needs. */
 export interface DragStage {

@@ -3,7 +3,7 @@
  * so that an embedding page can scroll.
  */
 import { type D3ZoomEvent, select, type ZoomTransform, zoom, zoomIdentity } from "d3";
-import type { StageSize } from "../../../../layout/stageSizes.ts";
+import type { StageSize } from "../../../../layout/stage/stageSizes.ts";
 
 interface StageZoomOptions {
   readonly size: () => StageSize;

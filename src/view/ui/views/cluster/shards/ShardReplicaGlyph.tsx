@@ -1,8 +1,8 @@
 /** A replica in the shard grid: a half-size version of the stage's glyph, redrawn on every frame. */
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from "react";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import { GLYPH_RADIUS_RATIO } from "../../../../layout/shardRow.ts";
-import { computeGlyphSizes } from "../../../../layout/stageSizes.ts";
+import { GLYPH_RADIUS_RATIO } from "../../../../layout/shards/shardRow.ts";
+import { computeGlyphSizes } from "../../../../layout/stage/stageSizes.ts";
 import { createReplicaGlyph } from "../../../drawing/figures/replicaGlyph.ts";
 import { electionTimeoutRemaining, shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
 import type { TermHues } from "../../../drawing/figures/termHues.ts";

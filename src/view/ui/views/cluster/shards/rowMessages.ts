@@ -4,10 +4,10 @@
  */
 import { isReplica } from "../../../../../base/ids.ts";
 import type { Frame, ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
-import { isInFlight } from "../../../../layout/messagePositions.ts";
-import { routeInShardRow, type ShardRowLayout, shardCellSize } from "../../../../layout/shardRow.ts";
-import type { StageSize } from "../../../../layout/stageSizes.ts";
-import { TrafficEstimator, trafficWidth } from "../../../../layout/trafficEstimator.ts";
+import { isInFlight } from "../../../../layout/network/messagePositions.ts";
+import { TrafficEstimator, trafficWidth } from "../../../../layout/network/trafficEstimator.ts";
+import { routeInShardRow, type ShardRowLayout, shardCellSize } from "../../../../layout/shards/shardRow.ts";
+import type { StageSize } from "../../../../layout/stage/stageSizes.ts";
 import type { FrameSource } from "../../../../store/frameSource.ts";
 import { findPartitionSides } from "../../../../store/shards/shardedSelectors.ts";
 import { CanvasSurface } from "../../../drawing/figures/canvasSurface.ts";

@@ -5,7 +5,7 @@
 import { useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../../base/equality.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import { isInFlight } from "../../../../layout/messagePositions.ts";
+import { isInFlight } from "../../../../layout/network/messagePositions.ts";
 import { countLabelThreshold } from "../../../drawing/figures/messageShapes.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 

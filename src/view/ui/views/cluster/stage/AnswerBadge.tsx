@@ -1,8 +1,8 @@
 /** Marks the replica from which a client would get the previewed search results. */
 import { type ReactElement, useMemo } from "react";
-import { LARGE_BADGE_SIZE, placeAnswerBadge } from "../../../../layout/answerBadgePlacement.ts";
 import { type Box, centreOf, direction, movePoint } from "../../../../layout/geometry.ts";
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import { LARGE_BADGE_SIZE, placeAnswerBadge } from "../../../../layout/search/answerBadgePlacement.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { findRecentConflict } from "../../../../narration/conflictText.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";

@@ -1,5 +1,5 @@
 /** Marks a write conflict on the stage. */
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { findRecentConflict, formatConflictLabel } from "../../../../narration/conflictText.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { VersionIcon } from "../../../drawing/productImages/VersionIcon.tsx";

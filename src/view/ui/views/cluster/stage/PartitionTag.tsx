@@ -1,6 +1,6 @@
 /** The label of a partition line, with the partition's age. */
 import { micros } from "../../../../../base/units.ts";
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { describeDuration, formatNames } from "../../../../store/format.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { computeTagStyle } from "./tagStyle.ts";

@@ -1,7 +1,7 @@
 /** Outlines of the replicas that a lesson mentions before they join. */
 
 import { centreOf } from "../../../../layout/geometry.ts";
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { glyphTextMetrics } from "../../../drawing/figures/replicaGlyph.ts";
 

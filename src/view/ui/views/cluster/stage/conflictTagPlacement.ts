@@ -1,6 +1,6 @@
+import { placeTag } from "../../../../layout/faults/tagPlacement.ts";
 import { type Box, interpolatePoint } from "../../../../layout/geometry.ts";
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
-import { placeTag } from "../../../../layout/tagPlacement.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import type { findRecentConflict } from "../../../../narration/conflictText.ts";
 
 /** The largest comes first. */

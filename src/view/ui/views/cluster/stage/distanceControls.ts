@@ -9,7 +9,7 @@ import {
   DISTANCE_STEPS,
   latencyToNearestReplica,
   type ReplicaDrag,
-} from "../../../../layout/replicaDistances.ts";
+} from "../../../../layout/network/replicaDistances.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessons/lessonProgress.ts";

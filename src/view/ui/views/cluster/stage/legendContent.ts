@@ -4,7 +4,7 @@ import type { Micros } from "../../../../../base/units.ts";
 import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../../../model/protocol/network/messages.ts";
-import { isInFlight } from "../../../../layout/messagePositions.ts";
+import { isInFlight } from "../../../../layout/network/messagePositions.ts";
 import { describeOmittedEntries } from "../../../../narration/logGapText.ts";
 import {
   findGroup,

@@ -1,7 +1,7 @@
 /** Reads from a lesson's script which replicas need a place on the stage. */
 import { nameOf, replicaIds } from "../../../../../base/ids.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import type { ReservedPlaces } from "../../../../layout/stageInput.ts";
+import type { ReservedPlaces } from "../../../../layout/stage/stageInput.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";

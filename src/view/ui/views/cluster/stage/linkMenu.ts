@@ -11,7 +11,7 @@ import {
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
 import { openStorefront } from "../../../../controllers/storefront.ts";
-import { withScaledLatency } from "../../../../layout/linkState.ts";
+import { withScaledLatency } from "../../../../layout/network/linkState.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import {

@@ -9,7 +9,7 @@ import type { Command, NextMessage } from "../../../../../model/protocol/command
 import type { Frame, MessageFrame } from "../../../../../model/protocol/frame.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
-import { isInFlight } from "../../../../layout/messagePositions.ts";
+import { isInFlight } from "../../../../layout/network/messagePositions.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import type { Selection } from "../../../../store/viewStore.ts";

@@ -1,7 +1,7 @@
 /** Redraws the stage on every frame, and whenever its size or theme changes. */
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import type { StageLayout } from "../../../../layout/stageLayout.ts";
-import { convertToStageUnits, type StageSize } from "../../../../layout/stageSizes.ts";
+import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
+import { convertToStageUnits, type StageSize } from "../../../../layout/stage/stageSizes.ts";
 import type { FrameSource } from "../../../../store/frameSource.ts";
 import { CanvasSurface, MAX_PIXEL_RATIO } from "../../../drawing/figures/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../../../drawing/figures/clusterFigure.ts";

@@ -8,9 +8,9 @@ import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiv
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { closePartitionPanel } from "../../../../controllers/partitionForm.ts";
-import { SMALL_CLUSTER_SIZE } from "../../../../layout/layoutCandidates.ts";
-import { withUndrawnClients } from "../../../../layout/partitionFromLine.ts";
-import { type StageLayout, undirectedLinkKey } from "../../../../layout/stageLayout.ts";
+import { withUndrawnClients } from "../../../../layout/faults/partitionFromLine.ts";
+import { SMALL_CLUSTER_SIZE } from "../../../../layout/stage/layoutCandidates.ts";
+import { type StageLayout, undirectedLinkKey } from "../../../../layout/stage/stageLayout.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
 import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { selectWithheld } from "../../../../store/search/indexState.ts";

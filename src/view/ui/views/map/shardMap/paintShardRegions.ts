@@ -2,7 +2,11 @@
 import { interpolateRgb } from "d3";
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { distance, type Point } from "../../../../layout/geometry.ts";
-import { computeVoronoiRegions, filterBorderPoints, type RegionPoint } from "../../../../layout/voronoiRegions.ts";
+import {
+  computeVoronoiRegions,
+  filterBorderPoints,
+  type RegionPoint,
+} from "../../../../layout/search/voronoiRegions.ts";
 import type { BasePointLayer } from "../mapModel.ts";
 import { shardColour } from "./shardColours.ts";
 

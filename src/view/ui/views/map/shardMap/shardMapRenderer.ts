@@ -1,8 +1,8 @@
 /** Renders a sharded cluster on the embedding map: regions, their labels and a search's neighbours. */
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { distance, type Point } from "../../../../layout/geometry.ts";
-import { geometricMedian } from "../../../../layout/mapNeighbours.ts";
-import { computeVoronoiRegions, type RegionPoint } from "../../../../layout/voronoiRegions.ts";
+import { geometricMedian } from "../../../../layout/search/mapNeighbours.ts";
+import { computeVoronoiRegions, type RegionPoint } from "../../../../layout/search/voronoiRegions.ts";
 import { describeNeighbourFault, type ShardMapSearch } from "../../../../narration/shardMapText.ts";
 import { type AreaLabelStyle, type AreaPoint, BASELINE_RATIO, categoryLabelAt } from "../areaLabels.ts";
 import type { BasePointLayer, MapModel, MapPoints } from "../mapModel.ts";

@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
 import { replicaIds } from "../../../../../../src/base/ids.ts";
-import { computeFullLayout } from "../../../../../../src/view/layout/fullLayout.ts";
 import { centreOf, distance, distanceToBox, overlapArea } from "../../../../../../src/view/layout/geometry.ts";
+import { computeFullLayout } from "../../../../../../src/view/layout/stage/fullLayout.ts";
 import { createReplicaElement } from "../../../../../../src/view/ui/drawing/figures/replicaElement.ts";
 import { placePins } from "../../../../../../src/view/ui/teaching/lessons/replicaPins.ts";
 import { buildLayoutInput } from "../../../../../support/layoutChecks.ts";

@@ -1,9 +1,9 @@
 // Tests where the membership lessons draw their replicas, before they join and after they leave.
 import { expect, it } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
-import { computeFullLayout } from "../../../../../../src/view/layout/fullLayout.ts";
 import { segmentsCross, segmentsOf } from "../../../../../../src/view/layout/geometry.ts";
-import { buildStageInput } from "../../../../../../src/view/layout/stageInput.ts";
+import { computeFullLayout } from "../../../../../../src/view/layout/stage/fullLayout.ts";
+import { buildStageInput } from "../../../../../../src/view/layout/stage/stageInput.ts";
 import { withCurrentMembers } from "../../../../../../src/view/store/membership/membershipView.ts";
 import { describeNonVoter } from "../../../../../../src/view/ui/drawing/figures/membershipIndicators.ts";
 import { reserveLessonPlaces } from "../../../../../../src/view/ui/views/cluster/stage/lessonPlaces.ts";

@@ -1,0 +1,25 @@
+/** Short labels for the controller's decisions in message diagrams. */
+
+import type { ChronicleEvent } from "../../../model/protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import { shownName } from "../../names/shownNames.ts";
+
+export function labelDecision({ fact }: ClusterEvent): string | undefined {
+  switch (fact.kind) {
+    case "leaderAppointed":
+      return `appoints ${shownName(fact.leader)}`;
+    case "inSyncChanged":
+      return `in sync: ${fact.inSync.map(shownName).join(" ") || "none"}`;
+    case "declaredDown":
+      return `${shownName(fact.replicaId)} down`;
+    case "declaredUp":
+      return `${shownName(fact.replicaId)} up`;
+    default:
+      return undefined;
+  }
+}
+
+/** Empty for an event without a decision. */
+export function labelDecisions({ facts }: ChronicleEvent): string {
+  return facts.flatMap((fact) => labelDecision(fact) ?? []).join(", ");
+}

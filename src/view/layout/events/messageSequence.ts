@@ -1,0 +1,134 @@
+/** Selects the messages of one write, election or controller decision for a lesson's sequence diagram. */
+import { type Address, isClient } from "../../../base/ids.ts";
+import { between, type Micros, micros } from "../../../base/units.ts";
+import type { Chronicle, ChronicleMessage } from "../../../model/protocol/events/chronicle.ts";
+import type { MessageShape } from "../../../model/protocol/network/messages.ts";
+import { labelDecision } from "../controller/decisionLabels.ts";
+
+/** A message in the diagram. Its times count from the diagram's beginning. */
+export interface SequenceArrow extends Pick<ChronicleMessage, "id" | "from" | "to" | "shape" | "term"> {
+  readonly sent: Micros;
+  readonly arrives: Micros;
+  /** Whether the message is on the critical path to the outcome. */
+  readonly isDecisive: boolean;
+  /** What a message to or from the controller says. */
+  readonly label?: string | undefined;
+}
+
+export interface MessageSequence {
+  readonly arrows: readonly SequenceArrow[];
+  /** The virtual time that the diagram covers. */
+  readonly length: Micros;
+  /** Time until the client received the acknowledgement. Undefined for an election or an unacknowledged write. */
+  readonly waited: Micros | undefined;
+  /** A concurrent search: its client, and the times of its request and response. */
+  readonly search?: { readonly client: Address; readonly asked: Micros; readonly answered: Micros } | undefined;
+}
+
+const WRITE_MESSAGES: ReadonlySet<MessageShape> = new Set([
+  "write",
+  "redirect",
+  "entries",
+  "accepted",
+  "copy",
+  "copied",
+  "acknowledgement",
+]);
+const ELECTION_MESSAGES: ReadonlySet<MessageShape> = new Set(["voteRequest", "voteGranted", "voteRefused"]);
+
+/** Maximum number of events to scan for the messages. */
+export const MAX_SEQUENCE_EVENTS = 5_000;
+
+/** Limits the diagram to this multiple of the write's latency, so that the critical path stays readable. */
+const MAX_LENGTH_FACTOR = 2;
+
+/** Returns a function that gives the message whose arrival caused another to be sent. */
+function createCauseLookup({ events, messages }: Pick<Chronicle, "events" | "messages">) {
+  const [eventOf, messageOf] = [
+    new Map(events.map((one) => [one.id, one])),
+    new Map(messages.map((one) => [one.id, one])),
+  ];
+  return ({ sentIn }: ChronicleMessage): ChronicleMessage | undefined => {
+    let event = sentIn === undefined ? undefined : eventOf.get(sentIn);
+    while (event?.continues !== undefined) event = eventOf.get(event.continues);
+    return event?.trigger.kind === "message" ? messageOf.get(event.trigger.flight) : undefined;
+  };
+}
+
+function toSequence(
+  shown: readonly ChronicleMessage[],
+  decisive: readonly ChronicleMessage[],
+  saved?: Micros,
+): MessageSequence {
+  const begin = micros(Math.min(...shown.map(({ sentAt }) => sentAt)));
+  const arrows = shown.map((message) => {
+    const { id, from, to, shape, term, sentAt, arrivesAt } = message;
+    const [sent, arrives] = [between(begin, sentAt), between(begin, arrivesAt)];
+    return { id, from, to, shape, term, sent, arrives, isDecisive: decisive.includes(message) };
+  });
+  const waited = saved === undefined ? undefined : between(begin, saved);
+  const last = Math.max(...arrows.map(({ arrives }) => arrives));
+  return { arrows, waited, length: micros(Math.min(last, MAX_LENGTH_FACTOR * (waited ?? last))) };
+}
+
+/** The messages that prompted and announced the first appointment or, failing that, the first in-sync change. */
+function extractDecision(
+  events: Chronicle["events"],
+  arriving: readonly ChronicleMessage[],
+): MessageSequence | undefined {
+  const facts = events.flatMap((event) => event.facts.map((reported) => ({ id: event.id, reported })));
+  const decision =
+    facts.find(({ reported }) => reported.fact.kind === "leaderAppointed") ??
+    facts.find(({ reported }) => reported.fact.kind === "inSyncChanged");
+  if (decision === undefined) return undefined;
+  const shown = arriving.filter(({ sentIn, arrivedIn }) => sentIn === decision.id || arrivedIn === decision.id);
+  if (shown.length === 0) return undefined;
+  const labels: Partial<Record<MessageShape, string | undefined>> = {
+    ping: "ping",
+    connectionClosed: "closed",
+    pingReply: labelDecision(decision.reported),
+  };
+  const sequence = toSequence(shown, shown);
+  return { ...sequence, arrows: sequence.arrows.map((arrow) => ({ ...arrow, label: labels[arrow.shape] })) };
+}
+
+/**
+ * Extracts the election or the controller's decision from part of a run or, failing that, its first write. With
+ * `until`, the diagram also includes the first search and ends at that time, so that several diagrams share a scale.
+ */
+export function extractMessageSequence(
+  chronicle: Pick<Chronicle, "events" | "messages">,
+  until?: Micros,
+): MessageSequence | undefined {
+  const causeOf = createCauseLookup(chronicle);
+  const chainTo = (message: ChronicleMessage | undefined): readonly ChronicleMessage[] =>
+    message === undefined ? [] : [...chainTo(causeOf(message)), message];
+  const arriving = chronicle.messages.filter(({ lost }) => lost === undefined);
+  const votes = arriving.filter(({ shape }) => ELECTION_MESSAGES.has(shape));
+  if (votes.length > 0) return toSequence(votes, votes);
+  const decision = until === undefined ? extractDecision(chronicle.events, arriving) : undefined;
+  if (decision !== undefined) return decision;
+  const write = arriving.find(({ shape }) => shape === "write");
+  if (write === undefined) return undefined;
+  const shown = arriving.filter((message) => {
+    const chain = chainTo(message);
+    return chain[0] === write && chain.every(({ shape }) => WRITE_MESSAGES.has(shape));
+  });
+  const saved = shown.find(({ shape }) => shape === "acknowledgement");
+  if (until === undefined) return toSequence(shown, chainTo(saved), saved?.arrivesAt);
+  const asked = arriving.find(
+    ({ shape, from, sentAt }) => shape === "search" && isClient(from) && sentAt >= write.sentAt,
+  );
+  const answer = arriving.find((message) => isClient(message.to) && chainTo(message)[0] === asked);
+  const way = toSequence([...shown, ...chainTo(answer)], [...chainTo(saved), ...chainTo(answer)], saved?.arrivesAt);
+  const since = (at: Micros) => between(write.sentAt, at);
+  const search = asked &&
+    answer && { client: asked.from, asked: since(asked.sentAt), answered: since(answer.arrivesAt) };
+  return { ...way, length: since(until), search };
+}
+
+/** Lists each participant once: clients first, then replicas by id, then the controller. */
+export function sequenceParticipants({ arrows }: MessageSequence): readonly Address[] {
+  const members = new Set(arrows.flatMap(({ from, to }) => [from, to]));
+  return [...members].sort((one, other) => Number(isClient(other)) - Number(isClient(one)) || one - other);
+}

@@ -1,0 +1,247 @@
+/** The space-time diagram's model: its time scale, a lifeline for each participant, and message arrows. */
+import { bisector } from "d3";
+import {
+  type Address,
+  CONTROLLER,
+  type ControllerId,
+  clientIds,
+  isReplica,
+  type ReplicaId,
+  replicaIds,
+} from "../../../base/ids.ts";
+import type { ControllerStatus } from "../../../model/protocol/controller/controller.ts";
+import type { InitialControllerState } from "../../../model/protocol/controller/controllerChronicle.ts";
+import type {
+  ChronicleEvent,
+  ChronicleMessage,
+  InitialReplicaState,
+} from "../../../model/protocol/events/chronicle.ts";
+import { FAULTS, isControllerCommand } from "../../../model/protocol/faults/faultTable.ts";
+import type { Role } from "../../../model/protocol/replication/step.ts";
+
+/** A contiguous part of a run, with its events in time order. Times are in virtual microseconds. */
+export interface RunSegment {
+  readonly from: number;
+  readonly to: number;
+  readonly beginning: readonly InitialReplicaState[];
+  readonly controller?: InitialControllerState | undefined;
+  readonly events: readonly ChronicleEvent[];
+  readonly messages: readonly ChronicleMessage[];
+}
+
+export const EMPTY_SEGMENT: RunSegment = { from: 0, to: 0, beginning: [], events: [], messages: [] };
+
+/** Whether events are spaced in proportion to time ("true") or evenly. */
+export type EventSpacing = "true" | "even";
+
+/** Axis units between evenly spaced events. With proportional spacing, one unit is a millisecond. */
+const EVEN_STEP = 4;
+
+/** A strictly increasing mapping from virtual microseconds to axis positions (`placeOf`), and its inverse. */
+export interface TimeScale {
+  readonly placeOf: (at: number) => number;
+  readonly instantOf: (place: number) => number;
+}
+
+const TRUE_SCALE: TimeScale = { placeOf: (at) => at / 1_000, instantOf: (place) => place * 1_000 };
+
+const byValue = bisector((value: number) => value);
+
+/** Linear interpolation between the nearest two of the given values, and continuation with `slope` outside them. */
+function interpolate(from: readonly number[], to: readonly number[], value: number, slope: number): number {
+  const at = byValue.right(from, value) - 1;
+  const [x0, y0] = [from[Math.max(0, at)] ?? 0, to[Math.max(0, at)] ?? 0];
+  const [x1, y1] = [from[at + 1], to[at + 1]];
+  if (at < 0 || x1 === undefined || y1 === undefined) return y0 + (value - x0) * slope;
+  return y0 + ((value - x0) / (x1 - x0)) * (y1 - y0);
+}
+
+/** With even spacing, an event's position depends only on its id, so it does not move when more events load. */
+export function timeScale({ events }: RunSegment, spacing: EventSpacing): TimeScale {
+  if (spacing === "true") return TRUE_SCALE;
+  const instants: number[] = [];
+  const places: number[] = [];
+  for (const { at, id } of events) {
+    if (id < 0 || at === instants.at(-1)) continue;
+    instants.push(at);
+    places.push(id * EVEN_STEP);
+  }
+  if (instants.length < 2) return TRUE_SCALE;
+  return {
+    placeOf: (at) => interpolate(instants, places, at, 1 / 1_000),
+    instantOf: (place) => interpolate(places, instants, place, 1_000),
+  };
+}
+
+/** Returns each lifeline's offset across the time axis, in pixels. The controller comes first, and clients last. */
+export function layoutLifelines(
+  replicas: number,
+  clients: number,
+  room: number,
+  hasController = false,
+): ReadonlyMap<Address, number> {
+  const who: readonly Address[] = [...replicaIds(replicas), ...clientIds(clients)];
+  // There is some extra space between replicas and clients.
+  // The controller has extra space for its long name.
+  const first = hasController ? 1.5 : 0;
+  const step = room / Math.max(1, first + who.length + (clients > 0 ? 0.5 : 0));
+  const lines = who.map((address, at): [Address, number] => [
+    address,
+    step * (first + at + 0.5 + (isReplica(address) ? 0 : 0.5)),
+  ]);
+  return new Map(hasController ? [[CONTROLLER, step / 2], ...lines] : lines);
+}
+
+/** An interval, in virtual microseconds, during which a replica's state, term and role are constant. */
+export interface LifelineInterval {
+  readonly who: ReplicaId | ControllerId;
+  readonly from: number;
+  readonly to: number;
+  readonly state: "up" | "down" | "paused";
+  readonly term: number;
+  readonly role: Role | "controller";
+}
+
+/** The replica that permanently leaves the cluster in this event, if any. */
+function departingReplica({ who, facts }: ChronicleEvent): Address | undefined {
+  for (const { fact } of facts) {
+    if (fact.kind === "removalHeard") return who;
+    if (fact.kind === "replicaLeft") return fact.replicaId;
+  }
+  return undefined;
+}
+
+function restoresCluster({ who, facts }: ChronicleEvent): boolean {
+  return (
+    who === undefined && facts.some(({ fact }) => fact.kind === "commandDone" && fact.command.kind === "restoreBackup")
+  );
+}
+
+/** The state of a replica after `event`. Events of others, and commands that were not executed, change nothing. */
+export function replicaStateAfter(before: InitialReplicaState, event: ChronicleEvent): InitialReplicaState {
+  const { who, trigger, standing } = event;
+  if (departingReplica(event) === before.replicaId) return { ...before, hasLeft: true };
+  if (who !== before.replicaId && !restoresCluster(event)) return before;
+  if (trigger.kind !== "command") return standing === undefined ? before : { ...before, standing };
+  // A replica that stops keeps its term on disk, but no longer leads.
+  const stopped = before.standing && { ...before.standing, role: "follower" as const };
+  switch (trigger.command.kind) {
+    case "crash":
+      return { ...before, alive: false, paused: false, standing: stopped };
+    case "restart":
+    case "wipe":
+    case "restoreBackup":
+      return { ...before, alive: true, paused: false, standing: stopped };
+    case "pause":
+      return { ...before, paused: true };
+    case "resume":
+      return { ...before, paused: false };
+    default:
+      return before;
+  }
+}
+
+function shownOf({ alive, paused, standing }: InitialReplicaState): Pick<LifelineInterval, "state" | "term" | "role"> {
+  const state = alive ? (paused ? "paused" : "up") : "down";
+  return { state, term: standing?.term ?? 0, role: standing?.role ?? "follower" };
+}
+
+export function controllerStatusAfter(
+  before: ControllerStatus,
+  { who, trigger, facts }: ChronicleEvent,
+): ControllerStatus {
+  // The line shows a controller without a leading member as down.
+  if (facts.some(({ fact }) => fact.kind === "controllerResumed")) return "up";
+  if (who !== CONTROLLER && before === "up" && facts.some(({ fact }) => fact.kind === "controllerStopped"))
+    return "down";
+  return who === CONTROLLER && trigger.kind === "command" && isControllerCommand(trigger.command)
+    ? (FAULTS[trigger.command.kind].to ?? before)
+    : before;
+}
+
+function buildControllerIntervals({ from, to, controller, events }: RunSegment): readonly LifelineInterval[] {
+  if (controller === undefined) return [];
+  const closed: LifelineInterval[] = [];
+  let open: LifelineInterval = { who: CONTROLLER, from, to, state: controller.status, term: 0, role: "controller" };
+  for (const event of events) {
+    const state = controllerStatusAfter(open.state, event);
+    if (state === open.state) continue;
+    if (event.at > open.from) closed.push({ ...open, to: event.at });
+    open = { ...open, from: event.at, state };
+  }
+  return [...closed, open];
+}
+
+/** The lines of all replicas and the controller, divided into intervals without changes. */
+export function buildLifelineIntervals(segment: RunSegment): readonly LifelineInterval[] {
+  const { from, to, beginning, events } = segment;
+  const present = beginning.filter(({ hasLeft, joinsAt = from }) => hasLeft !== true && joinsAt <= to);
+  const open = new Map<Address, { known: InitialReplicaState; stretch: LifelineInterval }>(
+    present.map((known) => [
+      known.replicaId,
+      { known, stretch: { who: known.replicaId, from: Math.max(from, known.joinsAt ?? from), to, ...shownOf(known) } },
+    ]),
+  );
+  const stretches: LifelineInterval[] = [];
+  const advance = (who: Address, event: ChronicleEvent): void => {
+    const line = open.get(who);
+    if (line === undefined) return;
+    const { stretch } = line;
+    line.known = replicaStateAfter(line.known, event);
+    const next = { ...stretch, from: event.at, ...shownOf(line.known) };
+    if (next.state === stretch.state && next.term === stretch.term && next.role === stretch.role) return;
+    if (event.at > stretch.from) stretches.push({ ...stretch, to: event.at });
+    line.stretch = next;
+  };
+  for (const event of events) {
+    const leaver = departingReplica(event);
+    const last = leaver && open.get(leaver);
+    if (last) {
+      stretches.push({ ...last.stretch, to: event.at });
+      open.delete(leaver);
+    }
+    if (event.who !== undefined) advance(event.who, event);
+    else for (const who of open.keys()) advance(who, event);
+  }
+  return [...stretches, ...[...open.values()].map(({ stretch }) => stretch), ...buildControllerIntervals(segment)];
+}
+
+/** A message's arrow. Times are in virtual microseconds. */
+export interface MessageArrow {
+  readonly message: ChronicleMessage;
+  readonly sentAt: number;
+  readonly arrivesAt: number;
+  /** The share of the arrow that is drawn, from 0 to 1. It is less than 1 for a lost message. */
+  readonly reach: number;
+}
+
+/** The arrows of all messages, in order of sending. The arrow of a lost message ends after 20 to 90 % of its length. */
+export function buildMessageArrows({ messages }: RunSegment): readonly MessageArrow[] {
+  return messages
+    .map((message): MessageArrow => {
+      const { sentAt, arrivesAt, lost } = message;
+      const share = lost === undefined ? 1 : (lost.at - sentAt) / Math.max(1, arrivesAt - sentAt);
+      return { message, sentAt, arrivesAt, reach: lost === undefined ? 1 : Math.min(0.9, Math.max(0.2, share)) };
+    })
+    .sort((a, b) => a.sentAt - b.sentAt);
+}
+
+/** The longest travel time in microseconds. An arrow that started this long before a window may still be visible. */
+export function maxTravelTime(arrows: readonly MessageArrow[]): number {
+  return arrows.reduce((longest, { sentAt, arrivesAt }) => Math.max(longest, arrivesAt - sentAt), 0);
+}
+
+/**
+ * Returns the arrows that overlap a time range. `arrows` must be sorted by send time, and `longest` is their maximum
+ * travel time.
+ */
+export function arrowsWithin(
+  arrows: readonly MessageArrow[],
+  longest: number,
+  from: number,
+  to: number,
+): readonly MessageArrow[] {
+  const bySending = bisector(({ sentAt }: MessageArrow) => sentAt);
+  const sent = arrows.slice(bySending.right(arrows, from - longest - 1), bySending.right(arrows, to));
+  return sent.filter(({ arrivesAt }) => arrivesAt >= from);
+}

@@ -1,0 +1,50 @@
+/** Converts a line that the user draws across the stage into a network partition. */
+
+import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { centreOf, crossProduct, type Point } from "../geometry.ts";
+import type { ClientHome } from "../stage/stageInput.ts";
+import { type StageLayout, undirectedLinkKey } from "../stage/stageLayout.ts";
+
+export interface DrawnPartition {
+  /** The two groups. The one with the lowest replica is first, and replicas come before clients. */
+  readonly groups: readonly [readonly Address[], readonly Address[]];
+  /** Keys of the links that the drawn line cuts. */
+  readonly crossed: ReadonlySet<string>;
+  /** The two groups as text: "r1 r2 c1 | r3 r4 r5". */
+  readonly words: string;
+}
+
+/** Splits the cluster along the line through `a` and `b`. Returns undefined if it separates only clients, or nothing. */
+export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): DrawnPartition | undefined {
+  const standing: readonly (readonly [Address, Point])[] = [
+    ...layout.replicas.map((replica): [Address, Point] => [replica.replicaId, replica]),
+    ...(layout.controller ? [[CONTROLLER, centreOf(layout.controller)] as const] : []),
+    ...layout.clients.map((client): [Address, Point] => [client.clientId, centreOf(client.pill)]),
+  ];
+  const isFirst = (point: Point) => crossProduct(a, b, point) > 0;
+  const lead = layout.replicas[0];
+  if (lead === undefined) return undefined;
+  const withLead = isFirst(lead);
+  const near = standing.flatMap(([address, point]) => (isFirst(point) === withLead ? [address] : []));
+  const far = standing.flatMap(([address, point]) => (isFirst(point) === withLead ? [] : [address]));
+  if (far.every(isClient)) return undefined;
+  const crossed = layout.links.filter(({ from, to }) => near.includes(from) !== near.includes(to));
+  return {
+    groups: [near, far],
+    crossed: new Set(crossed.map(({ from, to }) => undirectedLinkKey(from, to))),
+    words: [near, far].map((group) => group.map(shownName).join(" ")).join("  |  "),
+  };
+}
+
+/** A client that is not on the stage stays with its replica. In no group, it would be cut off from both sides. */
+export function withUndrawnClients(
+  groups: DrawnPartition["groups"],
+  clients: readonly ClientHome[],
+): readonly (readonly Address[])[] {
+  const undrawn = clients.filter(({ clientId }) => !groups.flat().includes(clientId));
+  return groups.map((group) => [
+    ...group,
+    ...undrawn.flatMap(({ clientId, home }) => (group.includes(home) ? clientId : [])),
+  ]);
+}

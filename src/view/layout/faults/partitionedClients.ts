@@ -1,0 +1,60 @@
+/** Moves each client that a partition separates from its home replica next to a replica that it can reach. */
+import { present } from "../../../base/assert.ts";
+import type { ReplicaId } from "../../../base/ids.ts";
+import { placeInColumns } from "../stage/clientColumns.ts";
+import type { StageFit } from "../stage/fitToViewport.ts";
+import {
+  type ClientPlacement,
+  findReplicaPosition,
+  placeClient,
+  type ReplicaPosition,
+} from "../stage/labelPlacement.ts";
+import type { ClientHome, StageInput } from "../stage/stageInput.ts";
+import type { StageSize } from "../stage/stageSizes.ts";
+import { partitionGroupIndex } from "./partitionGroups.ts";
+
+/** The reachable replicas in the order in which the client tries them, from its home on. Without any, only its home. */
+function reachableReplicas(
+  { clientId, home }: ClientHome,
+  fit: StageFit,
+  groups: StageInput["groups"],
+): readonly ReplicaPosition[] {
+  const from = findReplicaPosition(home, fit);
+  const stands = fit.stands.filter((stand) => stand.own === undefined);
+  const own = stands.filter(
+    ({ replicaId }) => partitionGroupIndex(groups, replicaId) === partitionGroupIndex(groups, clientId),
+  );
+  if (own.length === 0) return [from];
+  return [...own.filter(({ replicaId }) => replicaId >= home), ...own.filter(({ replicaId }) => replicaId < home)];
+}
+
+/** The replica to which a client's link leads: the one that it asks, or else the first that its retries will reach. */
+export function findAskedReplica(client: ClientHome, fit: StageFit, groups: StageInput["groups"]): ReplicaId {
+  const reachable = reachableReplicas(client, fit, groups).map(({ replicaId }) => replicaId);
+  return reachable.find((id) => id === client.fallback) ?? reachable[0] ?? client.home;
+}
+
+/** A client that does not fit on its own side stays by its home replica, with its link shown as disconnected. */
+export function placeClientsForPartition(
+  size: StageSize,
+  fit: StageFit,
+  { clients, groups }: StageInput,
+): readonly ClientPlacement[] {
+  if (fit.seating === "columns") {
+    const seatOf = (client: ClientHome) => ({
+      clientId: client.clientId,
+      owner: present(reachableReplicas(client, fit, groups)[0], "a replica for a client"),
+    });
+    return placeInColumns(size, clients.map(seatOf));
+  }
+  let { shops } = fit;
+  for (const client of clients) {
+    const shop = shops.find(({ clientId }) => clientId === client.clientId);
+    const hosts = reachableReplicas(client, fit, groups);
+    if (shop === undefined || hosts.includes(shop.owner)) continue;
+    const others = { ...fit, shops: shops.filter((other) => other !== shop) };
+    const there = hosts.map((host) => placeClient(shop.clientId, host, others)).find((place) => place !== undefined);
+    shops = shops.map((other) => (other === shop ? (there ?? shop) : other));
+  }
+  return shops;
+}

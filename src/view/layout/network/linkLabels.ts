@@ -1,0 +1,93 @@
+/** Positions latency and rate labels beside their links, clear of passing messages. */
+import type { Address } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import { type Box, boxCentredAt, centreOf, direction, movePoint, overlapArea, type Point } from "../geometry.ts";
+import { countLinksUnder, findBestFreeBox, type Obstacles } from "../stage/freeSpace.ts";
+import { type DrawnLink, type LinkPath, pointOnPath } from "./linkPaths.ts";
+
+/** A link and the position of its label. */
+export interface LinkLayout extends DrawnLink, LabelledLink {
+  /** Usual round trip between the regions of the link's two ends; absent within a region. */
+  readonly gap?: Micros;
+  /** True for the single link that shows the round trip between its two regions. */
+  readonly tellsGap?: boolean;
+  /** Latency added to the configured one because an endpoint is distant. */
+  readonly extra?: Micros;
+  /** Whether this link shows its latency. Only defined if an endpoint is distant. */
+  readonly tellsFar?: boolean;
+}
+
+interface LabelledLink {
+  /** Centre of the link's label. */
+  readonly labelAt: Point;
+  /** Whether a message rate shown at `labelAt` would be clear of all elements and links. */
+  readonly hasRateRoom: boolean;
+}
+
+/** Labels of long-distance links, which are placed before all other link labels. */
+export interface DistanceLabels {
+  readonly distant: ReadonlyMap<DrawnLink, Partial<LinkLayout>>;
+  /** The obstacles on the stage, including these labels. */
+  readonly taken: Obstacles;
+}
+
+/** Fits a label such as "70.5 ms". */
+const LABEL_SIZE = { width: 62, height: 20 };
+/** Candidate label positions, as fractions of the link's length. */
+const LABEL_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.25, 0.75];
+const LABEL_OFFSETS = [0, 14, 30, 50];
+
+/** The box that a link's label takes around its centre. */
+export function labelBox(centre: Point): Box {
+  return boxCentredAt(centre, LABEL_SIZE);
+}
+
+/** Returns the free label box nearest the link, if any. At equal distance, prefers a box clear of those in `beside`. */
+export function placeLinkLabel(path: LinkPath, taken: Obstacles, beside: readonly Box[] = []): Box | undefined {
+  const { x, y } = direction(path.a, path.b);
+  const aside = (Math.abs(y) * LABEL_SIZE.width + Math.abs(x) * LABEL_SIZE.height) / 2 + 5;
+  // As a last resort, put the label on the link itself.
+  for (const away of [...LABEL_OFFSETS.map((further) => aside + further), 0]) {
+    const spots = LABEL_FRACTIONS.flatMap((share) =>
+      [1, -1].map((side) => labelBox(movePoint(pointOnPath(path, share), { x: -y, y: x }, side * away))),
+    );
+    const apart = spots.filter((spot) => beside.every((other) => overlapArea(spot, other) === 0));
+    const box =
+      findBestFreeBox(apart, taken) ?? (apart.length < spots.length ? findBestFreeBox(spots, taken) : undefined);
+    if (box !== undefined) return box;
+  }
+  return undefined;
+}
+
+/** Places every link's label clear of `taken`. */
+export function withLabels(links: readonly DrawnLink[], { distant, taken }: DistanceLabels): readonly LinkLayout[] {
+  /** Labels placed so far, by sender. A replica's links are often slow together, so their labels must not overlap. */
+  const labels = new Map<Address, readonly Box[]>();
+  return links.map((link) => {
+    const beside = labels.get(link.from) ?? [];
+    const box = placeLinkLabel(link.path, taken, beside);
+    if (box !== undefined) labels.set(link.from, [...beside, box]);
+    const labelAt = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);
+    const hasRateRoom = box !== undefined && countLinksUnder(boxCentredAt(labelAt, RATE_LABEL_SIZE), taken) === 0;
+    return { ...link, labelAt, hasRateRoom, ...distant.get(link) };
+  });
+}
+
+/** Fits a rate such as "120/s". */
+const RATE_LABEL_SIZE = { width: 48, height: 20 };
+
+/** Selects the links whose rate label overlaps neither a label in `told` nor the rate of an earlier link in `busy`. */
+export function selectReadableRates<Link extends LabelledLink>(
+  busy: readonly Link[],
+  told: readonly LabelledLink[],
+): ReadonlySet<Link> {
+  const labels = told.map(({ labelAt }) => labelBox(labelAt));
+  const readable = new Set<Link>();
+  for (const link of busy) {
+    const box = boxCentredAt(link.labelAt, RATE_LABEL_SIZE);
+    if (!link.hasRateRoom || labels.some((label) => overlapArea(label, box) > 0)) continue;
+    labels.push(box);
+    readable.add(link);
+  }
+  return readable;
+}

@@ -1,0 +1,139 @@
+/** The paths of messages between replicas and clients, straight unless another replica is in the way. */
+import type { Address } from "../../../base/ids.ts";
+import {
+  type Box,
+  type Circle,
+  centreOf,
+  centroid,
+  crossProduct,
+  direction,
+  distance,
+  distanceToSegment,
+  edgeTowards,
+  interpolatePoint,
+  intersectionFraction,
+  midpoint,
+  movePoint,
+  type Point,
+  type Segment,
+} from "../geometry.ts";
+
+/** A path from `a` to `b`: a quadratic curve if there is a `control` point, otherwise a straight line. */
+export interface LinkPath {
+  readonly a: Point;
+  readonly b: Point;
+  readonly control: Point | undefined;
+  /** Where a partition line crosses the path, from 0 to 1. Undefined if none does. */
+  readonly wallAt: number | undefined;
+}
+
+/** A link between two replicas (`from` has the lower id), or from a client to the replica beside it. */
+export interface DrawnLink {
+  readonly from: Address;
+  readonly to: Address;
+  readonly path: LinkPath;
+}
+
+/** Candidate distances between the straight line and the curve's control point. */
+const BEND_OFFSETS = [12, 24, 40, 60, 90, 130, 190, 260];
+const LENGTH_SAMPLES = 12;
+/** Number of straight lines that approximate a curved path. */
+const CURVE_SEGMENTS = 8;
+
+/**
+ * Routes a link between two replicas (circles) or clients (boxes), stopping `gap` short of each. The path curves around
+ * any of `discs` in its way, preferably towards the stage's centre. Only curves accepted by `isAllowed` are used. If
+ * none is clear, returns the path with the least overlap.
+ */
+export function routeLink(
+  from: Circle | Box,
+  to: Circle | Box,
+  discs: readonly Circle[],
+  gap: number,
+  isAllowed: (bent: LinkPath) => boolean,
+): LinkPath {
+  const [start, end] = [centreOfEnd(from), centreOfEnd(to)];
+  const through = (control: Point | undefined): LinkPath => ({
+    a: exitPoint(from, control ?? end, gap),
+    b: exitPoint(to, control ?? start, gap),
+    control,
+    wallAt: undefined,
+  });
+  const clearanceOf = (path: LinkPath) =>
+    Math.min(
+      0,
+      ...flattenPath(path).flatMap((piece) => discs.map((disc) => distanceToSegment(disc, piece) - disc.radius)),
+    );
+  const straight = through(undefined);
+  if (clearanceOf(straight) === 0) return straight;
+  const { x, y } = direction(start, end);
+  const inwards = crossProduct(start, end, centroid(discs)) < 0 ? -1 : 1;
+  const bends = BEND_OFFSETS.flatMap((bend) => [inwards * bend, -inwards * bend]);
+  let best = { path: straight, air: clearanceOf(straight) };
+  for (const bend of bends) {
+    const path = through(movePoint(midpoint(start, end), { x: -y, y: x }, bend));
+    const air = clearanceOf(path);
+    if (air > best.air && isAllowed(path)) best = { path, air };
+    if (best.air === 0) break;
+  }
+  return best.path;
+}
+
+function centreOfEnd(end: Circle | Box): Point {
+  return "radius" in end ? end : centreOf(end);
+}
+
+function exitPoint(end: Circle | Box, target: Point, gap: number): Point {
+  const heading = direction(centreOfEnd(end), target);
+  return "radius" in end
+    ? movePoint(end, heading, end.radius + gap)
+    : movePoint(edgeTowards(end, target), heading, gap / 2);
+}
+
+/** The point on a link's path at `share` of its length, from 0 to 1. */
+export function pointOnPath({ a, b, control }: LinkPath, share: number): Point {
+  if (control === undefined) return interpolatePoint(a, b, share);
+  return interpolatePoint(interpolatePoint(a, control, share), interpolatePoint(control, b, share), share);
+}
+
+/** The direction in which messages travel, as a unit vector, at `share` of a link's path from 0 to 1. */
+export function headingOnPath({ a, b, control }: LinkPath, share: number): Point {
+  if (control === undefined) return direction(a, b);
+  return direction(interpolatePoint(a, control, share), interpolatePoint(control, b, share));
+}
+
+/** The length of a link's path in CSS pixels. */
+export function linkPathLength(path: LinkPath): number {
+  if (path.control === undefined) return distance(path.a, path.b);
+  let length = 0;
+  for (let step = 0; step < LENGTH_SAMPLES; step += 1) {
+    length += distance(pointOnPath(path, step / LENGTH_SAMPLES), pointOnPath(path, (step + 1) / LENGTH_SAMPLES));
+  }
+  return length;
+}
+
+export function reversePath({ a, b, control, wallAt }: LinkPath): LinkPath {
+  return { a: b, b: a, control, wallAt: wallAt === undefined ? undefined : 1 - wallAt };
+}
+
+/** Sets `wallAt` to the first point where a partition line crosses the path. */
+export function withPartitionCrossing(path: LinkPath, walls: readonly Segment[]): LinkPath {
+  if (walls.length === 0) return path;
+  const pieces = flattenPath(path);
+  for (const [at, piece] of pieces.entries()) {
+    for (const wall of walls) {
+      const share = intersectionFraction(piece, wall);
+      if (share !== undefined) return { ...path, wallAt: (at + share) / pieces.length };
+    }
+  }
+  return path;
+}
+
+/** The path of a link as straight lines: one, or several that approximate a curve. */
+export function flattenPath(path: LinkPath): readonly Segment[] {
+  if (path.control === undefined) return [{ a: path.a, b: path.b }];
+  return Array.from({ length: CURVE_SEGMENTS }, (_, at) => ({
+    a: pointOnPath(path, at / CURVE_SEGMENTS),
+    b: pointOnPath(path, (at + 1) / CURVE_SEGMENTS),
+  }));
+}

@@ -1,0 +1,155 @@
+/** Derives a link's faults from the network settings and partitions, and chooses its line style and label. */
+import { type Address, isClient } from "../../../base/ids.ts";
+import { after, later, type Micros, micros, toMillis, ZERO } from "../../../base/units.ts";
+import { type LinkQuality, linkQualityOverride, type NetworkConfig } from "../../../model/protocol/config/config.ts";
+import type { Frame } from "../../../model/protocol/frame.ts";
+import { longestLatency, meanLatency, scaledLatency } from "../../../model/protocol/network/latency.ts";
+import { partitionGroupIndex } from "../faults/partitionGroups.ts";
+
+interface DirectionState {
+  /** Whether this direction is disconnected by a link fault rather than a partition. */
+  readonly cut: boolean;
+  /** Mean latency divided by the usual latency of the network. */
+  readonly slowness: number;
+  readonly latency: Micros;
+  /** The share of lost messages if it is higher than the network's usual one, otherwise 0. */
+  readonly loss: number;
+}
+
+/** The state of a link in both directions; `forth` is from its first end to its second. */
+export interface LinkState {
+  readonly forth: DirectionState;
+  readonly back: DirectionState;
+  /** True when a partition separates the two ends of the link. */
+  readonly walled: boolean;
+}
+
+type LinkStyle = "healthy" | "slow" | "lossy" | "cutForth" | "cutBack" | "cutBoth" | "walled";
+
+/**
+ * `gap` is the normal round trip between the endpoints' regions, which does not count as slow. `extra` is the latency
+ * added by a distant endpoint.
+ */
+export function linkState(
+  frame: Pick<Frame, "config" | "groups">,
+  isCut: (from: Address, to: Address) => boolean,
+  from: Address,
+  to: Address,
+  gap?: Micros,
+  extra?: Micros,
+): LinkState {
+  const walled =
+    frame.groups.length > 0 && partitionGroupIndex(frame.groups, from) !== partitionGroupIndex(frame.groups, to);
+  const state = (a: Address, b: Address): DirectionState => ({
+    cut: !walled && isCut(a, b),
+    ...deviationFromDefault(frame.config.network, a, b, gap, extra),
+  });
+  return { forth: state(from, to), back: state(to, from), walled };
+}
+
+/** The mean latency of a link. If the mean is infinite, it is a latency that 999 of 1,000 messages do not exceed. */
+function defaultLatency({ latency }: LinkQuality): Micros {
+  const mean = meanLatency(latency);
+  return Number.isFinite(mean) ? micros(mean) : longestLatency(latency);
+}
+
+function deviationFromDefault(
+  network: NetworkConfig,
+  from: Address,
+  to: Address,
+  gap?: Micros,
+  extra = ZERO,
+): Omit<DirectionState, "cut"> {
+  const own = linkQualityOverride(network, from, to);
+  const usual = gap === undefined ? defaultLatency(network.quality) : micros(gap / 2);
+  if (own === undefined && extra === 0) return { slowness: 1, latency: usual, loss: 0 };
+  const { loss } = own ?? network.quality;
+  const latency = after(own === undefined ? usual : defaultLatency(own), extra);
+  const slowness = usual > 0 ? latency / usual : 1;
+  return { slowness, latency, loss: loss > network.quality.loss ? loss : 0 };
+}
+
+/** The quality of a link after its latency was multiplied by `factor`. */
+export function withScaledLatency(quality: LinkQuality, factor: number): LinkQuality {
+  return { ...quality, latency: scaledLatency(quality.latency, factor) };
+}
+
+/** Disconnection takes precedence over packet loss, and packet loss over delay. */
+export function linkStyle(state: LinkState): LinkStyle {
+  if (state.walled) return "walled";
+  if (state.forth.cut && state.back.cut) return "cutBoth";
+  if (state.forth.cut) return "cutForth";
+  if (state.back.cut) return "cutBack";
+  if (worstLoss(state) > 0) return "lossy";
+  return isSlow(state) ? "slow" : "healthy";
+}
+
+function worstLoss(state: LinkState): number {
+  return Math.max(state.forth.loss, state.back.loss);
+}
+
+function worstSlowness(state: LinkState): number {
+  return Math.max(state.forth.slowness, state.back.slowness);
+}
+
+function isSlow(state: LinkState): boolean {
+  return worstSlowness(state) >= 1.05;
+}
+
+interface LinkWithState {
+  readonly from: Address;
+  readonly state: LinkState;
+  /** Present if an end is far away. */
+  readonly tellsFar?: boolean;
+}
+
+/**
+ * Returns a predicate for slow links that should be drawn solid instead of dotted. A distant replica's links show
+ * latency by their length. Next to them, dots would make the fastest link between replicas look like the worst.
+ */
+export function createSolidLinkTest(links: readonly LinkWithState[]): (link: LinkWithState) => boolean {
+  if (links.every(({ tellsFar }) => tellsFar === undefined)) return () => false;
+  const least = Math.min(...links.flatMap(({ from, state }) => (isClient(from) ? [] : maxLatency(state))));
+  return ({ from, state, tellsFar }) => tellsFar !== undefined || (!isClient(from) && maxLatency(state) === least);
+}
+
+function maxLatency({ forth, back }: LinkState): Micros {
+  return later(forth.latency, back.latency);
+}
+
+/** The mean latency of the slower direction, such as "62 ms". */
+function formatMaxLatency(state: LinkState): string {
+  const longer = toMillis(maxLatency(state));
+  return `${longer >= 10 ? Math.round(longer) : round1(longer)} ms`;
+}
+
+/** The label of a link: its latency ("62 ms"), its losses ("20%"), both, or nothing. */
+export function linkLabel(state: LinkState): string {
+  const slow = isSlow(state) ? formatMaxLatency(state) : "";
+  const loss = worstLoss(state) > 0 ? `${round1(worstLoss(state) * 100)}%` : "";
+  return [slow, loss].filter((part) => part !== "").join(", ");
+}
+
+/** The state of a link in words, for screen readers. `forth` and `back` name the senders of the two directions. */
+export function describeLinkState(state: LinkState, forth: string, back: string): string {
+  const words: string[] = [];
+  if (state.walled) words.push("blocked by the partition");
+  else if (state.forth.cut && state.back.cut) words.push("disconnected");
+  else if (state.forth.cut) words.push(`blocked from ${forth}`);
+  else if (state.back.cut) words.push(`blocked from ${back}`);
+  if (isSlow(state)) words.push(`slow, ${formatMaxLatency(state)} one way`);
+  if (worstLoss(state) > 0) words.push(`${round1(worstLoss(state) * 100)}% packet loss`);
+  return words.length === 0 ? "healthy" : words.join(", ");
+}
+
+/** The SVG dash pattern of a link: dots are further apart on slower ones, and gaps are longer with more losses. */
+export function linkDashes(state: LinkState): string {
+  const style = linkStyle(state);
+  if (style === "slow") return `1.5 ${Math.min(14, 2 + worstSlowness(state) * 1.2).toFixed(1)}`;
+  if (style === "lossy") return `${(24 * (1 - worstLoss(state))).toFixed(1)} ${(4 + 24 * worstLoss(state)).toFixed(1)}`;
+  return "";
+}
+
+function round1(value: number): string {
+  return String(Math.round(value * 10) / 10);
+}

@@ -1,0 +1,77 @@
+/**
+ * Derives how far from the others a replica is drawn from its link latencies, which come from the `distance` command
+ * and from per-link overrides. Clusters with regions use `regionMap.ts` instead.
+ */
+import type { ReplicaId } from "../../../base/ids.ts";
+import { type Micros, micros, millis, ZERO } from "../../../base/units.ts";
+import type { NetworkConfig } from "../../../model/protocol/config/config.ts";
+import type { Frame } from "../../../model/protocol/frame.ts";
+import { roundTrip } from "../../../model/protocol/network/roundTrips.ts";
+import { clampBetween, type Point } from "../geometry.ts";
+import type { DistantReplica, StageInput } from "../stage/stageInput.ts";
+import { distantRegionGaps } from "./regionMap.ts";
+
+/** The distances that the user can give a replica, expressed as extra one-way latency. */
+export const DISTANCE_STEPS: readonly Micros[] = [ZERO, millis(20), millis(40), millis(80)];
+
+export const LAST_DISTANCE_STEP = DISTANCE_STEPS.length - 1;
+
+/** Returns the index of the nearest of {@link DISTANCE_STEPS}, or one past the end for a much greater distance. */
+export function distanceStep(distance: number): number {
+  return clampBetween(0, Math.round(Math.log2(distance / millis(10))), LAST_DISTANCE_STEP + 1);
+}
+
+/** A replica that the user is dragging or has just released. */
+export interface ReplicaDrag {
+  readonly replicaId: ReplicaId;
+  /** The extra latency that the replica gets if released here. */
+  readonly distance: Micros;
+  /** The pointer's position, and its signed offset from `distance` in steps. Undefined after release. */
+  readonly hand?: { readonly at: Point; readonly beyond: number } | undefined;
+}
+
+/** Mean one-way latency in microseconds to the nearest of `others`, ignoring `distance` commands. */
+function configuredLatencyToNearest(network: NetworkConfig, id: ReplicaId, others: readonly ReplicaId[]): number {
+  return Math.min(...others.flatMap((other) => (other === id ? [] : roundTrip(network, id, other) / 2)));
+}
+
+/** The distance that a command has given a replica. */
+export function assignedDistance({ replicas }: Pick<Frame, "replicas">, id: ReplicaId): Micros {
+  return replicas.find(({ replicaId }) => replicaId === id)?.status.conditions.distance ?? ZERO;
+}
+
+/** Mean one-way latency from the dragged replica to the nearest of `others`. */
+export function latencyToNearestReplica(
+  frame: Pick<Frame, "replicas" | "config">,
+  { replicaId, distance }: ReplicaDrag,
+  others: readonly ReplicaId[],
+): Micros {
+  const latencies = others
+    .filter((other) => other !== replicaId)
+    .map((other) => roundTrip(frame.config.network, replicaId, other) / 2 + assignedDistance(frame, other));
+  return micros(distance + Math.min(...latencies));
+}
+
+/** Adds the distances between regions, the distant replicas and the dragged replica to the layout input. */
+export function withDistances(
+  cast: StageInput,
+  frame: Pick<Frame, "replicas" | "config">,
+  pull?: ReplicaDrag,
+): StageInput {
+  const { network, cluster } = frame.config;
+  const isRing = cluster.regions.length === 0 && cast.ring.length > 1;
+  const latencies =
+    isRing && network.overrides.length > 0
+      ? cast.ring.map((id) => configuredLatencyToNearest(network, id, cast.ring))
+      : [];
+  const usual = Math.min(...latencies);
+  const far = frame.replicas.flatMap(({ replicaId, status }): readonly DistantReplica[] => {
+    const distance = replicaId === pull?.replicaId ? pull.distance : (status.conditions.distance ?? ZERO);
+    const slot = isRing ? cast.ring.indexOf(replicaId) : -1;
+    const way = latencies[slot];
+    const step = slot < 0 ? 0 : distanceStep(distance + (way === undefined ? 0 : way - usual));
+    return distance > 0 || step > 0 ? [{ replicaId, distance, step }] : [];
+  });
+  const held = pull?.hand && { replicaId: pull.replicaId, ...pull.hand };
+  return { ...cast, gaps: distantRegionGaps(network, cast.regions ?? []), far, held };
+}

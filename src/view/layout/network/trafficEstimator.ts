@@ -1,0 +1,72 @@
+/** Estimates each link's message rate with an exponential moving average, because a single frame is too noisy. */
+import type { MessageFrame } from "../../../model/protocol/frame.ts";
+import { undirectedLinkKey } from "../stage/stageLayout.ts";
+import { arrivalsPerSecond, isTooFastToFollow } from "./messagePositions.ts";
+
+/** Time constant of the average, in real seconds. */
+const SMOOTHING_SECONDS = 0.8;
+/** Messages this many times quicker than the slowest are ignored: they are rare, and one would count as thousands. */
+const OUTLIER_FACTOR = 50;
+/** Messages per virtual second below which a link counts as idle. */
+const IDLE_RATE = 0.5;
+
+/** Estimates from successive frames how many messages pass on each link. */
+export class TrafficEstimator {
+  readonly #rates = new Map<string, number>();
+  #perRealSecond = 0;
+  #longest = 0;
+  #tooQuick = false;
+  #started = false;
+
+  /** Adds one frame, `elapsed` real seconds after the last one. The frames of a paused run change nothing. */
+  observe(all: readonly MessageFrame[], elapsed: number, playbackRate: number, playing: boolean): void {
+    if (!playing) return;
+    const lengthOf = ({ deliverAt, sentAt }: MessageFrame) => deliverAt - sentAt;
+    for (const flight of all) this.#longest = Math.max(this.#longest, lengthOf(flight));
+    const flights = all.filter((flight) => lengthOf(flight) * OUTLIER_FACTOR >= this.#longest);
+    const weight = this.#started ? 1 - Math.exp(-Math.max(elapsed, 0.001) / SMOOTHING_SECONDS) : 1;
+    this.#started = true;
+    const now = new Map<string, number>();
+    for (const flight of flights) {
+      const key = undirectedLinkKey(flight.from, flight.to);
+      now.set(key, (now.get(key) ?? 0) + 1e6 / Math.max(1, lengthOf(flight)));
+    }
+    for (const key of new Set([...this.#rates.keys(), ...now.keys()])) {
+      const before = this.#rates.get(key) ?? 0;
+      const rate = before + ((now.get(key) ?? 0) - before) * weight;
+      if (rate < IDLE_RATE / 4 && !now.has(key)) this.#rates.delete(key);
+      else this.#rates.set(key, rate);
+    }
+    this.#perRealSecond += (arrivalsPerSecond(flights) * playbackRate - this.#perRealSecond) * weight;
+    this.#tooQuick = isTooFastToFollow(this.#perRealSecond, this.#tooQuick);
+  }
+
+  /** Resets all rates, because they are meaningless after a jump in time or in another run. */
+  forget(): void {
+    this.#rates.clear();
+    this.#perRealSecond = 0;
+    this.#longest = 0;
+    this.#started = false;
+  }
+
+  /** True when links should show numbers instead of single messages. */
+  get tooQuick(): boolean {
+    return this.#tooQuick;
+  }
+
+  /** Messages per virtual second on the busiest link. */
+  get most(): number {
+    return Math.max(0, ...this.#rates.values());
+  }
+
+  /** Messages per virtual second on one link, in both directions together; 0 when the link is idle. */
+  rateOf(key: string): number {
+    const rate = this.#rates.get(key) ?? 0;
+    return rate < IDLE_RATE ? 0 : rate;
+  }
+}
+
+/** The drawn width in pixels, from 2 to 9, of a link with this many messages per virtual second. */
+export function trafficWidth(perSecond: number): number {
+  return Math.min(9, 2 + Math.sqrt(perSecond) * 0.55);
+}

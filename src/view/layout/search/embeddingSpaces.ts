@@ -1,0 +1,36 @@
+/** Draws the vectors of two embedding models apart on the map, because a vector of one is near no vector of the other. */
+import type { Point } from "../geometry.ts";
+import type { Extent } from "./mapLayout.ts";
+
+/** The frames of the two spaces, in map units. */
+export interface EmbeddingSpaces {
+  readonly first: Extent;
+  readonly second: Extent;
+}
+
+/** As shares of the items' extent: the margin inside a frame, and the gap between the frames. */
+const MARGIN = 0.07;
+const GAP = { beside: 0.06, below: 0.22 } as const;
+
+/** The first space keeps the items' `extent`. The second is to its right or, if `isStacked`, below it. */
+export function separateSpaces(extent: Extent, isStacked: boolean): EmbeddingSpaces {
+  const [width, height] = [extent.right - extent.left || 1, extent.bottom - extent.top || 1];
+  const grow = (x: number, y: number): Extent => ({
+    left: extent.left - MARGIN * width + x,
+    right: extent.right + MARGIN * width + x,
+    top: extent.top - MARGIN * height + y,
+    bottom: extent.bottom + MARGIN * height + y,
+  });
+  const whole = 1 + 2 * MARGIN;
+  const second = isStacked ? grow(0, (whole + GAP.below) * height) : grow((whole + GAP.beside) * width, 0);
+  return { first: grow(0, 0), second };
+}
+
+export function extentOfSpaces({ first, second }: EmbeddingSpaces): Extent {
+  return { left: first.left, top: first.top, right: second.right, bottom: second.bottom };
+}
+
+/** The corresponding point in the other space. It is turned by half a circle, so that no space looks like a copy. */
+export function toOtherSpace({ first, second }: EmbeddingSpaces, { x, y }: Point): Point {
+  return { x: first.left + second.right - x, y: first.top + second.bottom - y };
+}

@@ -1,0 +1,120 @@
+/** Chooses the rotation and scale that make the embedding map largest while hiding few points under text. */
+import { extent } from "d3";
+import { type Box, distanceToBox } from "../geometry.ts";
+import type { MapCoordinates, MapTransform } from "./mapLayout.ts";
+
+/** A rotation of the map, after a reflection if `mirror` is -1. */
+export interface MapRotation {
+  readonly cosine: number;
+  readonly sine: number;
+  readonly mirror: 1 | -1;
+}
+
+export const NO_ROTATION: MapRotation = { cosine: 1, sine: 0, mirror: 1 };
+
+interface Orientation {
+  readonly turn: MapRotation;
+  readonly fit: MapTransform;
+}
+
+/** The window in which a map is shown, in pixels. */
+interface MapWindow {
+  readonly width: number;
+  readonly height: number;
+  /** Free space at each edge, in pixels. */
+  readonly margin: number;
+  /** Boxes of texts that are drawn over the map. */
+  readonly taken: readonly Box[];
+  /** Radius in pixels of the area that is coloured around each point. */
+  readonly reach: number;
+}
+
+/** Number of rotations that are tried. */
+const ROTATION_COUNT = 24;
+/** Sizes that are tried, as shares of the largest possible one. */
+const SIZES = [1, 0.93, 0.86, 0.79, 0.72];
+/** Positions of a smaller map in its window: at one end, in the middle, or at the other end. */
+const ALIGNMENTS = [0, 0.5, 1];
+/** Limit for stretching one axis more than the other. A larger factor would separate neighbours. */
+const MAX_STRETCH = 1.3;
+/** Rotations are scored on a sample of the points, to save time. */
+const MAX_SAMPLE_POINTS = 160;
+/** Factor by which another rotation must be better, so that a map does not rotate whenever its window changes. */
+const MIN_IMPROVEMENT = 1.25;
+/** Share of the window that a map has to fill. A map of this size is accepted without trying rotations. */
+const SUFFICIENT_FILL = 0.62;
+
+/** The coordinates of a point of the map after its reflection and rotation. */
+export function applyRotation({ cosine, sine, mirror }: MapRotation, x: number, y: number): readonly [number, number] {
+  return [mirror * x * cosine - y * sine, mirror * x * sine + y * cosine];
+}
+
+const ROTATIONS = Array.from({ length: 2 * ROTATION_COUNT }, (_, at): MapRotation => {
+  const angle = (2 * Math.PI * (at % ROTATION_COUNT)) / ROTATION_COUNT;
+  return { cosine: Math.cos(angle), sine: Math.sin(angle), mirror: at < ROTATION_COUNT ? 1 : -1 };
+});
+
+interface ScoredOrientation extends Orientation {
+  readonly worth: number;
+}
+
+/** The best size and position for points that are already rotated. */
+function bestFit(
+  turn: MapRotation,
+  points: readonly (readonly [number, number])[],
+  window: MapWindow,
+): ScoredOrientation {
+  const { width, height, margin, taken, reach } = window;
+  const [left = 0, right = 0] = extent(points, ([x]) => x);
+  const [top = 0, bottom = 0] = extent(points, ([, y]) => y);
+  const [across, down] = [Math.max(right - left, 1e-9), Math.max(bottom - top, 1e-9)];
+  const [roomX, roomY] = [Math.max(1, width - 2 * margin), Math.max(1, height - 2 * margin)];
+  const least = Math.min(roomX / across, roomY / down);
+  const [mostX, mostY] = [roomX / across, roomY / down].map((own) => Math.min(own, least * MAX_STRETCH));
+  let best: ScoredOrientation | undefined;
+  for (const size of SIZES) {
+    const [scaleX, scaleY] = [(mostX ?? least) * size, (mostY ?? least) * size];
+    for (const alignX of size === 1 ? [0.5] : ALIGNMENTS) {
+      for (const alignY of size === 1 ? [0.5] : ALIGNMENTS) {
+        const shiftX = margin + (roomX - across * scaleX) * alignX - left * scaleX;
+        const shiftY = margin + (roomY - down * scaleY) * alignY - top * scaleY;
+        const hidden = points.filter(([x, y]) => {
+          const point = { x: x * scaleX + shiftX, y: y * scaleY + shiftY };
+          return taken.some((box) => distanceToBox(point, box) < reach);
+        }).length;
+        // Hiding a tenth of the points under texts is as bad as a map of half the size.
+        const worth = scaleX * scaleY * across * down * Math.max(0.01, 1 - (5 * hidden) / points.length);
+        if (best === undefined || worth > best.worth) best = { turn, fit: { scaleX, scaleY, shiftX, shiftY }, worth };
+      }
+    }
+  }
+  return best ?? { turn, fit: { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 }, worth: 0 };
+}
+
+/**
+ * Finds the best rotation and scale for the first `count` items. Keeps `before` if `isKept` or if it is nearly as good.
+ */
+export function chooseMapOrientation(
+  places: MapCoordinates,
+  count: number,
+  window: MapWindow,
+  before?: MapRotation,
+  isKept: boolean = false,
+): Orientation {
+  const step = Math.max(1, Math.ceil(count / MAX_SAMPLE_POINTS));
+  const tried = (turn: MapRotation, every: number) => {
+    const points: (readonly [number, number])[] = [];
+    for (let at = 0; at < count; at += every)
+      points.push(applyRotation(turn, places[2 * at] ?? 0, places[2 * at + 1] ?? 0));
+    return bestFit(turn, points, window);
+  };
+  if (isKept && before !== undefined) return tried(before, 1);
+  // If the positions were computed for such a window, they need no rotation.
+  const own = tried(before ?? NO_ROTATION, step);
+  if (own.worth > SUFFICIENT_FILL * window.width * window.height) return tried(own.turn, 1);
+  const best = ROTATIONS.map((turn) => tried(turn, step)).reduce((one, other) =>
+    other.worth > one.worth ? other : one,
+  );
+  // The final size is computed from all points, because nothing may be outside the window.
+  return tried(own.worth * MIN_IMPROVEMENT >= best.worth ? own.turn : best.turn, 1);
+}

@@ -1,0 +1,253 @@
+/**
+ * Chooses the cluster layout for a viewport. For each candidate layout, binary-search the largest scale at which
+ * nothing overlaps. Multiply that scale by a penalty for any detail the layout hides, and pick the highest score.
+ */
+import { present } from "../../../base/assert.ts";
+import { type Box, boundsOf, centreOf, distance, distanceToSegment, linesBetween, type Point } from "../geometry.ts";
+import type { layoutRegionMaps } from "../network/regionMap.ts";
+import { CLIENT_COLUMN_WIDTH } from "./clientColumns.ts";
+import {
+  type CardPlacement,
+  type ClientPlacement,
+  clientLinkLength,
+  findReplicaPosition,
+  placeCard,
+  placeClient,
+  type ReplicaPosition,
+  type StageArrangement,
+} from "./labelPlacement.ts";
+import {
+  type ClientArrangement,
+  type LayoutCandidate,
+  listLayoutCandidates,
+  SMALL_CLUSTER_SIZE,
+  type StageShape,
+} from "./layoutCandidates.ts";
+import { placeOnRing, placePairInRow } from "./ring.ts";
+import type { ControllerBox, StageMembers } from "./stageInput.ts";
+import {
+  CARD_LINE_HEIGHT,
+  CLIENT_LABEL_SIZE,
+  LARGE_TEXT_SIZE,
+  STAGE_SCOPES,
+  type StageSize,
+  type StageSizes,
+  stageSizes,
+} from "./stageSizes.ts";
+
+/** The position of every element when there is no partition. Clients in columns are placed later. */
+export interface StageFit extends StageArrangement, Pick<LayoutCandidate, "shape" | "seating"> {
+  readonly controller?: ControllerBox | undefined;
+  /** Units for each microsecond of round trip on a map of regions; undefined without a map. */
+  readonly mapScale: number | undefined;
+}
+
+/** Factor from one scale to the next smaller one. */
+const SCALE_STEP = 0.96;
+
+/** Minimum link length at scale 1, for small clusters, narrow cards and large clusters. */
+const MIN_LINK_LENGTH = { few: 135, narrow: 105, many: 44 };
+
+/** Returns the centres of the replicas on a ring in a box. */
+export type RingPlacer = (field: Box) => readonly Point[];
+
+/** Lazily loaded alternatives to the evenly spaced ring. */
+interface Placers {
+  readonly ringIn?: RingPlacer | undefined;
+  readonly mapsIn?: typeof layoutRegionMaps;
+}
+
+/** Returns the highest-scoring layout for this stage size. The replicas go round the ring in the order given. */
+export function findBestFit(size: StageSize, members: StageMembers, placers: Placers = {}): StageFit {
+  const { ring, scope = "all" } = members;
+  const largest = STAGE_SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, ring.length));
+  let best: { readonly fit: StageFit; readonly worth: number } | undefined;
+  for (const plan of listLayoutCandidates(members)) {
+    // Binary search over steps down from the largest scale. The first probe usually settles it: the best plan fits at
+    // full scale, and other plans do not fit even at the smallest scale that could win.
+    const least = Math.max(plan.form.least, (1.001 * (best?.worth ?? 0)) / plan.worth);
+    let tooLarge = -1;
+    let fitting = Math.floor(Math.log(least / largest) / Math.log(SCALE_STEP)) + 1;
+    const first = best === undefined ? 0 : fitting - 1;
+    for (let step = first; tooLarge < step && step < fitting; step = Math.floor((tooLarge + fitting) / 2)) {
+      const scale = largest * SCALE_STEP ** step;
+      const found = tryPlan(size, members, plan, stageSizes(scope, plan.form, scale, members.showsIndex), placers);
+      if (found === undefined) tooLarge = step;
+      else [fitting, best] = [step, { fit: found, worth: scale * plan.worth }];
+    }
+  }
+  // If nothing fits, for example during a resize, show part of a larger layout.
+  return best?.fit ?? findBestFit({ width: 1.2 * size.width + 20, height: 1.2 * size.height + 20 }, members, placers);
+}
+
+/** Places every element at these sizes. Returns undefined if one does not fit. */
+function tryPlan(
+  size: StageSize,
+  members: StageMembers,
+  { shape, seating, spacing }: LayoutCandidate,
+  sizes: StageSizes,
+  { ringIn, mapsIn }: Placers,
+): StageFit | undefined {
+  const { controller } = members;
+  const field = usableArea(size, sizes, seating, controller?.reservedHeight);
+  const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
+  const mayShift =
+    seating === "beside" && !ringIn && members.ring.length === SMALL_CLUSTER_SIZE && sizes.textSize === LARGE_TEXT_SIZE;
+  const inners = innerFields(field, sizes, shape, seating, mayShift);
+  const figures: Pick<StageFit, "stands" | "mapScale">[] =
+    shape === "map"
+      ? [...(mapsIn?.(size, members.regions ?? [], members.gaps ?? [], sizes, inners) ?? [])]
+      : inners.flatMap((inner) => placeRingOrRow(inner, field, shape, sizes, members, ringIn));
+  // In a compact layout, prefer a larger region map to wider margins.
+  if (sizes.isTerse) figures.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
+  for (const { stands, mapScale } of figures) {
+    const links = linesBetween(stands);
+    // On a region map, there are too few places for cards to avoid the controller's links as well.
+    const controllerLinks = controller && shape === "ring" ? stands.map((b) => ({ a: centreOf(controller), b })) : [];
+    const bare = {
+      controller,
+      controllerLinks,
+      field,
+      axisX: mayShift ? centreOf(boundsOf(stands)).x : undefined,
+      sizes,
+      stands,
+      links,
+      cards: [],
+      shops: [],
+      spacing,
+      regions,
+      shape,
+      seating,
+      mapScale,
+    };
+    const carded = withCards({ ...bare, isUneven: ringIn !== undefined });
+    if (carded === undefined) continue;
+    if (seating === "columns" || seating === "none") return carded;
+    // On a region map, cards may block the only position left for a client. If so, place the clients first.
+    const shopsFirst = () => {
+      const seated = shape === "map" ? withClients(bare, members) : undefined;
+      return seated && withCards(seated);
+    };
+    const whole = withClients(carded, members) ?? shopsFirst();
+    if (whole !== undefined) return whole;
+  }
+  return undefined;
+}
+
+/** The stage minus its margin, a strip at the top and the client columns. */
+function usableArea({ width, height }: StageSize, { scale }: StageSizes, seating: ClientArrangement, top = 0): Box {
+  const margin = Math.max(3, 10 * scale ** 2);
+  const side = seating === "columns" ? CLIENT_COLUMN_WIDTH + margin : margin;
+  return { x: side, y: top + margin, width: width - 2 * side, height: height - top - 2 * margin };
+}
+
+/** Candidate bounding boxes for the replica centres, with the most generous margins first. */
+function innerFields(
+  field: Box,
+  sizes: StageSizes,
+  shape: StageShape,
+  seating: ClientArrangement,
+  mayShift: boolean,
+): readonly Box[] {
+  const { reach, card, cardGap, pill, detail, isTerse, hasClientWords } = sizes;
+  const shop =
+    reach + Math.max(clientLinkLength(sizes) + pill.width, hasClientWords ? CLIENT_LABEL_SIZE.width + cardGap : 0);
+  const beside = reach + cardGap + card.width;
+  const stacked = reach + cardGap + card.height;
+  const wide = [Math.max(shop, beside), shop];
+  // A phone's stage has no margin of its own.
+  const edge = isTerse && sizes.backlogLines === 2 ? 8 : 0;
+  // A slimmer ring keeps its links clear of the narrow cards below its outermost replicas.
+  const slim = sizes.isNarrow ? [(reach + card.width) / 2] : [];
+  const narrow = [beside, reach + card.width / 2, ...slim, Math.max(reach, card.width / 2), reach].map((side) =>
+    Math.max(side, reach + edge),
+  );
+  const sides = new Set(seating === "beside" ? wide : shape === "ring" ? narrow : [...wide, ...narrow]);
+  // Reserve space below a plain card for a note on lost writes.
+  const spare = detail === "plain" && !isTerse && shape !== "row" ? [2 * CARD_LINE_HEIGHT] : [];
+  const below = [...spare, 0].map((more) => [reach, stacked + more] as const);
+  // A full card is tall, so it fits better beside its glyph.
+  const usual = detail === "full" ? [[reach, reach] as const, ...below] : [...below, [reach, reach] as const];
+  const ends = [
+    ...usual,
+    [stacked, stacked] as const,
+    [reach + clientLinkLength(sizes) + pill.height, stacked] as const,
+  ];
+  const inset = (left: number, right: number, top: number, bottom: number): Box => ({
+    x: field.x + left + 1,
+    y: field.y + top + 1,
+    width: field.width - (left + right) - 2,
+    height: field.height - top - bottom - 2,
+  });
+  // If cards do not fit on both sides, the ring shifts to fit them on the right, where the clients need space too.
+  const shifted = mayShift ? [inset(card.width + cardGap, beside, reach, reach + pill.height)] : [];
+  return [...sides]
+    .flatMap((side) => [
+      ...ends.map(([top, bottom]) => inset(side, side, top, bottom)),
+      ...(side === beside ? shifted : []),
+    ])
+    .filter(({ width, height }) => width >= 0 && height >= 0);
+}
+
+/** Places the replicas on a ring or in a row, sorted by id. Returns an empty list if their links do not fit. */
+function placeRingOrRow(
+  inner: Box,
+  field: Box,
+  shape: StageShape,
+  sizes: StageSizes,
+  { ring }: StageMembers,
+  ringIn: RingPlacer | undefined,
+) {
+  // On a short stage, flattening the ring makes the links longer.
+  const widest = Math.max(1.35, (0.8 * field.width) / field.height);
+  const isRing = shape === "ring";
+  const places = isRing
+    ? (ringIn?.(inner) ?? placeOnRing(inner, ring.length, widest))
+    : placePairInRow(inner, 400 * sizes.scale);
+  if (!hasRoomForLinks(places, sizes, isRing)) return [];
+  const stands = ring.map(
+    (replicaId, slot): ReplicaPosition => ({ replicaId, ...present(places[slot], "a place on the ring") }),
+  );
+  return [{ stands: stands.sort((a, b) => a.replicaId - b.replicaId), mapScale: undefined }];
+}
+
+/** Whether links are long enough to follow a message, and a partition line fits between the glyphs and links. */
+function hasRoomForLinks(
+  places: readonly Point[],
+  { reach, scale, air, isTerse, isNarrow }: StageSizes,
+  isRing: boolean,
+): boolean {
+  const few = isNarrow ? MIN_LINK_LENGTH.narrow : MIN_LINK_LENGTH.few;
+  const shortest =
+    2 * reach + Math.max(2 * air, scale * (places.length <= SMALL_CLUSTER_SIZE ? few : MIN_LINK_LENGTH.many));
+  // In a compact layout, the link between a replica's two neighbours may curve around it.
+  const clear = isTerse && places.length > SMALL_CLUSTER_SIZE ? 0.7 * reach : reach + air;
+  return places.every((place, slot) => {
+    const [a = place, b = place] = [places.at(slot - 1), places[(slot + 1) % places.length]];
+    if (a === place) return true;
+    return distance(a, place) >= shortest && (!isRing || distanceToSegment(place, { a, b }) >= clear);
+  });
+}
+
+/** Places the cards without moving replicas or clients. Returns undefined if a card does not fit. */
+function withCards(from: StageFit): StageFit | undefined {
+  const cards: CardPlacement[] = [];
+  const placed = { ...from, cards };
+  for (const stand of from.stands) {
+    const card = placeCard(stand, from.sizes.card, placed);
+    if (card === undefined) return undefined;
+    cards.push(card);
+  }
+  return placed;
+}
+
+function withClients(from: StageFit, { clients }: StageMembers): StageFit | undefined {
+  const shops: ClientPlacement[] = [];
+  const placed = { ...from, shops };
+  for (const { clientId, home } of clients) {
+    const shop = placeClient(clientId, findReplicaPosition(home, from), placed);
+    if (shop === undefined) return undefined;
+    shops.push(shop);
+  }
+  return placed;
+}

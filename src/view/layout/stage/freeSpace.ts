@@ -1,0 +1,54 @@
+/** Collision tests for placing a label among the elements already on the stage. */
+import {
+  type Box,
+  type Circle,
+  distanceToBox,
+  encloses,
+  gapBetween,
+  inflateBox,
+  type Segment,
+  segmentIntersectsBox,
+} from "../geometry.ts";
+import type { StageSize } from "./stageSizes.ts";
+
+/** A label must not cover `discs`, `boxes` or `walls` (partition lines), and should avoid `links`. */
+export interface Obstacles {
+  readonly size: StageSize;
+  readonly discs: readonly Circle[];
+  readonly boxes: readonly Box[];
+  readonly walls: readonly Segment[];
+  readonly links: readonly Segment[];
+}
+
+const LABEL_MARGIN = 2;
+const PARTITION_MARGIN = 9;
+
+export function withBoxes(taken: Obstacles, boxes: readonly (Box | undefined)[]): Obstacles {
+  return { ...taken, boxes: [...taken.boxes, ...boxes.filter((box) => box !== undefined)] };
+}
+
+/** True when a label in this box is on the stage, and covers nothing but links. */
+export function isBoxFree(box: Box, { size, discs, boxes, walls }: Obstacles): boolean {
+  const wide = inflateBox(box, PARTITION_MARGIN);
+  return (
+    encloses({ x: 0, y: 0, width: size.width, height: size.height }, inflateBox(box, LABEL_MARGIN)) &&
+    discs.every((disc) => distanceToBox(disc, box) >= disc.radius + LABEL_MARGIN) &&
+    boxes.every((other) => gapBetween(other, box) >= LABEL_MARGIN) &&
+    walls.every((wall) => !segmentIntersectsBox(wall, wide))
+  );
+}
+
+export function countLinksUnder(box: Box, { links }: Obstacles): number {
+  return links.filter((link) => segmentIntersectsBox(link, box)).length;
+}
+
+/** Returns the free box that covers the fewest links, if any. Earlier boxes win ties. */
+export function findBestFreeBox<Place extends Box>(boxes: readonly Place[], taken: Obstacles): Place | undefined {
+  let [best, fewest]: [Place | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
+  for (const box of boxes) {
+    const covered = isBoxFree(box, taken) ? countLinksUnder(box, taken) : fewest;
+    if (covered < fewest) [best, fewest] = [box, covered];
+    if (fewest === 0) break;
+  }
+  return best;
+}

@@ -1,0 +1,314 @@
+/**
+ * Positions each replica's card and clients by taking the first candidate position that is clear of other replicas and
+ * their links. The margin leaves space to draw a partition line between any two replicas.
+ */
+
+import { present } from "../../../base/assert.ts";
+import type { ClientId, ReplicaId } from "../../../base/ids.ts";
+import {
+  type Box,
+  boxCentredAt,
+  type Circle,
+  centreOf,
+  clampBetween,
+  convexHull,
+  distance,
+  distanceToBox,
+  distanceToSegment,
+  encloses,
+  gapBetween,
+  inflateBox,
+  isInPolygon,
+  movePoint,
+  type Point,
+  type Segment,
+  segmentIntersectsBox,
+  segmentsCross,
+} from "../geometry.ts";
+import { CLIENT_LABEL_SIZE, LOG_CELLS, type StageSize, type StageSizes } from "./stageSizes.ts";
+
+/** The centre of a replica's glyph. */
+export interface ReplicaPosition extends Point {
+  readonly replicaId: ReplicaId;
+  /** Reduced sizes for a replica outside the ring. Undefined for a replica on the ring. */
+  readonly own?: StageSizes;
+}
+
+/** The circle that a replica's glyph covers. `sizes` applies unless the replica has its own. */
+export function replicaDisc({ x, y, own }: ReplicaPosition, sizes: StageSizes): Circle {
+  return { x, y, radius: (own ?? sizes).reach };
+}
+
+/** Throws if the replica is not on the stage. */
+export function findReplicaPosition(id: ReplicaId, { stands }: Pick<StageArrangement, "stands">): ReplicaPosition {
+  return present(
+    stands.find(({ replicaId }) => replicaId === id),
+    "a replica on the stage",
+  );
+}
+
+/** A box next to a glyph. `align` keeps short content close to the glyph. */
+export interface AnchoredBox extends Box {
+  readonly side: "below" | "beside" | "above";
+  readonly align: "start" | "middle" | "end";
+}
+
+export interface CardPlacement extends AnchoredBox {
+  readonly owner: ReplicaPosition;
+  /** Where a compact card shows its details when expanded: below or above the card, always within the stage. */
+  readonly lower: Box;
+}
+
+/** The position of a client next to its replica (`owner`). */
+export interface ClientPlacement {
+  readonly clientId: ClientId;
+  readonly owner: ReplicaPosition;
+  readonly pill: Box;
+  /** Box for the text about the client's last request. Undefined if that text only appears on demand. */
+  readonly label: Box | undefined;
+}
+
+/** Everything placed on the stage so far: replicas (`stands`), links, cards and clients (`shops`). */
+export interface StageArrangement {
+  /** The usable area of the stage. */
+  readonly field: Box;
+  /** The horizontal centre of the ring. Defaults to the centre of `field`. */
+  readonly axisX?: number | undefined;
+  readonly sizes: StageSizes;
+  readonly stands: readonly ReplicaPosition[];
+  readonly links: readonly { readonly a: ReplicaPosition; readonly b: ReplicaPosition }[];
+  /** The lines from the controller to the replicas, which cards and clients avoid like other links. */
+  readonly controllerLinks: readonly Segment[];
+  readonly cards: readonly CardPlacement[];
+  readonly shops: readonly ClientPlacement[];
+  /**
+   * `tight` lets a replica's links run under its own card. `cramped` is for region maps, where links must stay visible:
+   * it drops the margin around links and lets a client's link cross one, so some partitions need several short lines.
+   */
+  readonly spacing: "airy" | "tight" | "cramped";
+  /** True if some replicas are distant, so that the ring is not centred on the stage. */
+  readonly isUneven?: boolean;
+  /** The replicas of each distant region. A client is nearer to its own region than to any other. */
+  readonly regions: readonly (readonly ReplicaId[])[];
+}
+
+/** Minimum gap between two elements that belong to the same replica. */
+const SAME_REPLICA_GAP = 3;
+
+/** Returns -1 for a point left of the centre, otherwise 1. */
+function outwardDirection({ x }: Point, { field, axisX }: Pick<StageArrangement, "field" | "axisX">): 1 | -1 {
+  return x < (axisX ?? centreOf(field).x) - 2 ? -1 : 1;
+}
+
+/**
+ * Lists positions for a box around a glyph, best first: below, beside, above, and outwards before inwards. Below and
+ * above, the first `lead` units of the box (the log, without its label) are centred on the glyph.
+ */
+export function candidateBoxesAround(
+  at: Point,
+  { width, height }: StageSize,
+  { field, axisX, sizes: { reach, cardGap } }: Pick<StageArrangement, "field" | "axisX" | "sizes">,
+  lead = width,
+): readonly AnchoredBox[] {
+  const away = reach + cardGap;
+  const out = outwardDirection(at, { field, axisX });
+  const from = (way: number, near: number) =>
+    way > 0 ? ({ x: at.x + near, align: "start" } as const) : ({ x: at.x - near - width, align: "end" } as const);
+  const centred = { x: at.x - lead / 2, align: lead < width ? "start" : "middle" } as const;
+  const stacked = (side: AnchoredBox["side"], ways: readonly Pick<AnchoredBox, "x" | "align">[], far: number) =>
+    ways.map(({ x, align }): AnchoredBox => {
+      const y = side === "below" ? at.y + far : at.y - far - height;
+      return { x: clampBetween(field.x, x, field.x + field.width - width), y, width, height, side, align };
+    });
+  const [straight, corner] = [[centred, from(out, -reach / 2), from(out, 0)], [from(out, away * Math.SQRT1_2)]];
+  // Offset a short card vertically, so that a client's link can run straight outwards.
+  const levels =
+    height < 1.2 * reach
+      ? [SAME_REPLICA_GAP + 2, -height / 2, -height - SAME_REPLICA_GAP - 2]
+      : [-height / 2, -reach, reach - height];
+  const beside = (way: number) =>
+    levels.map((level): AnchoredBox => {
+      const y = clampBetween(field.y, at.y + level, field.y + field.height - height);
+      const { x, align } = from(way, away);
+      return { x, y, width, height, side: "beside", align };
+    });
+  return [
+    ...stacked("below", straight, away),
+    ...beside(out),
+    ...stacked("below", corner, away * Math.SQRT1_2),
+    ...stacked("above", straight, away),
+    ...stacked("above", corner, away * Math.SQRT1_2),
+    ...beside(-out),
+  ];
+}
+
+/** The line from the centre of a client to the centre of its replica. */
+export function clientLinkSegment({ pill, owner }: ClientPlacement): Segment {
+  return { a: centreOf(pill), b: owner };
+}
+
+/** The boxes that a client covers. */
+export function clientBoxes({ pill, label }: Pick<ClientPlacement, "pill" | "label">): readonly Box[] {
+  return label === undefined ? [pill] : [pill, label];
+}
+
+/** Whether `box` is free for an element of `owner`. With `isOnLinks`, the owner's own links may run under it. */
+function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangement, isOnLinks: boolean): boolean {
+  const { field, sizes, stands, links, cards, shops } = arrangement;
+  const marginTo = (other: ReplicaPosition) => (other === owner ? SAME_REPLICA_GAP : sizes.air);
+  const wide = inflateBox(box, arrangement.spacing === "cramped" ? 1 : sizes.air);
+  const isClear = (link: Segment) =>
+    link.a === owner || link.b === owner
+      ? isOnLinks || !segmentIntersectsBox(link, box)
+      : !segmentIntersectsBox(link, wide);
+  return (
+    encloses(field, box) &&
+    stands.every((stand) => distanceToBox(stand, box) >= (stand.own ?? sizes).reach + marginTo(stand)) &&
+    cards.every((card) => gapBetween(card, box) >= marginTo(card.owner)) &&
+    shops.every(
+      (client) =>
+        clientBoxes(client).every((other) => gapBetween(other, box) >= sizes.air) &&
+        !segmentIntersectsBox(clientLinkSegment(client), inflateBox(box, marginTo(client.owner))),
+    ) &&
+    links.every(isClear) &&
+    arrangement.controllerLinks.every(isClear)
+  );
+}
+
+/** Size of the two extra text lines of an expanded card. */
+const CARD_DETAILS_SIZE = { width: 206, height: 58 };
+
+function asCard(spot: AnchoredBox, owner: ReplicaPosition, field: Box): CardPlacement {
+  const below = spot.y + spot.height + SAME_REPLICA_GAP;
+  const y =
+    below + CARD_DETAILS_SIZE.height <= field.y + field.height
+      ? below
+      : spot.y - SAME_REPLICA_GAP - CARD_DETAILS_SIZE.height;
+  return {
+    ...spot,
+    owner,
+    lower: {
+      ...CARD_DETAILS_SIZE,
+      x: clampBetween(field.x, spot.x, field.x + field.width - CARD_DETAILS_SIZE.width),
+      y,
+    },
+  };
+}
+
+/** Returns the first free position for the card of `owner`, if any. */
+export function placeCard(
+  owner: ReplicaPosition,
+  size: StageSize,
+  arrangement: StageArrangement,
+): CardPlacement | undefined {
+  const sizes = owner.own ?? arrangement.sizes;
+  const { shows, isTerse, cellWidth } = sizes;
+  if (shows === "nothing")
+    return asCard({ ...boxCentredAt(owner, size), side: "below", align: "middle" }, owner, arrangement.field);
+  const spots = candidateBoxesAround(
+    owner,
+    size,
+    { ...arrangement, sizes },
+    isTerse ? size.width : LOG_CELLS * cellWidth,
+  );
+  // Where replicas stand above each other, a tall card below one would take the space of the next one's client.
+  // In a large ring, any card there would force a partition line to wind around it.
+  const prefersBeside =
+    sizes.detail === "plain" && !isTerse && arrangement.stands.length > (sizes.backlogLines === 2 ? 3 : 7);
+  const isOutwards = (spot: Box): boolean => Math.sign(spot.x - owner.x) === outwardDirection(owner, arrangement);
+  const beside = spots.filter((spot) => prefersBeside && spot.side === "beside" && isOutwards(spot));
+  // Between the bottom pair of five replicas, a card would hide their link and could belong to either.
+  const isAmbiguous = (spot: AnchoredBox): boolean =>
+    sizes.backlogLines === 2 && arrangement.stands.length === 5 && spot.side === "beside" && !isOutwards(spot);
+  const mayCoverLinks = (spot: AnchoredBox): boolean => (sizes.isNarrow ? spot.side === "below" : !isAmbiguous(spot));
+  const first = (isOnLinks: boolean) =>
+    [...beside, ...spots].find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks && mayCoverLinks(spot)));
+  const spot = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
+  return spot && asCard(spot, owner, arrangement.field);
+}
+
+/** Preferred length of the link between a client and its replica. */
+export function clientLinkLength({ scale }: StageSizes): number {
+  return Math.max(24, 76 * scale);
+}
+
+/**
+ * Candidate offsets from a replica to its client, best first: an angle from the outward direction and a length factor.
+ */
+const CLIENT_OFFSETS = [0, 20, -20, 40, -40, 60, -60, 90, -90, 120, -120, 150, -150]
+  .flatMap((degrees) => [1, 0.6, 1.5, 2.2, 3].map((length) => ({ angle: (degrees * Math.PI) / 180, length })))
+  .toSorted((a, b) => Math.abs(a.angle) + Math.abs(a.length - 1) - Math.abs(b.angle) - Math.abs(b.length - 1));
+
+/** Space above a client for the status icon of its last request. */
+const STATUS_ICON_HEIGHT = 8;
+
+/** Returns the first free position for a client next to `owner`, if any. */
+export function placeClient(
+  clientId: ClientId,
+  owner: ReplicaPosition,
+  arrangement: StageArrangement,
+): ClientPlacement | undefined {
+  const { field, sizes } = arrangement;
+  const centre = centreOf(field);
+  const out = outwardDirection(owner, arrangement);
+  // A centred replica has its card on the right, so try the left side first.
+  const sides =
+    Math.abs(owner.x - (arrangement.axisX ?? centre.x)) <= 2 ? [-1, 1] : arrangement.isUneven ? [out, -out] : [out];
+  const down = owner.y > centre.y ? 1 : -1;
+  const card = sizes.shows === "nothing" ? undefined : arrangement.cards.find((one) => one.owner === owner);
+  let underCard: ClientPlacement | undefined;
+  for (const { angle, length } of CLIENT_OFFSETS) {
+    for (const side of sides) {
+      const heading = { x: side * Math.cos(angle), y: down * Math.sin(angle) };
+      const half = Math.min(sizes.pill.width / Math.abs(heading.x), sizes.pill.height / Math.abs(heading.y)) / 2;
+      const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * clientLinkLength(sizes)) + half);
+      // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
+      const top = Math.abs(heading.y) < 0.5 ? Math.ceil(field.y + STATUS_ICON_HEIGHT + sizes.pill.height / 2) : y;
+      const pill = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);
+      const client = { clientId, owner, pill, label: sizes.hasClientWords ? clientLabelBox(pill, owner) : undefined };
+      if (pill.y < field.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
+      if (card === undefined || !segmentIntersectsBox(clientLinkSegment(client), inflateBox(card, SAME_REPLICA_GAP)))
+        return client;
+      underCard ??= client;
+    }
+  }
+  // In a compact layout, the client's link may run under its replica's card.
+  return sizes.isTerse ? underCard : undefined;
+}
+
+/** The label extends towards the replica, above or below the client, whichever side the link leaves free. */
+function clientLabelBox(pill: Box, owner: Point): Box {
+  const { width, height } = CLIENT_LABEL_SIZE;
+  const centre = centreOf(pill);
+  const x = centre.x < owner.x ? pill.x : pill.x + pill.width - width;
+  return {
+    x,
+    y: centre.y < owner.y - 1 ? pill.y - STATUS_ICON_HEIGHT - height : pill.y + pill.height + 2,
+    width,
+    height,
+  };
+}
+
+function isClientPlacementFree(client: ClientPlacement, arrangement: StageArrangement): boolean {
+  const { sizes, stands, links, cards, shops, regions } = arrangement;
+  const { owner } = client;
+  const line = clientLinkSegment(client);
+  const isClearOf = (box: Box, other: ReplicaPosition) =>
+    !segmentIntersectsBox(line, inflateBox(box, other === owner ? SAME_REPLICA_GAP : sizes.air));
+  const region = regions.find((replicas) => replicas.includes(owner.replicaId));
+  const isElsewhere = (stand: ReplicaPosition) => region?.includes(stand.replicaId) === false;
+  return (
+    clientBoxes(client).every((box) => isFreeFor(owner, box, arrangement, false)) &&
+    // A client inside the ring would be in the way of messages between replicas.
+    !isInPolygon(convexHull([...stands, ...arrangement.controllerLinks.map(({ a }) => a)]), line.a) &&
+    stands.every((stand) => stand === owner || distanceToSegment(stand, line) >= sizes.reach + sizes.air) &&
+    stands.every((stand) => !isElsewhere(stand) || distance(stand, line.a) > distance(owner, line.a)) &&
+    cards.every((card) => card.owner === owner || isClearOf(card, card.owner)) &&
+    shops.every((other) => clientBoxes(other).every((box) => isClearOf(box, other.owner))) &&
+    [
+      ...(arrangement.spacing === "cramped" ? [] : links),
+      ...arrangement.controllerLinks,
+      ...shops.map(clientLinkSegment),
+    ].every((other) => !segmentsCross(line, other))
+  );
+}

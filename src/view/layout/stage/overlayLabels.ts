@@ -1,0 +1,19 @@
+/** Helpers for the labels that are added to a finished stage layout. */
+
+import { type Box, overlapArea } from "../geometry.ts";
+import { labelBox } from "../network/linkLabels.ts";
+import { withBoxes } from "./freeSpace.ts";
+import type { StageLayout } from "./stageLayout.ts";
+
+/** Marks `boxes` as taken, and hides the message rates that they would cover. */
+export function withOverlayLabels(layout: StageLayout, boxes: readonly Box[]): StageLayout {
+  const links = layout.links.map((link) =>
+    boxes.some((box) => overlapArea(box, labelBox(link.labelAt)) > 0) ? { ...link, hasRateRoom: false } : link,
+  );
+  return { ...layout, links, taken: withBoxes(layout.taken, boxes) };
+}
+
+/** How many places for a link's label are under `box`. Such a label appears only if the link is slow, lossy or busy. */
+export function countLinkLabelsUnder(box: Box, { links }: StageLayout): number {
+  return links.filter(({ labelAt }) => overlapArea(box, labelBox(labelAt)) > 0).length;
+}

@@ -1,0 +1,168 @@
+/** Extracts from a frame everything that the stage layout depends on, and builds cache keys from it. */
+
+import { type Address, type ClientId, type ReplicaId, replicaIds } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { Region } from "../../../model/protocol/config/config.ts";
+import { hasIndexOrRefresh } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { Countdown } from "../../../model/protocol/controller/controller.ts";
+import type { ClientFrame, Frame } from "../../../model/protocol/frame.ts";
+import { votersOf } from "../../../model/protocol/membership/membership.ts";
+import type { RegionRoundTrip } from "../../../model/protocol/network/roundTrips.ts";
+import { partitionGroupIndex } from "../faults/partitionGroups.ts";
+import type { Box, Point } from "../geometry.ts";
+import type { StageScope, StageSize } from "./stageSizes.ts";
+
+/** A client and the replica it is drawn next to when there is no partition. */
+export interface ClientHome {
+  readonly clientId: ClientId;
+  readonly home: ReplicaId;
+  /** The replica that the client has turned to because its home is down, paused, slowed or cut off. */
+  readonly fallback?: ReplicaId | undefined;
+}
+
+/** A replica whose messages take longer than the other replicas' messages. */
+export interface DistantReplica {
+  readonly replicaId: ReplicaId;
+  /** Latency added to the configured latency of its links. */
+  readonly distance: Micros;
+  /** How many distance steps outside the ring the replica is drawn. */
+  readonly step: number;
+}
+
+/** The controller's box, at the top of the stage. Its countdowns can use the space on both sides. */
+export interface ControllerBox extends Box {
+  /** How many lines of text fit, including the name. */
+  readonly rows: number;
+  readonly isLarge: boolean;
+  /** The height of the strip that replicas, cards and their clients leave free. */
+  readonly reservedHeight: number;
+}
+
+/** Together with the stage size, this alone determines the voters' positions. */
+export interface StageMembers {
+  /** The voters in ascending order, drawn on the ring or the region map. */
+  readonly ring: readonly ReplicaId[];
+  readonly clients: readonly ClientHome[];
+  /** Regions, whose replicas are drawn together; undefined when there are none. */
+  readonly regions?: readonly Region[];
+  /** Round trips between all pairs of regions; undefined when they are hardly longer than those within a region. */
+  readonly gaps?: readonly RegionRoundTrip[];
+  readonly far?: readonly DistantReplica[];
+  readonly controller?: ControllerBox;
+  /** Level of detail. Defaults to "all". */
+  readonly scope?: StageScope;
+  /** True if the cards need space for the index indicator. */
+  readonly showsIndex?: boolean;
+}
+
+/** A learner or removed replica, drawn outside the ring. */
+export interface NonVoter {
+  readonly replicaId: ReplicaId;
+  readonly isRemoved?: boolean;
+  /** True if the replica is both removed and down. It is drawn small, and omitted if it does not fit. */
+  readonly isSpent: boolean;
+  /** The voter to place it near, such as one in the same region. */
+  readonly near?: ReplicaId | undefined;
+}
+
+/** The replicas of a lesson in which the membership changes. */
+export interface ReservedPlaces {
+  /** How many replicas the run starts with, and how many it will have created by its end. */
+  readonly initial: number;
+  readonly total: number;
+  /** Replicas that the lesson has mentioned but that do not exist yet. */
+  readonly announced: readonly ReplicaId[];
+  /** The replica on whose side of a partition the announced replicas will start. */
+  readonly beside?: ReplicaId | undefined;
+}
+
+/** The members, plus the temporary state that affects the layout around them. */
+export interface StageInput extends StageMembers {
+  readonly groups: readonly (readonly Address[])[];
+  /** The groups of a healed partition whose line is still drawn. */
+  readonly healed?: readonly (readonly Address[])[] | undefined;
+  /** True while the narration refers to the logs, whose cells then show their terms. */
+  readonly readsLogs?: boolean;
+  /** Replicas that need a badge for a machine fault. */
+  readonly faulty?: readonly ReplicaId[];
+  /** The replica whose card reports lost writes that only it had stored. */
+  readonly loser?: ReplicaId | undefined;
+  readonly inSync?: readonly ReplicaId[];
+  readonly countdowns?: readonly Pick<Countdown, "kind" | "replicaId">[];
+  readonly reserved?: ReservedPlaces | undefined;
+  readonly outside?: readonly NonVoter[];
+  /** The replica, normally the leader, that is drawn linked to each active non-voter. */
+  readonly feeder?: ReplicaId | undefined;
+  /** The replica being dragged, the pointer's position, and its signed offset from the nearest distance step. */
+  readonly held?: { readonly replicaId: ReplicaId; readonly at: Point; readonly beyond: number } | undefined;
+}
+
+/** How many replicas stay on the stage after they are removed and down. */
+const MAX_RETIRED_REPLICAS = 2;
+
+function listNonVoters({ replicas, config }: Frame, ring: readonly ReplicaId[]): readonly NonVoter[] {
+  const all = replicas.flatMap(({ replicaId, membership, alive }): readonly NonVoter[] => {
+    if (ring.includes(replicaId)) return [];
+    const region = config.cluster.regions.find((one) => one.replicas.includes(replicaId));
+    // A removed replica stays near its former place, which the next voter has now.
+    const next = membership === "removed" ? (ring.find((id) => id > replicaId) ?? ring.at(-1)) : undefined;
+    const near = region?.replicas.find((id) => ring.includes(id)) ?? next;
+    return [{ replicaId, isRemoved: membership === "removed", isSpent: membership === "removed" && !alive, near }];
+  });
+  const hidden = all.filter(({ isSpent }) => isSpent).slice(0, -MAX_RETIRED_REPLICAS);
+  return all.filter((outsider) => !hidden.includes(outsider));
+}
+
+/** A client that only has a faulty link keeps that link on the stage, so that the user can see and repair the fault. */
+function findFallback({ replicas, groups }: Frame, { clientId, home, readsAt }: ClientFrame): ReplicaId | undefined {
+  if (readsAt === home) return undefined;
+  const own = replicas.find(({ replicaId }) => replicaId === home);
+  const isHealthy = own?.alive && !own.status.conditions.paused && own.status.conditions.slowFactor === 1;
+  return isHealthy && partitionGroupIndex(groups, home) === partitionGroupIndex(groups, clientId) ? undefined : readsAt;
+}
+
+/** `frame` must exclude replicas that have left. */
+export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageInput {
+  const { cluster } = frame.config;
+  const ring = frame.group === undefined ? replicaIds(frame.replicas.length) : votersOf(frame.group.members);
+  const regions = cluster.regions
+    .map((region) => ({ ...region, replicas: region.replicas.filter((id) => ring.includes(id)) }))
+    .filter(({ replicas }) => replicas.length > 0);
+  return {
+    ring,
+    outside: listNonVoters(frame, ring),
+    // A removed replica's client moves straight to the position it will have after that replica has left.
+    clients: frame.clients.map((client) => ({
+      clientId: client.clientId,
+      home: ring.find((id) => id >= client.home) ?? ring[0] ?? client.home,
+      fallback: findFallback(frame, client),
+    })),
+    groups: frame.groups,
+    regions,
+    scope,
+    showsIndex: hasIndexOrRefresh(cluster),
+  };
+}
+
+/** A key that changes exactly when the replicas have to be placed again. */
+export function membersKey({ width, height }: StageSize, members: StageMembers): string {
+  const clients = members.clients.map(({ clientId, home }) => `${clientId}@${home}`);
+  const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
+  const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
+  const far = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
+  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${far} ${JSON.stringify(members.controller)}`;
+}
+
+/** A key that changes exactly when the non-voters must be placed again. */
+export function nonVotersKey({ outside = [] }: StageInput): string {
+  return outside
+    .map(({ replicaId, isSpent, isRemoved }) => `${replicaId}${isSpent ? "-" : isRemoved ? "~" : "+"}`)
+    .join("");
+}
+
+/** A key that changes exactly when the layout has to be computed again. */
+export function layoutKey(size: StageSize, cast: StageInput): string {
+  const { groups, healed, readsLogs, loser, faulty, feeder, held } = cast;
+  const figures = `${membersKey(size, cast)} ${nonVotersKey(cast)} ${cast.clients.map(({ fallback }) => fallback)} ${feeder} ${held?.at.x} ${held?.at.y}`;
+  return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([cast.reserved, cast.inSync, cast.countdowns])}`;
+}

@@ -1,0 +1,295 @@
+/** Lays out the stage, the main diagram of replicas, clients and links. The result does not depend on time. */
+
+import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../../base/ids.ts";
+import type { CountdownBox, InSyncOutline } from "../controller/controllerOverlays.ts";
+import type { placeFaultBadge } from "../faults/faultBadgePlacement.ts";
+import type { computePartitionBoundary, PartitionBoundary } from "../faults/partitionBoundary.ts";
+import type { findAskedReplica } from "../faults/partitionedClients.ts";
+import { partitionGroupIndex } from "../faults/partitionGroups.ts";
+import type { PartitionLabel, placePartitionLabel } from "../faults/tagPlacement.ts";
+import {
+  type Box,
+  type Circle,
+  centreOf,
+  clampBetween,
+  distance,
+  distanceToBox,
+  gapBetween,
+  inflateBox,
+  type Segment,
+  segmentsOf,
+} from "../geometry.ts";
+import type { placeRegionDistances, withDistantLinks } from "../network/distantLinks.ts";
+import { type DistanceLabels, type LinkLayout, withLabels } from "../network/linkLabels.ts";
+import {
+  type DrawnLink,
+  flattenPath,
+  type LinkPath,
+  reversePath,
+  routeLink,
+  withPartitionCrossing,
+} from "../network/linkPaths.ts";
+import type { placeRegions, RegionOutline } from "../network/regionOutlines.ts";
+import { findBestFit, type StageFit } from "./fitToViewport.ts";
+import { type Obstacles, withBoxes } from "./freeSpace.ts";
+import {
+  type AnchoredBox,
+  type CardPlacement,
+  type ClientPlacement,
+  clientBoxes,
+  type ReplicaPosition,
+  replicaDisc,
+} from "./labelPlacement.ts";
+import type { StageInput } from "./stageInput.ts";
+import type { StageSize } from "./stageSizes.ts";
+
+export interface ReplicaLayout extends ReplicaPosition {
+  readonly card: CardPlacement;
+  /** Box for the badge that lists the machine's faults. Undefined if there are none. */
+  readonly plate: AnchoredBox | undefined;
+  /** Box for the note on lost writes that only this replica had. Without one, the card's title reports them. */
+  readonly lossNote?: Box | undefined;
+  /** Radius of the touch target. */
+  readonly touch: number;
+}
+
+export interface ClientLayout {
+  readonly clientId: ClientId;
+  /** The replica beside which the client stands: its home, or one on its own side of a partition. */
+  readonly anchor: ReplicaId;
+  readonly pill: Box;
+  /** Box for the text about the client's last request. Undefined if that text only appears on demand. */
+  readonly label: Box | undefined;
+  /** The edge of the client's box at which the label starts, so that it extends towards the replica. */
+  readonly align: "start" | "end";
+  /** Width of the margin that also reacts to touch. */
+  readonly touch: number;
+}
+
+/** The position of every element, in stage units. */
+export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScale" | "controller"> {
+  readonly size: StageSize;
+  readonly replicas: readonly ReplicaLayout[];
+  /** Replicas that a lesson mentions before they join. */
+  readonly outlines?: readonly ReplicaLayout[];
+  readonly clients: readonly ClientLayout[];
+  /** True if the clients are in side columns, where their links are only drawn on demand. */
+  readonly isCrowd: boolean;
+  readonly links: readonly LinkLayout[];
+  readonly wall: PartitionBoundary | undefined;
+  /** Box for the partition's label. Undefined if it would cover something. */
+  readonly tag: PartitionLabel | undefined;
+  /** The line of a partition that has healed. */
+  readonly healed: PartitionBoundary | undefined;
+  readonly regions: readonly RegionOutline[];
+  readonly inSync?: InSyncOutline;
+  readonly countdowns?: readonly CountdownBox[];
+  /** Everything that is always drawn, for overlays that need to find free space. */
+  readonly taken: Obstacles;
+  /** The path of messages between two replicas or clients; undefined when one of them is not on the stage. */
+  readonly pathBetween: (from: Address, to: Address) => LinkPath | undefined;
+}
+
+/** The layout steps that are loaded lazily through `fullLayout.ts`. */
+export interface LazyLayoutSteps {
+  readonly withFarLinks: typeof withDistantLinks;
+  readonly wallBetween: typeof computePartitionBoundary;
+  readonly findAskedReplica: typeof findAskedReplica;
+  readonly placePartitionLabel: typeof placePartitionLabel;
+  readonly placeRegions: typeof placeRegions;
+  readonly placeRegionDistances: typeof placeRegionDistances;
+  readonly placeFaultBadge: typeof placeFaultBadge;
+}
+
+/** How far a client's status icon sticks out from its corner. */
+export const STATUS_ICON_OVERHANG = 10;
+
+/** Adds links and labels to the figures in `placed`. Partition lines, regions, distances and badges need `late`. */
+export function computeStageLayout(
+  size: StageSize,
+  cast: StageInput,
+  placed: StageFit = findBestFit(size, cast),
+  late?: LazyLayoutSteps,
+): StageLayout {
+  const { field, sizes, mapScale, stands, cards, shops, controller } = placed;
+  const isCrowd = placed.seating === "columns";
+  const bare = linksOf(placed, cast, createPathLookup(size, placed, [], []));
+  const standing: Obstacles = {
+    size,
+    discs: stands.map((stand) => replicaDisc(stand, sizes)),
+    boxes: [...cards, ...shops.flatMap(clientBoxes), ...(controller ? [controller] : [])],
+    walls: [],
+    links: bare.flatMap(({ from, path }) => (isCrowd && isClient(from) ? [] : flattenPath(path))),
+  };
+  const wall = late?.wallBetween(cast.groups, placed, bare, standing);
+  const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
+  const signs = shops.map(({ pill }) => ({
+    ...inflateBox(pill, STATUS_ICON_OVERHANG),
+    height: 2 * STATUS_ICON_OVERHANG,
+  }));
+  const tag = wall && late?.placePartitionLabel(wall.lines, withBoxes(standing, signs), sizes);
+  const lines = wall?.lines.flatMap(segmentsOf) ?? [];
+  const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
+  const pathBetween = createPathLookup(size, placed, lines, cast.groups);
+  const drawn = linksOf(placed, cast, pathBetween, ({ clientId, owner }) => {
+    const client = cast.clients.find((one) => one.clientId === clientId);
+    // A client that found no space on its own side has a disconnected link to its home instead.
+    const isOnOwnSide =
+      partitionGroupIndex(cast.groups, clientId) === partitionGroupIndex(cast.groups, owner.replicaId);
+    return client && isOnOwnSide ? late?.findAskedReplica(client, placed, cast.groups) : undefined;
+  });
+  const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled) ?? { distant: new Map(), taken: walled };
+  const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
+  const regions = late?.placeRegions(cast.regions ?? [], placed, distances.taken) ?? [];
+  const named = withBoxes(
+    distances.taken,
+    regions.map(({ label }) => label),
+  );
+  const replicas = replicasOf(placed, cast, named, late);
+  const taken = withBoxes(
+    named,
+    replicas.map(({ plate }) => plate),
+  );
+  const links = withLabels(drawn, { ...distances, taken });
+  const clients = clientsOf(placed, replicas);
+  return {
+    size,
+    field,
+    sizes,
+    mapScale,
+    controller,
+    replicas,
+    clients,
+    isCrowd,
+    links,
+    wall,
+    tag,
+    healed,
+    regions,
+    taken,
+    pathBetween,
+  };
+}
+
+function linksOf(
+  { links, shops }: StageFit,
+  { ring, outside = [] }: StageInput,
+  pathBetween: StageLayout["pathBetween"],
+  findAsked?: (client: ClientPlacement) => ReplicaId | undefined,
+): readonly DrawnLink[] {
+  const members = [...ring, ...outside.flatMap(({ replicaId, isRemoved }) => (isRemoved ? [] : replicaId))];
+  const ends = [
+    ...links.map(({ a, b }) => [a.replicaId, b.replicaId] as const),
+    // These have no path in a cluster without a controller.
+    ...members.map((id) => [id, CONTROLLER] as const),
+    ...shops.map((shop) => [shop.clientId, findAsked?.(shop) ?? shop.owner.replicaId] as const),
+  ];
+  return ends.flatMap(([from, to]) => {
+    const path = pathBetween(from, to);
+    return path === undefined ? [] : [{ from, to, path }];
+  });
+}
+
+/** Approximates a wide box, plus a margin of `air`, by a row of circles. */
+function discsOver({ x, y, width, height }: Box, air: number): readonly Circle[] {
+  const gaps = Math.ceil(width / Math.max(1, height));
+  return Array.from({ length: gaps + 1 }, (_, at) => ({
+    x: x + height / 2 + ((width - height) * at) / gaps,
+    y: y + height / 2,
+    radius: height / 2 + air,
+  }));
+}
+
+/** Returns a function for the path between two figures. It computes each path once, when it is needed. */
+function createPathLookup(
+  size: StageSize,
+  { stands, cards, shops, sizes, seating, controller }: StageFit,
+  walls: readonly Segment[],
+  groups: StageInput["groups"],
+): StageLayout["pathBetween"] {
+  const discs = new Map<Address, Circle>(stands.map((stand) => [stand.replicaId, replicaDisc(stand, sizes)]));
+  const ends = new Map<Address, Circle | Box>([
+    ...discs,
+    ...shops.map(({ clientId, pill }) => [clientId, pill] as const),
+  ]);
+  if (controller) ends.set(CONTROLLER, controller);
+  const known = new Map<string, LinkPath>();
+  return (from, to) => {
+    const name = `${from}-${to}`;
+    if (known.has(name)) return known.get(name);
+    const [first, second] = inOrder(from, to);
+    const [a, b] = [ends.get(first), ends.get(second)];
+    if (a === undefined || b === undefined || a === b) return undefined;
+    // Leave space for a partition line between a glyph and a passing link.
+    const others = [...discs.values()].flatMap((disc) =>
+      disc === a || disc === b ? [] : [{ ...disc, radius: disc.radius + sizes.air }],
+    );
+    // Non-voters are placed last, so their links must route around the existing cards and clients.
+    if (!isClient(first) && stands.some(({ replicaId, own }) => own && (replicaId === from || replicaId === to)))
+      others.push(...[...cards, ...shops.map(({ pill }) => pill)].flatMap((box) => discsOver(box, sizes.air)));
+    const isOneSide = partitionGroupIndex(groups, from) === partitionGroupIndex(groups, to);
+    // A curve must stay on the stage, and a link within one group must not cross the partition line.
+    const isAllowed = (bent: LinkPath) =>
+      flattenPath(bent).every(({ b: { x, y } }) => Math.min(x, y, size.width - x, size.height - y) >= 0) &&
+      !(isOneSide && withPartitionCrossing(bent, walls).wallAt !== undefined);
+    // The partition line ignores the links of clients in columns, so it may cross one without blocking its messages.
+    const passes = seating === "columns" && isClient(first) && isOneSide;
+    const path = withPartitionCrossing(routeLink(a, b, others, sizes.linkGap, isAllowed), passes ? [] : walls);
+    return known.set(`${first}-${second}`, path).set(`${second}-${first}`, reversePath(path)).get(name);
+  };
+}
+
+/** Touch target sizes where space allows: a replica's minimum radius and a client's maximum margin. */
+const TOUCH = { replica: 22, client: 8 };
+
+function replicasOf(
+  placed: StageFit,
+  { faulty = [] }: StageInput,
+  around: Obstacles,
+  late?: LazyLayoutSteps,
+): readonly ReplicaLayout[] {
+  const { stands, cards, shops, sizes } = placed;
+  let taken = around;
+  return cards.map((card) => {
+    const { owner } = card;
+    const plate = faulty.includes(owner.replicaId) ? late?.placeFaultBadge(owner, placed, taken) : undefined;
+    taken = withBoxes(taken, [plate]);
+    const touch = Math.min(
+      Math.max(TOUCH.replica, (owner.own ?? sizes).reach),
+      ...stands.flatMap((other) => (other === owner ? [] : [distance(owner, other) / 2])),
+      ...shops.map(({ pill }) => distanceToBox(owner, pill)),
+    );
+    return { ...owner, card, plate, touch };
+  });
+}
+
+function clientsOf({ shops }: StageFit, replicas: readonly ReplicaLayout[]): readonly ClientLayout[] {
+  return shops.map(({ clientId, owner, pill, label }) => {
+    const room = Math.min(
+      ...shops.flatMap((other) => (other.pill === pill ? [] : [gapBetween(pill, other.pill) / 2])),
+      // The margin has corners, which reach further than its sides.
+      ...replicas.map((replica) => (distanceToBox(replica, pill) - replica.touch) / Math.SQRT2),
+    );
+    const align = centreOf(pill).x < owner.x ? "start" : "end";
+    return {
+      clientId,
+      anchor: owner.replicaId,
+      pill,
+      label,
+      align,
+      touch: clampBetween(0, Math.floor(room), TOUCH.client),
+    };
+  });
+}
+
+/** The key of the link between two replicas or clients, which is the same for both directions. */
+export function undirectedLinkKey(a: Address, b: Address): string {
+  const [first, second] = inOrder(a, b);
+  return `${first}-${second}`;
+}
+
+/** Two replicas or clients in the order in which their link is drawn: clients first, and else by id. */
+function inOrder(a: Address, b: Address): readonly [Address, Address] {
+  const isFirst = isClient(a) === isClient(b) ? a < b : isClient(a);
+  return isFirst ? [a, b] : [b, a];
+}

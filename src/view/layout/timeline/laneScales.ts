@@ -1,0 +1,95 @@
+/** Sample lookup and vertical scales for the timeline's lanes (charts). */
+import { bisector, maxIndex, minIndex } from "d3";
+import { millis, seconds } from "../../../base/units.ts";
+import type { WriteSample } from "../../../model/protocol/frame.ts";
+
+/** The value of one replica. `slot` is the position of that replica among all replicas, from 0. */
+export interface SlotValue {
+  readonly value: number;
+  readonly slot: number;
+}
+
+const samplesByTime = bisector((sample: { readonly at: number }) => sample.at);
+
+/** Index of the last sample at or before the time `at`, in virtual microseconds; -1 when there is none. */
+export function lastIndexAt(list: readonly { readonly at: number }[], at: number): number {
+  return samplesByTime.right(list, at) - 1;
+}
+
+/** The last sample at or before the time `at`, in virtual microseconds; undefined when there is none. */
+export function lastSampleAt<T extends { readonly at: number }>(list: readonly T[], at: number): T | undefined {
+  return list[lastIndexAt(list, at)];
+}
+
+/** Returns the index range of the samples in a time range, plus one on each side. `to` is exclusive. */
+export function indicesBetween(
+  list: readonly { readonly at: number }[],
+  from: number,
+  to: number,
+): { readonly from: number; readonly to: number } {
+  return { from: Math.max(0, lastIndexAt(list, from)), to: Math.min(list.length, lastIndexAt(list, to) + 2) };
+}
+
+function peakAt(row: readonly number[], slot: number): SlotValue | undefined {
+  const value = row[slot];
+  return value === undefined ? undefined : { value, slot };
+}
+
+/** The highest value among the replicas at one instant; undefined when no replica is alive. */
+export function highestReplicaValue(row: readonly number[]): SlotValue | undefined {
+  return peakAt(row, maxIndex(row));
+}
+
+/** The lowest value among the replicas at one instant; undefined when no replica is alive. */
+export function lowestReplicaValue(row: readonly number[]): SlotValue | undefined {
+  return peakAt(row, minIndex(row));
+}
+
+/** Smallest upper end of the scale for lag, in microseconds, so that the small lags of a healthy cluster look small. */
+export const SMALLEST_LAG_AXIS: number = millis(100);
+export const SMALLEST_QUEUE_AXIS = 10;
+
+/** Possible lower ends of the scale for recall, which ends at 1. With a high lower end, small losses are visible. */
+const RECALL_FLOORS = [0.9, 0.75, 0.5, 0];
+
+/** The lower end of the scale for recall: the highest possible one that is not above `lowest`. */
+export function recallFloor(lowest: number): number {
+  return RECALL_FLOORS.find((floor) => lowest >= floor) ?? 0;
+}
+
+/** The upper end of a scale for `value`: 1, 2 or 5 times a power of ten, and at least `least`. */
+export function niceAxisMax(value: number, least: number): number {
+  const wanted = Math.max(value, least);
+  const power = 10 ** Math.floor(Math.log10(wanted) + 1e-9);
+  const digit = [1, 2, 5, 10].find((one) => one * power >= wanted - 1e-9) ?? 10;
+  return digit * power;
+}
+
+const HOUR: number = seconds(3_600);
+/** Lags above this value are shown in hours. */
+const MAX_IN_SECONDS: number = seconds(1_000);
+
+/** The upper end of the scale for lag, in microseconds. */
+export function lagAxisMax(value: number): number {
+  return value > MAX_IN_SECONDS ? HOUR * niceAxisMax(value / HOUR, 1) : niceAxisMax(value, SMALLEST_LAG_AXIS);
+}
+
+/** The upper end of the scale for the length of queues, in entries. */
+export function queueAxisMax(value: number): number {
+  return niceAxisMax(value, SMALLEST_QUEUE_AXIS);
+}
+
+const MIN_LATENCY = millis(1);
+/** Latency at the upper end of the lane for writes. Longer ones are drawn there too. */
+export const MAX_LATENCY = seconds(2);
+
+/** Maps a latency to a height from 0 to 1 on a log scale. Avoids d3-scale to keep the initial bundle small. */
+export function latencyHeight(latency: number): number {
+  const share = Math.log(latency / MIN_LATENCY) / Math.log(MAX_LATENCY / MIN_LATENCY);
+  return Math.min(1, Math.max(0, share));
+}
+
+/** True for a write that failed, or whose outcome its client does not know. */
+export function isUnacknowledged(write: WriteSample): boolean {
+  return write.outcome !== "acknowledged";
+}

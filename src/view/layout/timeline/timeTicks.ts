@@ -1,0 +1,72 @@
+/** Chooses the time axis ticks. Labels are always exact, so a narrower axis gets fewer labels. */
+import { formatTime } from "../../../base/formatTime.ts";
+import { seconds } from "../../../base/units.ts";
+import type { TimeWindow } from "./timeWindow.ts";
+
+/** One tick on the axis. Between two ticks with labels there are ticks without. */
+interface TimeTick {
+  readonly at: number;
+  readonly label: string | undefined;
+}
+
+/** Distance in microseconds between two labels, and the number of parts into which smaller ticks divide it. */
+interface Step {
+  readonly length: number;
+  readonly parts: number;
+}
+
+/** Width in pixels of a label with free space around it. */
+const LABEL_SPACING_PX = 92;
+
+/** Distances of a second and more, which divide minutes and hours evenly. */
+const LONG_STEPS: readonly Step[] = [
+  { length: 1, parts: 5 },
+  { length: 2, parts: 4 },
+  { length: 5, parts: 5 },
+  { length: 10, parts: 5 },
+  { length: 15, parts: 3 },
+  { length: 30, parts: 3 },
+  { length: 60, parts: 6 },
+  { length: 120, parts: 4 },
+  { length: 300, parts: 5 },
+  { length: 600, parts: 5 },
+  { length: 900, parts: 3 },
+  { length: 1_800, parts: 3 },
+  { length: 3_600, parts: 6 },
+].map(({ length, parts }) => ({ length: seconds(length), parts }));
+
+/** The ticks for a window that is `width` pixels wide, from one before its beginning to one after its end. */
+export function timeTicks(window: TimeWindow, width: number): readonly TimeTick[] {
+  const { length, parts } = stepFor((window.span / width) * LABEL_SPACING_PX);
+  const decimals = decimalsOf(length);
+  const plain = length / parts;
+  const first = Math.max(0, Math.floor(window.start / plain));
+  const last = Math.ceil((window.start + window.span) / plain);
+  return Array.from({ length: Math.max(0, last - first) + 1 }, (_, offset) => {
+    const index = first + offset;
+    const at = index * plain;
+    return { at, label: index % parts === 0 ? formatTime(at, decimals) : undefined };
+  });
+}
+
+/** The shortest distance between labels that is a round number and at least `wanted` microseconds. */
+function stepFor(wanted: number): Step {
+  if (wanted <= seconds(0.5)) return shortStep(wanted);
+  const longest = { length: Math.ceil(wanted / seconds(3_600)) * seconds(3_600), parts: 1 };
+  return LONG_STEPS.find((step) => step.length >= wanted) ?? longest;
+}
+
+function shortStep(wanted: number): Step {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, wanted)));
+  for (const digit of [1, 2, 5]) {
+    if (digit * power >= wanted) return { length: digit * power, parts: digit === 2 ? 4 : 5 };
+  }
+  return { length: 10 * power, parts: 5 };
+}
+
+/** Number of decimals that the labels need, when their distance is `length` microseconds. */
+function decimalsOf(length: number): number {
+  let decimals = 0;
+  while (decimals < 6 && length % 10 ** (6 - decimals) !== 0) decimals += 1;
+  return decimals;
+}

@@ -1,0 +1,129 @@
+// Tests the layout of a cluster with a controller: its box, links, in-sync set, countdowns and partitions.
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { CONTROLLER, replicaIds } from "../../../../src/base/ids.ts";
+import { millis } from "../../../../src/base/units.ts";
+import { placeController } from "../../../../src/view/layout/controller/controllerPlacement.ts";
+import { partitionAlongLine } from "../../../../src/view/layout/faults/partitionFromLine.ts";
+import { centreOf, distance, isInPolygon } from "../../../../src/view/layout/geometry.ts";
+import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
+import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
+import type { StageScope, StageSize } from "../../../../src/view/layout/stage/stageSizes.ts";
+import { caseCount } from "../../../support/cases.ts";
+import { c1, c2, c3, r1, r2, r3, r4, r5 } from "../../../support/frameBuilders.ts";
+import {
+  buildLayoutInput,
+  findLayoutOverlaps,
+  findWrongPartitionCrossings,
+  TEST_STAGE_SIZES,
+  withPartition,
+} from "../../../support/layoutChecks.ts";
+
+const LAPTOP = { width: 870, height: 520 };
+const PHONE = { width: 390, height: 400 };
+
+function buildInput(size: StageSize, count: number, scope: StageScope = "plain"): StageInput {
+  return {
+    ...buildLayoutInput(count, 3, scope),
+    controller: placeController(size, count),
+    inSync: replicaIds(count),
+  };
+}
+
+const clusters = fc.integer({ min: 1, max: 9 }).chain((count) =>
+  fc.record({
+    count: fc.constant(count),
+    size: fc.constantFrom(...TEST_STAGE_SIZES),
+    scope: fc.constantFrom<StageScope>("plain", "all"),
+    inSync: fc.subarray([...replicaIds(count)]),
+    silent: fc.subarray([...replicaIds(count)]),
+  }),
+);
+
+describe("a stage with a controller", () => {
+  it("has no overlaps, outlines exactly the in-sync set, and has a link and a bar for each silent replica", () => {
+    const property = fc.property(clusters, ({ count, size, scope, inSync, silent }) => {
+      const countdowns = silent.map((replicaId) => ({ kind: "silence", replicaId }) as const);
+      const layout = computeFullLayout(size, {
+        ...withPartition(buildInput(size, count, scope), [silent]),
+        inSync,
+        countdowns,
+      });
+      expect(findLayoutOverlaps(layout)).toEqual([]);
+      const outlined = layout.replicas.filter((replica) =>
+        layout.inSync?.areas.some((area) => isInPolygon(area, replica)),
+      );
+      expect(outlined.map(({ replicaId }) => replicaId)).toEqual(inSync);
+      expect(layout.links.filter(({ to }) => to === CONTROLLER)).toHaveLength(count);
+      if (size.width >= PHONE.width)
+        expect(layout.countdowns?.flatMap(({ replicas }) => replicas) ?? []).toEqual(silent);
+    });
+    fc.assert(property, { seed: 1, numRuns: caseCount(600, 30) });
+  });
+
+  describe.each([LAPTOP, PHONE])("of $width by $height", (size) => {
+    it.each([1, 2, 3, 5])("isolates the controller or one of %i replicas with a line, and moves nothing", (count) => {
+      const healthy = buildInput(size, count);
+      const { replicas } = computeFullLayout(size, healthy);
+      for (const input of [
+        { ...healthy, groups: [[CONTROLLER]] },
+        ...healthy.ring.map((id) => withPartition(healthy, [[id]])),
+      ]) {
+        const layout = computeFullLayout(size, {
+          ...input,
+          inSync: [r1],
+          countdowns: [
+            { kind: "lease", replicaId: r1 },
+            { kind: "silence", replicaId: r1 },
+          ],
+        });
+        expect(layout.wall?.lines.length, `${input.groups}`).toBeGreaterThan(0);
+        expect(findWrongPartitionCrossings(layout, input)).toEqual([]);
+        expect(layout.countdowns).toHaveLength(2);
+        expect(layout.replicas).toEqual(replicas);
+      }
+    });
+
+    it("labels a set of one beside its member, not between the two replicas", () => {
+      const { inSync, replicas } = computeFullLayout(size, { ...buildInput(size, 2), inSync: [r1] });
+      const label = centreOf(present(inSync?.labels[0], "a label"));
+      const [member = 0, other = 0] = replicas.map((replica) => distance(label, replica));
+      expect(other).toBeGreaterThan(2 * member);
+    });
+
+    const regions = [
+      { name: "Paris", replicas: [r1, r2] },
+      { name: "Ohio", replicas: [r3] },
+    ];
+    it.each<[string, Partial<StageInput>]>([
+      ["regions", { regions }],
+      ["a map of regions", { regions, gaps: [{ between: [0, 1], roundTrip: millis(90) }] }],
+      ["learners", { outside: [r4, r5].map((replicaId) => ({ replicaId, isSpent: false })), feeder: r1 }],
+      ["reserved places", { reserved: { initial: 3, total: 5, announced: [r4] } }],
+      ["a distant replica", { far: [{ replicaId: r3, distance: millis(80), step: 3 }] }],
+      ["many clients", { clients: buildLayoutInput(3, 20).clients }],
+    ])("has no overlaps with %s", (_, parts) => {
+      const layout = computeFullLayout(size, { ...buildInput(size, 3), ...parts, groups: [[CONTROLLER]] });
+      expect(findLayoutOverlaps(layout)).toEqual([]);
+      expect(layout.links.filter(({ to }) => to === CONTROLLER)).toHaveLength(layout.replicas.length);
+    });
+  });
+
+  it("draws a distant replica further from its neighbour", () => {
+    const { replicas } = computeFullLayout(LAPTOP, {
+      ...buildInput(LAPTOP, 3),
+      far: [{ replicaId: r3, distance: millis(80), step: 3 }],
+    });
+    const [near = 0, , far = 0] = replicas.map((replica) => distance(replica, present(replicas[1], "r2")));
+    expect(far).toBeGreaterThan(1.2 * near);
+  });
+
+  it("isolates the controller with a line drawn below it", () => {
+    const layout = computeFullLayout(LAPTOP, buildInput(LAPTOP, 2));
+    const y = present(layout.controller, "the controller").reservedHeight;
+    const cut = partitionAlongLine(layout, { x: 0, y }, { x: 100, y });
+    expect(cut?.groups).toEqual([[r1, r2, c1, c2, c3], [CONTROLLER]]);
+    expect(cut?.crossed.size).toBe(2);
+  });
+});

@@ -1,0 +1,210 @@
+// Tests that a partition line crosses every blocked link, touches nothing else and moves no replica.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { clientId, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
+import { nextBelow, rngStream } from "../../../../src/base/rng.ts";
+import { millis } from "../../../../src/base/units.ts";
+import type { RegionRoundTrip } from "../../../../src/model/protocol/network/roundTrips.ts";
+import { partitionGroupIndex } from "../../../../src/view/layout/faults/partitionGroups.ts";
+import { boxCentredAt, overlapArea } from "../../../../src/view/layout/geometry.ts";
+import { labelBox } from "../../../../src/view/layout/network/linkLabels.ts";
+import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
+import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
+import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
+import { caseCount } from "../../../support/cases.ts";
+import {
+  buildLayoutInput,
+  findLayoutOverlaps,
+  findWrongPartitionCrossings,
+  listRingPartitions,
+  TEST_STAGE_SIZES,
+  withPartition,
+} from "../../../support/layoutChecks.ts";
+
+const DESK = { width: 998, height: 754 };
+
+const sidesOf = (...sides: readonly (readonly number[])[]) => sides.map((side) => side.map(replicaId));
+
+function placesOf({ replicas, clients }: StageLayout) {
+  return [replicas.map(({ x, y, card }) => [x, y, card]), clients.map(({ pill }) => pill)];
+}
+
+it.each([2, 3, 4, 5, 6, 7, 8, 9])(
+  "draws each two-way split of %i replicas as one line that touches nothing",
+  (count) => {
+    const all = TEST_STAGE_SIZES.flatMap((stage) => (["plain", "all"] as const).map((scope) => ({ stage, scope })));
+    // The quick run samples one stage in 13, offset by the replica count, with three partitions each.
+    const every = caseCount(1, 13);
+    const faults: string[] = [];
+    for (const [turn, { stage, scope }] of all.filter((_, at) => at % every === count % every).entries()) {
+      const cast = buildLayoutInput(count, 3, scope);
+      const whole = computeFullLayout(stage, cast);
+      const cuts = listRingPartitions(count);
+      const apart = caseCount(1, Math.ceil(cuts.length / 3));
+      for (const side of cuts.filter((_, at) => at % apart === turn % apart)) {
+        const cut = withPartition(cast, [side]);
+        const layout = computeFullLayout(stage, cut);
+        expect(placesOf(layout)).toEqual(placesOf(whole));
+        const found = [...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cut)];
+        // Two replicas in a row get a short mark across their only link.
+        const isRow = count === 2 && whole.replicas[0]?.y === whole.replicas[1]?.y;
+        if (layout.wall?.lines.length === 0 && !isRow) found.push("short walls");
+        faults.push(...found.map((fault) => `${stage.width}x${stage.height}, ${scope}, ${side} alone: ${fault}`));
+      }
+    }
+    expect(faults).toEqual([]);
+  },
+);
+
+it("the partition tag avoids the clients' status icons", () => {
+  const cast = buildLayoutInput(3, 3, "plain");
+  for (const side of listRingPartitions(3)) {
+    const { tag, clients } = computeFullLayout({ width: 600, height: 593 }, withPartition(cast, [side]));
+    const signs = clients.map(({ pill: { x, y, width }, align }) =>
+      boxCentredAt({ x: align === "end" ? x - 1 : x + width + 1, y: y - 1 }, { width: 18, height: 18 }),
+    );
+    expect(signs.filter((sign) => overlapArea(sign, present(tag, "a tag")) > 0)).toEqual([]);
+  }
+});
+
+it("the link checker detects both missed and wrongly crossed links", () => {
+  const cast = buildLayoutInput(3, 0);
+  const layout = computeFullLayout(DESK, withPartition(cast, sidesOf([1])));
+  expect(findWrongPartitionCrossings(layout, withPartition(cast, sidesOf([2])))).toEqual([
+    "1-3 is cut",
+    "2-3 is left whole",
+  ]);
+});
+
+describe("more than two sides", () => {
+  it("are separated by lines that meet", () => {
+    const cast = withPartition(buildLayoutInput(5), sidesOf([1, 2], [3], [4, 5]));
+    const layout = computeFullLayout(DESK, cast);
+    const ends = present(layout.wall, "a wall").lines.flatMap((line) =>
+      [line[0], line.at(-1)].map((end) => `${end?.x} ${end?.y}`),
+    );
+    expect([ends.length, new Set(ends).size]).toEqual([6, 4]);
+    expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cast)]).toEqual([]);
+  });
+
+  it.each([3, 5, 9])("can separate each of %i replicas from all others", (count) => {
+    for (const stage of [DESK, { width: 390, height: 430 }]) {
+      const cast = withPartition(
+        buildLayoutInput(count, 3, "plain"),
+        replicaIds(count).map((id) => [id]),
+      );
+      const layout = computeFullLayout(stage, cast);
+      expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cast)]).toEqual([]);
+    }
+  });
+
+  it("include an implicit group of unlisted replicas", () => {
+    const layout = computeFullLayout(DESK, { ...buildLayoutInput(3, 0), groups: sidesOf([2]) });
+    expect(layout.links.map(({ path }) => path.wallAt !== undefined)).toEqual([true, false, true]);
+  });
+});
+
+it("interleaved groups get a short mark on every blocked link", () => {
+  const { wall, tag } = computeFullLayout(DESK, { ...buildLayoutInput(5, 0), groups: sidesOf([1, 3], [2, 4, 5]) });
+  expect([wall?.lines.length, wall?.marks.length]).toEqual([0, 6]);
+  expect(tag).toBeDefined();
+});
+
+describe("a client that a partition separates from its home", () => {
+  it.each([3, 4, 5])("moves to a replica on its own side, and no other client of %i replicas moves", (count) => {
+    for (const scope of ["plain", "all"] as const) {
+      const cast = buildLayoutInput(count, 3, scope);
+      const whole = computeFullLayout(DESK, cast);
+      for (const alone of replicaIds(count)) {
+        const cut = { ...cast, groups: [[alone]] };
+        const layout = computeFullLayout(DESK, cut);
+        expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cut)]).toEqual([]);
+        expect(layout.clients.filter(({ anchor }) => anchor === alone)).toEqual([]);
+        const staying = (_: unknown, at: number) => whole.clients[at]?.anchor !== alone;
+        expect(layout.clients.filter(staying).map(({ pill }) => pill)).toEqual(
+          whole.clients.filter(staying).map(({ pill }) => pill),
+        );
+      }
+    }
+  });
+
+  it("gets a partition tag even in a column, where its link is hidden", () => {
+    const cast = buildLayoutInput(3, 12);
+    expect(
+      computeFullLayout(DESK, { ...cast, groups: [cast.clients.slice(0, 1).map(({ clientId }) => clientId)] }).tag,
+    ).toBeDefined();
+  });
+
+  it.each([
+    [undefined, 3],
+    [replicaId(2), 3],
+    [replicaId(4), 4],
+  ])("is linked to the replica that it asks, or else reaches next (fallback %s)", (fallback, asked) => {
+    const c1 = clientId(1);
+    const clients = [{ clientId: c1, home: replicaId(1), fallback }];
+    const { links } = computeFullLayout(DESK, { ...buildLayoutInput(5, 1), clients, groups: sidesOf([1, 2]) });
+    expect(links.filter(({ from }) => from === c1).map(({ to }) => to)).toEqual([asked]);
+  });
+
+  it("stays put, with a mark on its link, if no replica is on its side", () => {
+    const { wall, clients } = computeFullLayout(DESK, { ...buildLayoutInput(3, 1), groups: [replicaIds(3)] });
+    expect([clients[0]?.anchor, wall?.lines.length, wall?.marks.length]).toEqual([1, 0, 1]);
+  });
+});
+
+it("link labels avoid the partition tag", () => {
+  for (const count of [2, 3, 5, 7]) {
+    for (const alone of replicaIds(count)) {
+      const { links, tag } = computeFullLayout(DESK, withPartition(buildLayoutInput(count), [[alone]]));
+      for (const { labelAt } of links.filter(({ hasRateRoom }) => hasRateRoom))
+        expect(overlapArea(labelBox(labelAt), present(tag, "a tag"))).toBe(0);
+    }
+  }
+});
+
+const NAMES = ["Virginia", "Singapore", "São Paulo"];
+const GAPS: readonly RegionRoundTrip[] = [
+  { between: [0, 1], roundTrip: millis(70) },
+  { between: [0, 2], roundTrip: millis(236) },
+  { between: [1, 2], roundTrip: millis(187) },
+];
+
+/** A random cluster, possibly with regions and a partition. */
+function anyCast(rng: ReturnType<typeof rngStream>, count: number): StageInput {
+  const ids = replicaIds(count);
+  const regionCount = Math.min(count, [0, 2, 3][nextBelow(rng, 3)] ?? 0);
+  const regions = NAMES.slice(0, regionCount).map((name, at) => ({
+    name,
+    replicas: ids.filter((_, slot) => slot % regionCount === at),
+  }));
+  const cast = {
+    ...buildLayoutInput(count, 3, "plain"),
+    regions,
+    gaps: GAPS.filter(({ between }) => between[1] < regionCount),
+  };
+  const mixed: readonly ReplicaId[] = ids.filter(() => nextBelow(rng, 2) === 0);
+  const casts = [
+    cast,
+    withPartition(cast, [mixed]),
+    { ...cast, groups: [mixed] },
+    withPartition(
+      cast,
+      regions.map(({ replicas }) => replicas),
+    ),
+  ];
+  return casts[nextBelow(rng, casts.length)] ?? cast;
+}
+
+it.each([1, 2, 3, 5, 7, 9])("has no overlaps with %i replicas, for random regions and partitions", (count) => {
+  const rng = rngStream(count, 1);
+  for (let round = 0; round < caseCount(100, 1); round += 1) {
+    const stage = present(TEST_STAGE_SIZES[nextBelow(rng, TEST_STAGE_SIZES.length)], "a stage");
+    const cast = anyCast(rng, count);
+    const layout = computeFullLayout(stage, cast);
+    const parts = layout.links.filter(
+      ({ from, to, path }) =>
+        path.wallAt !== undefined && partitionGroupIndex(cast.groups, from) === partitionGroupIndex(cast.groups, to),
+    );
+    expect([...findLayoutOverlaps(layout), ...parts], JSON.stringify([stage, cast])).toEqual([]);
+  }
+});

@@ -1,0 +1,74 @@
+// Tests that no fault, leader change or story moves or resizes a replica, its labels or its log.
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
+import { millis } from "../../../../src/base/units.ts";
+import { placeController } from "../../../../src/view/layout/controller/controllerPlacement.ts";
+import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
+import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
+import type { StageScope, StageSize } from "../../../../src/view/layout/stage/stageSizes.ts";
+import { DEFAULT_LANES, layoutAxisRows } from "../../../../src/view/layout/timeline/timelineRows.ts";
+import { caseCount } from "../../../support/cases.ts";
+import { buildLayoutInput, withPartition } from "../../../support/layoutChecks.ts";
+
+const r1 = replicaId(1);
+
+/** Raft, leaderless clusters and single shards all use the plain ring. */
+const CLUSTERS: Readonly<Record<string, (count: number, size: StageSize) => Partial<StageInput>>> = {
+  "a plain ring": () => ({}),
+  "a controller": (count, size) => ({ controller: placeController(size, count), inSync: replicaIds(count) }),
+  "a learner": () => ({ outside: [{ replicaId: replicaId(12), isSpent: false }], feeder: r1 }),
+  "a distant replica": () => ({ far: [{ replicaId: r1, distance: millis(40), step: 2 }] }),
+  "reserved places": (count) => ({ reserved: { initial: count, total: count + 1, announced: [] } }),
+  "two regions": (count) => ({
+    regions: [
+      { name: "east", replicas: [r1] },
+      { name: "west", replicas: replicaIds(count).slice(1) },
+    ].slice(0, count),
+    gaps: count > 1 ? [{ between: [0, 1], roundTrip: millis(70) }] : [],
+  }),
+};
+
+const cases = fc.integer({ min: 1, max: 9 }).chain((count) => {
+  const some = fc.subarray([...replicaIds(count)]);
+  const one = fc.option(fc.constantFrom(...replicaIds(count)), { nil: undefined });
+  return fc.record({
+    count: fc.constant(count),
+    clients: fc.constantFrom(1, 3, 12),
+    size: fc.record({ width: fc.integer({ min: 320, max: 1_300 }), height: fc.integer({ min: 160, max: 890 }) }),
+    side: some,
+    isHealed: fc.boolean(),
+    faults: fc.record({ faulty: some, loser: one, feeder: one, readsLogs: fc.boolean() }),
+  });
+});
+
+function listPlaces(size: StageSize, input: StageInput): readonly unknown[] {
+  const { replicas, sizes, controller } = computeFullLayout(size, input);
+  // A card includes the position of its replica.
+  return [replicas.map(({ card }) => card), { ...sizes, cellDigits: false }, controller];
+}
+
+const SCOPES: readonly StageScope[] = ["plain", "all", "presented"];
+
+it.each(Object.entries(CLUSTERS))("keeps replicas and cards in place during faults, with %s", (_, buildParts) => {
+  for (const [seed, scope] of SCOPES.entries()) {
+    const staysInPlace = fc.property(cases, ({ count, clients, size, side, isHealed, faults }) => {
+      const healthy = { ...buildLayoutInput(count, clients, scope), ...buildParts(count, size) };
+      const { groups } = withPartition(healthy, [side, healthy.ring.filter((id) => !side.includes(id))]);
+      const partition = isHealed ? { healed: groups } : { groups };
+      const failing = { ...healthy, ...faults, ...partition, ...(healthy.controller && { inSync: side }) };
+      const before = listPlaces(size, healthy);
+      // Lay out another cluster in between, so that remembering the last layout is not enough to pass.
+      computeFullLayout(size, buildLayoutInput(1, 0));
+      expect(listPlaces(size, failing)).toEqual(before);
+    });
+    fc.assert(staysInPlace, { seed, numRuns: caseCount(60, 4), unbiased: true });
+  }
+});
+
+it.each([1, 1.15, 1.5])("keeps the timeline's height when a fault adds the recall lane, at scale %d", (growth) => {
+  for (const lanes of [DEFAULT_LANES.led, DEFAULT_LANES.leaderless, []])
+    expect(layoutAxisRows("full", [...lanes, "recall"], growth).height).toBe(
+      layoutAxisRows("full", lanes, growth).height,
+    );
+});
