@@ -9,7 +9,7 @@ import type { ShardHostFactory } from "../../src/host/shardHosts.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
-import { describeTimelineMark } from "../../src/view/narration/shardedEventText.ts";
+import { describeTimelineMark } from "../../src/view/narration/shards/shardedEventText.ts";
 import { aggregateShards } from "../../src/view/store/shards/shardTotals.ts";
 import { caseCount } from "../support/cases.ts";
 import { InlineHost } from "../support/inlineHost.ts";

@@ -9,7 +9,7 @@ import { HostedSession } from "../../src/host/session.ts";
 import { sketchCluster } from "../../src/phone/run/clusterSketch.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { buildShopScreen } from "../../src/phone/run/shopScreen.ts";
-import { describeReceiptReplication } from "../../src/view/narration/writeReceiptText.ts";
+import { describeReceiptReplication } from "../../src/view/narration/writes/writeReceiptText.ts";
 import { extractFrameState } from "../../src/view/store/applyFrame.ts";
 import { createEmptyRunState } from "../../src/view/store/runState.ts";
 import { buildLogTable } from "../../src/view/ui/views/logs/logTable.ts";

@@ -8,7 +8,7 @@ import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { ShardsConfig } from "../../src/model/protocol/shards/shards.ts";
 import type { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 import { type Story, selectStory } from "../../src/view/narration/selectStory.ts";
-import { selectShardedStory } from "../../src/view/narration/shardedStories.ts";
+import { selectShardedStory } from "../../src/view/narration/shards/shardedStories.ts";
 import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
 import { captureRunFrame } from "./narrationChecker.ts";

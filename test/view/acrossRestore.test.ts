@@ -17,10 +17,13 @@ import { REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replic
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { handlePhoneRequest } from "../../src/phone/run/workerProtocol.ts";
 import { buildLifelineIntervals } from "../../src/view/layout/events/spacetime.ts";
-import { formatExplanation } from "../../src/view/narration/causalExplanation.ts";
-import { summarizeGuarantees } from "../../src/view/narration/guaranteeText.ts";
+import { formatExplanation } from "../../src/view/narration/events/causalExplanation.ts";
+import { summarizeGuarantees } from "../../src/view/narration/guarantees/guaranteeText.ts";
 import { selectStory } from "../../src/view/narration/selectStory.ts";
-import { describeReceiptOutcome, describeReceiptReplication } from "../../src/view/narration/writeReceiptText.ts";
+import {
+  describeReceiptOutcome,
+  describeReceiptReplication,
+} from "../../src/view/narration/writes/writeReceiptText.ts";
 import { convertRunToMode, describeModeConversion } from "../../src/view/store/leaderless/modeConversion.ts";
 import { getClientResults } from "../../src/view/store/search/clientResults.ts";
 import { convertToSharded } from "../../src/view/store/shards/shardConversion.ts";

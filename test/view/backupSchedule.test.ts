@@ -3,7 +3,11 @@ import { expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { type BackupOverview, MAX_REPLAY_POINTS } from "../../src/model/protocol/backups/backups.ts";
-import { canStartBackups, describeBackupSchedule, narrateBackups } from "../../src/view/narration/backupStories.ts";
+import {
+  canStartBackups,
+  describeBackupSchedule,
+  narrateBackups,
+} from "../../src/view/narration/backups/backupStories.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { createHeadlessPage } from "../support/headlessPage.ts";
 

@@ -16,7 +16,7 @@ import type { Run } from "../../model/cluster/run.ts";
 import { buildFrame } from "../../model/observers/buildFrame.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
-import { formatProductValue, getProductNote } from "../../view/narration/productNotes.ts";
+import { formatProductValue, getProductNote } from "../../view/narration/search/productNotes.ts";
 import { formatClientName } from "../../view/narration/storyPhrases.ts";
 import { type ClientResults, getClientResults, hasStalePrice } from "../../view/store/search/clientResults.ts";
 import type { StorefrontProduct } from "../../view/store/search/storefrontResults.ts";

@@ -10,7 +10,7 @@ import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import type { FileActions } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { CONFLICT_DEMO_PRODUCT } from "../narration/conflictDemoStories.ts";
+import { CONFLICT_DEMO_PRODUCT } from "../narration/leaderless/conflictDemoStories.ts";
 import type { ClientSummary } from "../store/runState.ts";
 import { getRateToRestore, playInRealTime } from "./realTimePlayback.ts";
 import { rewriteRun } from "./runLifecycle.ts";

@@ -11,7 +11,7 @@ import type { TimedCommand } from "../../model/protocol/commands.ts";
 import { leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ConflictRule, LeaderlessConfig } from "../../model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { formatConflictRuleTitle } from "../narration/conflictRuleText.ts";
+import { formatConflictRuleTitle } from "../narration/leaderless/conflictRuleText.ts";
 import { changeConfig, getLatestState } from "./dispatchCommand.ts";
 import { describeDroppedSearches, withLexicalEmbeddings } from "./lexicalReplay.ts";
 import { notifyOnError } from "./notifyOnError.ts";

@@ -6,7 +6,11 @@ import { hasController } from "../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config/config.ts";
 import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { meetsQuorum, quorumRulesAmong } from "../../model/protocol/replication/quorumRules.ts";
-import { describeMembershipImpact, describeRestartImpact, type VoterChange } from "../narration/membershipImpact.ts";
+import {
+  describeMembershipImpact,
+  describeRestartImpact,
+  type VoterChange,
+} from "../narration/membership/membershipImpact.ts";
 import {
   createCancelButton,
   createForceClusterButton,

@@ -4,7 +4,7 @@ import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
 import { getLoadedDataset, isDatasetInMemory } from "../../data/loadedDatasets.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
-import { findBackloggedWrite, isSlow } from "../narration/backlogStories.ts";
+import { findBackloggedWrite, isSlow } from "../narration/replication/backlogStories.ts";
 import { selectStory } from "../narration/selectStory.ts";
 import { createStoryContext } from "../narration/storyContext.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";

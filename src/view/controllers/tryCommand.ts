@@ -6,7 +6,7 @@
 import { formatClock } from "../../base/formatTime.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { CommandOutcome } from "../../model/protocol/session.ts";
-import { formatRoutedCommandName } from "../narration/shardedEventText.ts";
+import { formatRoutedCommandName } from "../narration/shards/shardedEventText.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import { replicaLimitError } from "../store/membership/membershipView.ts";
 import { getShardedCommandHint, type RoutedCommand, routeCommand } from "../store/shards/machineCommands.ts";

@@ -4,7 +4,7 @@ import { shardName } from "../../model/protocol/shards/shards.ts";
 import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../store/drillResult.ts";
 import { isPreviewShown } from "../store/search/searchPanel.ts";
 import type { ViewState } from "../store/viewStore.ts";
-import { describeDelayedRepair } from "./leaderlessSettingsText.ts";
+import { describeDelayedRepair } from "./leaderless/leaderlessSettingsText.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
 
 const TABLE_BUTTON: StoryButton = { label: "Return to the table", action: { kind: "showDrill" } };

@@ -17,8 +17,8 @@ import {
 } from "../../../src/model/protocol/config/config.ts";
 import type { Explanation, Reason, WhyQuestion } from "../../../src/model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
-import { formatExplanation } from "../../../src/view/narration/causalExplanation.ts";
-import { describeClaim } from "../../../src/view/narration/claimText.ts";
+import { formatExplanation } from "../../../src/view/narration/events/causalExplanation.ts";
+import { describeClaim } from "../../../src/view/narration/events/claimText.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 import { recordChronicle } from "../../support/recordChronicle.ts";
 

@@ -15,7 +15,7 @@ import type { Reason } from "../../../src/model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import type { LeaderlessClaim, Remedy } from "../../../src/model/protocol/leaderless/leaderlessChronicle.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
-import { formatExplanation } from "../../../src/view/narration/causalExplanation.ts";
+import { formatExplanation } from "../../../src/view/narration/events/causalExplanation.ts";
 import { caseCount } from "../../support/cases.ts";
 import { CONTENDED_DATASET, type LeaderlessRunOptions, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 import { recordChronicle } from "../../support/recordChronicle.ts";

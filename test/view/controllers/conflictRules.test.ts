@@ -16,7 +16,7 @@ import {
 } from "../../../src/view/controllers/conflictRules.ts";
 import { setReplicationMode } from "../../../src/view/controllers/replicationMode.ts";
 import { undoRun } from "../../../src/view/controllers/runLifecycle.ts";
-import { decidesByModel } from "../../../src/view/narration/conflictRuleText.ts";
+import { decidesByModel } from "../../../src/view/narration/leaderless/conflictRuleText.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
 import { loadBuiltInLesson } from "../../../src/view/ui/teaching/lessons/builtInLessons.ts";

@@ -9,8 +9,8 @@ import { dispatchCommand } from "../../../src/view/controllers/dispatchCommand.t
 import { setReplicationMode } from "../../../src/view/controllers/replicationMode.ts";
 import { redoRun, switchBranch, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { toggleSharding } from "../../../src/view/controllers/shardSettings.ts";
-import { describeModeResult } from "../../../src/view/narration/modeResultText.ts";
 import { selectStory } from "../../../src/view/narration/selectStory.ts";
+import { describeModeResult } from "../../../src/view/narration/writes/modeResultText.ts";
 import { selectComparedModes } from "../../../src/view/store/writes/modeResults.ts";
 import { buildPartitionPresets, sidesToGroups } from "../../../src/view/ui/shell/partition/partitionSides.ts";
 import { captureOpenRun, openRunContent } from "../../../src/view/ui/shell/share/runContent.ts";

@@ -1,7 +1,7 @@
 // Tests the positions of log cells and markers, with and without omitted entries.
 import { describe, expect, it } from "vitest";
 import { entryCentreX, entryEndX, layoutLogCells } from "../../../../src/view/layout/stage/logCells.ts";
-import { describeOmittedEntries } from "../../../../src/view/narration/logGapText.ts";
+import { describeOmittedEntries } from "../../../../src/view/narration/replication/logGapText.ts";
 
 const whole = [36, 37, 38, 39, 40, 41, 42, 43, 44, 45];
 const folded = [99, 100, 101, 149, 150, 151, 248, 249, 250, 251];

@@ -8,8 +8,13 @@ import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
-import { getEventImportance } from "../../../../src/view/narration/eventText.ts";
-import { buildFeedRows, describeFeedRow, getRowBounds, getRowEvents } from "../../../../src/view/narration/feedRows.ts";
+import { getEventImportance } from "../../../../src/view/narration/events/eventText.ts";
+import {
+  buildFeedRows,
+  describeFeedRow,
+  getRowBounds,
+  getRowEvents,
+} from "../../../../src/view/narration/events/feedRows.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { findRepeatedElections, getElectionCandidate } from "../../../../src/view/store/events/electionEvents.ts";

@@ -20,7 +20,7 @@ import type { Command } from "../../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
 import { compareVersions, type Item } from "../../../../src/model/protocol/item.ts";
 import type { SearchComparison } from "../../../../src/model/protocol/search/searchComparison.ts";
-import { getProductNote } from "../../../../src/view/narration/productNotes.ts";
+import { getProductNote } from "../../../../src/view/narration/search/productNotes.ts";
 import {
   buildStorefrontResults,
   mergeReplicaAnswers,

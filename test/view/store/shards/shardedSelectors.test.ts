@@ -5,7 +5,7 @@ import { type Micros, seconds } from "../../../../src/base/units.ts";
 import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/config.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import { machineAt } from "../../../../src/model/protocol/shards/shards.ts";
-import { planRebalance } from "../../../../src/view/narration/rebalancePlan.ts";
+import { planRebalance } from "../../../../src/view/narration/shards/rebalancePlan.ts";
 import {
   findPartitionSides,
   summarizeMachines,

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type Micros, seconds } from "../../../../src/base/units.ts";
 import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";
-import { formatBranchName } from "../../../../src/view/narration/commandText.ts";
+import { formatBranchName } from "../../../../src/view/narration/events/commandText.ts";
 import { FIRST_BRANCH } from "../../../../src/view/store/timeline/branch.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { caseCount } from "../../../support/cases.ts";

@@ -7,7 +7,7 @@ import type { ReplicaId } from "../../../../base/ids.ts";
 import { micros, seconds } from "../../../../base/units.ts";
 import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { describeOmittedEntries } from "../../../narration/logGapText.ts";
+import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
 import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
 import { classifyLosses, type LossSplit } from "../../../store/writes/lostWrites.ts";
 import { LONG_LAG } from "./backlogText.ts";

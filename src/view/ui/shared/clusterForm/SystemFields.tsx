@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { DATABASES_WITHOUT_PRESET, PRESETS, type Preset, presetLabel } from "../../../../data/databases/presets.ts";
 import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { Failover } from "../../../controllers/failoverSettings.ts";
-import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
+import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { Field } from "../controls/Field.tsx";
 import { SelectField } from "../controls/SelectField.tsx";

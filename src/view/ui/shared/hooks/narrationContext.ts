@@ -4,7 +4,7 @@
  */
 import { useMemo } from "react";
 import { itemNames } from "../../../../data/itemNames.ts";
-import type { NarrationContext } from "../../../narration/eventText.ts";
+import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import { getWrittenName } from "../../../narration/itemNames.ts";
 import { getEventContext, selectClusterKind, selectHasController } from "../../../store/clusterKind.ts";
 import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";

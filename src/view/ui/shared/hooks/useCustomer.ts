@@ -6,7 +6,7 @@ import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import { isResponsive } from "../../../narration/clusterHealth.ts";
-import type { StorefrontContext } from "../../../narration/storefrontStories.ts";
+import type { StorefrontContext } from "../../../narration/search/storefrontStories.ts";
 import { currentLeader } from "../../../store/clusterSelectors.ts";
 import { getAnswerViaReplica } from "../../../store/search/clientResults.ts";
 import type { ReadPrediction } from "../../../store/search/readPrediction.ts";

@@ -1,5 +1,5 @@
 /** Narrates the search panel's preview. */
-import { narrateStorefront } from "../../../narration/storefrontStories.ts";
+import { narrateStorefront } from "../../../narration/search/storefrontStories.ts";
 import { createStoryContext } from "../../../narration/storyContext.ts";
 import type { Story } from "../../../narration/storyTypes.ts";
 import { useEqualView } from "./appContext.ts";

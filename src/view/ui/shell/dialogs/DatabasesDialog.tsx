@@ -19,7 +19,7 @@ import {
   usesRegionalQuorums,
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { mayDegrade, mayDropFollowers } from "../../../../model/protocol/replication/quorumRules.ts";
-import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
+import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";

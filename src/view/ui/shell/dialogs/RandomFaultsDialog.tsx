@@ -3,7 +3,7 @@ import { capitalize, plural } from "../../../../base/formatText.ts";
 import { seconds, toSeconds } from "../../../../base/units.ts";
 import type { RandomFault, RandomFaultPlan } from "../../../../model/protocol/commands.ts";
 import { inSeconds, LIMITS } from "../../../../model/protocol/config/limits.ts";
-import { describeRandomFault } from "../../../narration/commandText.ts";
+import { describeRandomFault } from "../../../narration/events/commandText.ts";
 import { describeDuration } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";

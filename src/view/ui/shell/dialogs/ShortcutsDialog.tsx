@@ -1,6 +1,6 @@
 import { Fragment } from "react";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
-import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
+import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";

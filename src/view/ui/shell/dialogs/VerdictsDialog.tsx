@@ -4,13 +4,17 @@ import { formatClock } from "../../../../base/formatTime.ts";
 import { GUARANTEE_TITLES, type Verdict } from "../../../../model/protocol/guarantees/verdict.ts";
 import { canShowViolation, showViolation } from "../../../controllers/showViolation.ts";
 import {
+  describeGuarantee,
+  describeStaleAnswers,
+  formatExemptionReason,
+} from "../../../narration/guarantees/guaranteeText.ts";
+import {
   describeFailedQueries,
   describeFailedWrites,
   describeRecoveredWrites,
   explainLateLosses,
-} from "../../../narration/counterText.ts";
-import { describeGuarantee, describeStaleAnswers, formatExemptionReason } from "../../../narration/guaranteeText.ts";
-import { describeModeResult } from "../../../narration/modeResultText.ts";
+} from "../../../narration/requests/counterText.ts";
+import { describeModeResult } from "../../../narration/writes/modeResultText.ts";
 import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
 import { Button } from "../../shared/controls/Button.tsx";

@@ -6,7 +6,7 @@ import { useEffect, useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
-import { describeEvent, getEventImportance } from "../../../narration/eventText.ts";
+import { describeEvent, getEventImportance } from "../../../narration/events/eventText.ts";
 import { getEventContext } from "../../../store/clusterKind.ts";
 import type { RunState } from "../../../store/runState.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";

@@ -1,6 +1,6 @@
 /** The badge shown beside the stage while random faults are active. */
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { describeRandomFault } from "../../../narration/commandText.ts";
+import { describeRandomFault } from "../../../narration/events/commandText.ts";
 import { describeDuration } from "../../../store/format.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 

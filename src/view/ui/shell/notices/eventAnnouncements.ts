@@ -1,7 +1,7 @@
 /** Screen reader announcements for key events. This module is loaded when the first one is needed. */
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
-import { buildFeedRows, describeFeedRow } from "../../../narration/feedRows.ts";
+import { buildFeedRows, describeFeedRow } from "../../../narration/events/feedRows.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { createNarrationContext } from "../../shared/hooks/narrationContext.ts";
 

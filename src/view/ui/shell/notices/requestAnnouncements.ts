@@ -2,12 +2,12 @@
 
 import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
 import type { Receipt, UserSearch } from "../../../../model/protocol/requests/receipt.ts";
-import { describeSearchOutcome, describeSearchQuality } from "../../../narration/clientSearchText.ts";
+import { describeSearchOutcome, describeSearchQuality } from "../../../narration/search/clientSearchText.ts";
 import {
   describeReceiptOutcome,
   describeReceiptRequest,
   getReceiptState,
-} from "../../../narration/writeReceiptText.ts";
+} from "../../../narration/writes/writeReceiptText.ts";
 
 export interface UserRequests {
   readonly receipts: readonly Receipt[];

@@ -6,7 +6,7 @@ import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { buildClusterMembershipItems } from "../../../controllers/membershipMenu.ts";
 import { showSearchPair } from "../../../controllers/viewNavigation.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { canRemoveMachine } from "../../../narration/rebalancePlan.ts";
+import { canRemoveMachine } from "../../../narration/shards/rebalancePlan.ts";
 import { isAwaitingGuess, isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
 import { summarizeMachines } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";

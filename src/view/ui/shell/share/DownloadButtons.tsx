@@ -4,7 +4,7 @@ import { type ReactElement, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
-import { describeQuorumSettings } from "../../../narration/quorumSettingsText.ts";
+import { describeQuorumSettings } from "../../../narration/replication/quorumSettingsText.ts";
 import type { Caption } from "../../files/imageExport/caption.ts";
 import { buildExportFileName, runToScenarioText } from "../../files/scenarios/scenarioFiles.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";

@@ -4,7 +4,7 @@ import { formatClock } from "../../../../base/formatTime.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { describeTimelineMark } from "../../../narration/shardedEventText.ts";
+import { describeTimelineMark } from "../../../narration/shards/shardedEventText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import { selectTimelineMarks } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

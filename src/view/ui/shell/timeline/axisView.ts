@@ -9,7 +9,7 @@ import { seekTo } from "../../../controllers/seek.ts";
 import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
 import { type AxisRows, LANES } from "../../../layout/timeline/timelineRows.ts";
 import { snapToPixels, type TimeWindow, timeToX } from "../../../layout/timeline/timeWindow.ts";
-import { describeTimelineMark } from "../../../narration/shardedEventText.ts";
+import { describeTimelineMark } from "../../../narration/shards/shardedEventText.ts";
 import { getEventContext } from "../../../store/clusterKind.ts";
 import type { OutageHistory } from "../../../store/requests/outageHistory.ts";
 import type { ShardOverviewState } from "../../../store/runState.ts";

@@ -12,7 +12,7 @@ import { type Failover, setFailover } from "../../../controllers/failoverSetting
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replicationMode.ts";
 import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../../controllers/shardSettings.ts";
-import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
+import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";

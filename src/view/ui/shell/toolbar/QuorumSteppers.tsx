@@ -10,7 +10,7 @@ import {
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
+import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
 import { getQuorumWarnings } from "../../../store/clusterSelectors.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { stepReplicaCount } from "../../shared/clusterForm/startCluster.ts";

@@ -4,7 +4,7 @@ import { Check } from "lucide-react";
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { diagnoseShards } from "../../../narration/shardProblemLabels.ts";
+import { diagnoseShards } from "../../../narration/shards/shardProblemLabels.ts";
 import { countFailedWrites } from "../../../store/requests/failedRequests.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { classifyLosses } from "../../../store/writes/lostWrites.ts";

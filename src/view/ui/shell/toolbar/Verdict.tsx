@@ -3,7 +3,7 @@
 import { Check, type LucideIcon, Minus, TriangleAlert, X } from "lucide-react";
 import { type ReactNode, useRef } from "react";
 import type { ModeResult } from "../../../../model/protocol/writes/modeCounts.ts";
-import { type RunVerdict, selectVerdict } from "../../../narration/verdictText.ts";
+import { type RunVerdict, selectVerdict } from "../../../narration/guarantees/verdictText.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { hasHarmedWrites, rankOtherModes } from "../../../store/writes/modeResults.ts";
 import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";

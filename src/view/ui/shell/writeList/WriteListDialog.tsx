@@ -2,7 +2,7 @@
 
 import { useShallow } from "zustand/react/shallow";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { describeFailedQueries, describeFailedWrites } from "../../../narration/counterText.ts";
+import { describeFailedQueries, describeFailedWrites } from "../../../narration/requests/counterText.ts";
 import { selectDrillResult } from "../../../store/drillResult.ts";
 import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";

@@ -14,7 +14,7 @@ import {
 } from "../../../../model/protocol/writes/writeList.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatItem, type ItemNameContext } from "../../../narration/itemNames.ts";
-import { formatProductValue } from "../../../narration/productNotes.ts";
+import { formatProductValue } from "../../../narration/search/productNotes.ts";
 import { formatCount } from "../../../store/format.ts";
 import type { LossFigures } from "../../../store/writes/lostWrites.ts";
 

@@ -6,7 +6,7 @@ import { homeReplicaOf, nameOf, type ReplicaId } from "../../../../base/ids.ts";
 import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { UserSearchHit } from "../../../../model/protocol/requests/receipt.ts";
 import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
-import { describeHitFault, formatProductValue, getProductNote } from "../../../narration/productNotes.ts";
+import { describeHitFault, formatProductValue, getProductNote } from "../../../narration/search/productNotes.ts";
 import {
   getSceneAnswer,
   isSceneOnMap,

@@ -6,7 +6,7 @@ import { hasController } from "../../../../model/protocol/config/clusterTraits.t
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
-import { selectShardedStory } from "../../../narration/shardedStories.ts";
+import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { actionById } from "../../shared/actions/actions.ts";

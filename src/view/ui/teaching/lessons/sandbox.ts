@@ -22,7 +22,7 @@ import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCo
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replicationMode.ts";
 import { REAL_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
-import { MODE_DISPLAY_ORDER } from "../../../narration/replicationModeText.ts";
+import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";

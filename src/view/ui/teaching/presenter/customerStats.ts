@@ -5,7 +5,7 @@ import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import type { RunProgress } from "../../../../model/protocol/session.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { formatProductValue } from "../../../narration/productNotes.ts";
+import { formatProductValue } from "../../../narration/search/productNotes.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import type { ClassCustomers, ClientAudience } from "../../../store/lessons/lectureState.ts";
 import { getClientResults, hasStalePrice } from "../../../store/search/clientResults.ts";

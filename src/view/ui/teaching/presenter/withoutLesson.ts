@@ -2,7 +2,7 @@
 import { summaryOfBuiltIn } from "../../../../data/scenarios/builtInSummaries.ts";
 import { withDrillResult } from "../../../narration/drillStory.ts";
 import { type Story, selectStory } from "../../../narration/selectStory.ts";
-import { selectShardedStory } from "../../../narration/shardedStories.ts";
+import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import { selectStoryHistory } from "../../../narration/storyHistory.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import { isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";

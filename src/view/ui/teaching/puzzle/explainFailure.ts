@@ -16,7 +16,7 @@ import {
   isReachableByClient,
 } from "../../../narration/clusterHealth.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
-import { selectShardedStory } from "../../../narration/shardedStories.ts";
+import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import { acknowledgesAtOnce, formatReplicaNames } from "../../../narration/storyPhrases.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

@@ -13,7 +13,7 @@ import { GUARANTEE_DESCRIPTIONS } from "../../../../model/protocol/guarantees/ve
 import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/lessons/puzzle.ts";
 import { type PuzzleMove, toOriginalCommand } from "../../../../model/protocol/lessons/puzzleMoves.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
-import { formatRoutedCommandName } from "../../../narration/shardedEventText.ts";
+import { formatRoutedCommandName } from "../../../narration/shards/shardedEventText.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { formatCount, formatList, formatPercent, spellCount } from "../../../store/format.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

@@ -4,7 +4,7 @@ import { type Micros, seconds, toSeconds, ZERO } from "../../../../base/units.ts
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { canStartBackups, describeBackupSchedule } from "../../../narration/backupStories.ts";
+import { canStartBackups, describeBackupSchedule } from "../../../narration/backups/backupStories.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 

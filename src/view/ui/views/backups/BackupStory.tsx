@@ -4,8 +4,8 @@ import type { BackupOverview } from "../../../../model/protocol/backups/backups.
 import { startBadImport } from "../../../controllers/badImport.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { type BackupNarration, narrateBackups } from "../../../narration/backupStories.ts";
-import { nameItem } from "../../../narration/restoreText.ts";
+import { type BackupNarration, narrateBackups } from "../../../narration/backups/backupStories.ts";
+import { nameItem } from "../../../narration/backups/restoreText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { DiagramStory } from "../parts/diagramFrame/DiagramStory.tsx";

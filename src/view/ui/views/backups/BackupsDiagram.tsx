@@ -1,8 +1,8 @@
 /** The replicas' products, and the writes and backups. It shows why replication is not a backup. */
 
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { narrateBackups } from "../../../narration/backupStories.ts";
-import { DEFAULT_CATEGORY } from "../../../narration/restoreText.ts";
+import { narrateBackups } from "../../../narration/backups/backupStories.ts";
+import { DEFAULT_CATEGORY } from "../../../narration/backups/restoreText.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import { getSceneQuestion, isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
-import { DEFAULT_CATEGORY, formatItems } from "../../../narration/restoreText.ts";
+import { DEFAULT_CATEGORY, formatItems } from "../../../narration/backups/restoreText.ts";
 
 const ROWS = 3;
 /** More products than fit in this many columns are too small to see, so only their count is shown. */

@@ -3,7 +3,7 @@ import { nameOf } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { findGoodBackup } from "../../../narration/backupStories.ts";
+import { findGoodBackup } from "../../../narration/backups/backupStories.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 

@@ -3,7 +3,7 @@
 import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
-import { describeSource, formatMoment } from "../../../narration/restoreText.ts";
+import { describeSource, formatMoment } from "../../../narration/backups/restoreText.ts";
 
 export function RestoreResult({ overview }: { readonly overview: BackupOverview }) {
   const { restore, clusterRestores, discarded } = overview;

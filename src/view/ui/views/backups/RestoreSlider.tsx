@@ -1,7 +1,7 @@
 /** Covers the strip of writes, so that a drag, a tap or a key moves the restore point. */
 import type { KeyboardEvent, PointerEvent } from "react";
 import type { BackupOverview, RestorePoint } from "../../../../model/protocol/backups/backups.ts";
-import { describeCost, formatMoment } from "../../../narration/restoreText.ts";
+import { describeCost, formatMoment } from "../../../narration/backups/restoreText.ts";
 import { findNearestPoint, findPointForKey } from "./restorePoints.ts";
 import { chooseLabelledBackups, createStripScale } from "./stripLayout.ts";
 

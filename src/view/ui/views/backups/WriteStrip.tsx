@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { Micros } from "../../../../base/units.ts";
 import type { BackupOverview, RestorePoint } from "../../../../model/protocol/backups/backups.ts";
-import { describeStrip, formatItems, formatMoment } from "../../../narration/restoreText.ts";
+import { describeStrip, formatItems, formatMoment } from "../../../narration/backups/restoreText.ts";
 import { chooseLabelledBackups, containsWrite, createStripScale } from "./stripLayout.ts";
 
 const FATES = ["kept", "replayed", "discarded"] as const;

@@ -13,8 +13,12 @@ import { writeTwice } from "../../../controllers/conflictDemo.ts";
 import { setConflictRule, upgradeEmbeddingModel } from "../../../controllers/conflictRules.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { CONFLICT_RULE_ORDER, describeConflictKind, describeIndexCaveat } from "../../../narration/conflictRuleText.ts";
-import { findCommonNoun, nameConflictSides } from "../../../narration/conflictText.ts";
+import {
+  CONFLICT_RULE_ORDER,
+  describeConflictKind,
+  describeIndexCaveat,
+} from "../../../narration/leaderless/conflictRuleText.ts";
+import { findCommonNoun, nameConflictSides } from "../../../narration/leaderless/conflictText.ts";
 import { formatList } from "../../../store/format.ts";
 import { coordinatorHue } from "../../drawing/figures/coordinatorHues.ts";
 import { VersionIcon } from "../../drawing/productImages/VersionIcon.tsx";

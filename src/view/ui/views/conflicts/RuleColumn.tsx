@@ -9,7 +9,7 @@ import {
   explainSameAsLastWriteWins,
   findRankInAnswer,
   formatConflictRuleTitle,
-} from "../../../narration/conflictRuleText.ts";
+} from "../../../narration/leaderless/conflictRuleText.ts";
 import { VersionIcon } from "../../drawing/productImages/VersionIcon.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type ConflictResultRow, getPayloadText, selectResultRows, stripSharedSentences } from "./resultRows.ts";

@@ -4,7 +4,7 @@
 
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import type { FoundItem, ItemConflict, RuleOutcome } from "../../../../model/protocol/leaderless/conflict.ts";
-import { findConflictTextIndex, findRankInAnswer } from "../../../narration/conflictRuleText.ts";
+import { findConflictTextIndex, findRankInAnswer } from "../../../narration/leaderless/conflictRuleText.ts";
 
 const MAX_VISIBLE_ROWS = 3;
 

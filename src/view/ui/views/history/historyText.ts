@@ -14,7 +14,7 @@ import { getSlowDuration } from "../../../layout/guarantees/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
 import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { formatProductValue } from "../../../narration/productNotes.ts";
+import { formatProductValue } from "../../../narration/search/productNotes.ts";
 import { formatList } from "../../../store/format.ts";
 
 function formatContent(payload: ItemPayload | undefined): string {

@@ -1,7 +1,7 @@
 /** The replicas' queues and the chart of the load. It shows how retries keep a cluster overloaded. */
 
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { describeClientLimit } from "../../../narration/overloadStories.ts";
+import { describeClientLimit } from "../../../narration/overload/overloadStories.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";

@@ -3,7 +3,7 @@ import type { LoadHistory } from "../../../../model/protocol/overload/overload.t
 import { restartUnderHeavyLoad } from "../../../controllers/heavyLoad.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRushHour } from "../../../controllers/rushHour.ts";
-import { narrateOverload, type OverloadNarration } from "../../../narration/overloadStories.ts";
+import { narrateOverload, type OverloadNarration } from "../../../narration/overload/overloadStories.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -12,7 +12,7 @@ import {
   type PlacementTable,
 } from "../../../../model/protocol/shards/placement.ts";
 import { type MachineId, shardName } from "../../../../model/protocol/shards/shards.ts";
-import { getPlacementState } from "../../../narration/rebalancePlan.ts";
+import { getPlacementState } from "../../../narration/shards/rebalancePlan.ts";
 
 const HASH_RANGE = 2 ** 32;
 

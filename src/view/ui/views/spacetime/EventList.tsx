@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ChronicleEvent } from "../../../../model/protocol/events/chronicle.ts";
 import { eventsWithin } from "../../../layout/events/spacetimeLayout.ts";
-import type { NarrationContext } from "../../../narration/eventText.ts";
+import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { describeDiagramEvent, isNotable } from "./eventText.ts";

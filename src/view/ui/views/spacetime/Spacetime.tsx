@@ -14,7 +14,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { seekTo } from "../../../controllers/seek.ts";
 import type { RunSegment } from "../../../layout/events/spacetime.ts";
 import type { DiagramHit } from "../../../layout/events/spacetimeLayout.ts";
-import type { NarrationContext } from "../../../narration/eventText.ts";
+import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import type { DiagramSelection } from "../../../store/openViews.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import { Button } from "../../shared/controls/Button.tsx";

@@ -7,8 +7,8 @@ import { formatClock } from "../../../../base/formatTime.ts";
 import { CONTROLLER } from "../../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../../model/protocol/events/chronicle.ts";
 import { nameAsOf, shownName } from "../../../names/shownNames.ts";
-import { describeTracedMessage, toMidSentence } from "../../../narration/claimText.ts";
-import { describeEvent, getEventImportance, type NarrationContext } from "../../../narration/eventText.ts";
+import { describeTracedMessage, toMidSentence } from "../../../narration/events/claimText.ts";
+import { describeEvent, getEventImportance, type NarrationContext } from "../../../narration/events/eventText.ts";
 import { formatItem } from "../../../narration/itemNames.ts";
 
 const TIMER_DESCRIPTIONS = {

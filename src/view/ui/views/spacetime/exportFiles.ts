@@ -2,7 +2,7 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import { micros, toSeconds, ZERO } from "../../../../base/units.ts";
 import { SHIVIZ_PATTERN, ShivizWriter } from "../../../layout/events/shivizLog.ts";
-import { describeQuorumSettings } from "../../../narration/quorumSettingsText.ts";
+import { describeQuorumSettings } from "../../../narration/replication/quorumSettingsText.ts";
 import { getEventContext } from "../../../store/clusterKind.ts";
 import { formatCount, formatPercent } from "../../../store/format.ts";
 import { assertCanvasReadable } from "../../drawing/figures/canvasNoise.ts";

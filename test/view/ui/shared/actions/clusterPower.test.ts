@@ -4,7 +4,7 @@ import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { performStoryAction } from "../../../../../src/view/controllers/storyActions.ts";
 import { type Story, selectStory } from "../../../../../src/view/narration/selectStory.ts";
-import { selectShardedStory } from "../../../../../src/view/narration/shardedStories.ts";
+import { selectShardedStory } from "../../../../../src/view/narration/shards/shardedStories.ts";
 import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";

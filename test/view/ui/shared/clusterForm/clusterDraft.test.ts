@@ -9,7 +9,7 @@ import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
 import { hasSameSettings } from "../../../../../src/data/scenarios/config/setupOfConfig.ts";
 import { FIRST_SEED, firstPageRun } from "../../../../../src/model/protocol/config/config.ts";
 import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
-import { MODE_DISPLAY_ORDER } from "../../../../../src/view/narration/replicationModeText.ts";
+import { MODE_DISPLAY_ORDER } from "../../../../../src/view/narration/replication/replicationModeText.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
 import { type Purpose, sizeOf } from "../../../../../src/view/ui/shared/clusterForm/changeSize.ts";
 import {

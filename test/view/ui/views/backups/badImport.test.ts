@@ -7,8 +7,8 @@ import type { RestorePoint } from "../../../../../src/model/protocol/backups/bac
 import { startBadImport } from "../../../../../src/view/controllers/badImport.ts";
 import { dispatchCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
 import { restoreCluster } from "../../../../../src/view/controllers/restoreCluster.ts";
-import { narrateBackups } from "../../../../../src/view/narration/backupStories.ts";
-import { describeStrip, formatMoment } from "../../../../../src/view/narration/restoreText.ts";
+import { narrateBackups } from "../../../../../src/view/narration/backups/backupStories.ts";
+import { describeStrip, formatMoment } from "../../../../../src/view/narration/backups/restoreText.ts";
 import {
   findNearestPoint,
   findPointForKey,

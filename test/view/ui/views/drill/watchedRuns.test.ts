@@ -18,7 +18,7 @@ import { ShardedRun } from "../../../../../src/model/shards/shardedRun.ts";
 import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
 import { controllerStories } from "../../../../../src/view/narration/lazyStories.ts";
 import { type Story, selectStory } from "../../../../../src/view/narration/selectStory.ts";
-import { selectShardedStory } from "../../../../../src/view/narration/shardedStories.ts";
+import { selectShardedStory } from "../../../../../src/view/narration/shards/shardedStories.ts";
 import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
 import { countDrillFailures, type DrillResult } from "../../../../../src/view/store/drillResult.ts";
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";

@@ -4,7 +4,7 @@ import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { roundTripsExactly } from "../../../../../src/data/link/runDocument.ts";
 import { restartUnderHeavyLoad } from "../../../../../src/view/controllers/heavyLoad.ts";
-import { narrateOverload } from "../../../../../src/view/narration/overloadStories.ts";
+import { narrateOverload } from "../../../../../src/view/narration/overload/overloadStories.ts";
 import { captureOpenRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";

@@ -11,7 +11,7 @@ import { changeConfig, dispatchCommand } from "../../../../../src/view/controlle
 import { openPreparedRun } from "../../../../../src/view/controllers/preparedRun.ts";
 import { redoRun, startDefaultRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { startRushHour } from "../../../../../src/view/controllers/rushHour.ts";
-import { describeClientLimit, narrateOverload } from "../../../../../src/view/narration/overloadStories.ts";
+import { describeClientLimit, narrateOverload } from "../../../../../src/view/narration/overload/overloadStories.ts";
 import { openView } from "../../../../../src/view/ui/shared/actions/mainViewActions.ts";
 import { captureOpenRun, openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { CURES } from "../../../../../src/view/ui/teaching/cures/cures.ts";

@@ -2,8 +2,8 @@
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { useId, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import { describeEvent, type NarrationContext } from "../../../../narration/eventText.ts";
-import { describeFeedRow, type FeedRow } from "../../../../narration/feedRows.ts";
+import { describeEvent, type NarrationContext } from "../../../../narration/events/eventText.ts";
+import { describeFeedRow, type FeedRow } from "../../../../narration/events/feedRows.ts";
 import { formatCount } from "../../../../store/format.ts";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
 import { EventLine } from "./EventRow.tsx";

@@ -9,7 +9,7 @@ import {
   isAtRisk,
   isLossOrViolation,
   type NarrationContext,
-} from "../../../../narration/eventText.ts";
+} from "../../../../narration/events/eventText.ts";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
 
 const UNEXPLAINED_KINDS: ReadonlySet<string> = new Set<WorldEvent["kind"]>([

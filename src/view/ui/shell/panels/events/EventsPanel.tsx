@@ -1,8 +1,8 @@
 /** The Events panel: lists the run's events, newest first. Routine events are hidden by default. */
 import { Fragment, useRef } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import { getEventImportance, type NarrationContext } from "../../../../narration/eventText.ts";
-import { buildFeedRows, type FeedRow, getRowBounds, sliceRowsAround } from "../../../../narration/feedRows.ts";
+import { getEventImportance, type NarrationContext } from "../../../../narration/events/eventText.ts";
+import { buildFeedRows, type FeedRow, getRowBounds, sliceRowsAround } from "../../../../narration/events/feedRows.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { formatCount } from "../../../../store/format.ts";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";

@@ -1,6 +1,6 @@
 /** One row for writes that were lost together, or for a series of writes with an unknown outcome. */
-import { isAtRisk, type NarrationContext } from "../../../../narration/eventText.ts";
-import { describeFeedRow, type FeedRow, getRowEvents } from "../../../../narration/feedRows.ts";
+import { isAtRisk, type NarrationContext } from "../../../../narration/events/eventText.ts";
+import { describeFeedRow, type FeedRow, getRowEvents } from "../../../../narration/events/feedRows.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
 import { useView } from "../../../shared/hooks/appContext.ts";

@@ -5,7 +5,7 @@ import type { ClusterConfig } from "../../../../../model/protocol/config/config.
 import type { UserSearch } from "../../../../../model/protocol/requests/receipt.ts";
 import { describeSimilarityMetric } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/clientSearchText.ts";
+import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/search/clientSearchText.ts";
 import { describeReadPath } from "../../../../store/search/readPrediction.ts";
 import { selectSearchingClient, withSearchSource } from "../../../../store/search/searchPanel.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";

@@ -4,7 +4,7 @@ import { type ReactNode, useMemo } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { type AnswerVerdict, judgeAnswer } from "../../../../narration/searchSourceText.ts";
+import { type AnswerVerdict, judgeAnswer } from "../../../../narration/search/searchSourceText.ts";
 import { buildStorefrontResults } from "../../../../store/search/storefrontResults.ts";
 import { moveFocus } from "../../../shared/controls/moveFocus.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";

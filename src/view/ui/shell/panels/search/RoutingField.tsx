@@ -2,7 +2,7 @@
 import { effectiveReadPolicy, onlyLeaderAnswers } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import type { Routing } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { ROUTING_LABELS } from "../../../../narration/commandText.ts";
+import { ROUTING_LABELS } from "../../../../narration/events/commandText.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 

@@ -9,8 +9,8 @@ import {
   describeSearchOutcome,
   describeSearchQuality,
   describeSearchRouting,
-} from "../../../../narration/clientSearchText.ts";
-import { describeHitFault } from "../../../../narration/productNotes.ts";
+} from "../../../../narration/search/clientSearchText.ts";
+import { describeHitFault } from "../../../../narration/search/productNotes.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import type { LaneSeries } from "../../../../store/runState.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";

@@ -6,14 +6,14 @@ import { initialItemPayload, itemNames } from "../../../../../data/itemNames.ts"
 import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { describeNprobe } from "../../../../narration/commandText.ts";
-import { formatProductValue } from "../../../../narration/productNotes.ts";
-import { describeShardReplies } from "../../../../narration/searchSourceText.ts";
+import { describeNprobe } from "../../../../narration/events/commandText.ts";
+import { formatProductValue } from "../../../../narration/search/productNotes.ts";
+import { describeShardReplies } from "../../../../narration/search/searchSourceText.ts";
 import {
   describeMergedAnswerQuality,
   describeMissingResults,
   RESULT_FAULT_TEXT,
-} from "../../../../narration/shardedSearchText.ts";
+} from "../../../../narration/shards/shardedSearchText.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";

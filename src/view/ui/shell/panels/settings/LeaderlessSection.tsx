@@ -13,7 +13,7 @@ import type {
   ReadRepair,
 } from "../../../../../model/protocol/leaderless/leaderless.ts";
 import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
-import { CONFLICT_RULE_TEXT } from "../../../../narration/leaderlessSettingsText.ts";
+import { CONFLICT_RULE_TEXT } from "../../../../narration/leaderless/leaderlessSettingsText.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";

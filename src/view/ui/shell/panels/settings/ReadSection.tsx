@@ -3,7 +3,7 @@
 import { hasController } from "../../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { READ_POLICY_LABELS } from "../../../../narration/commandText.ts";
+import { READ_POLICY_LABELS } from "../../../../narration/events/commandText.ts";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";

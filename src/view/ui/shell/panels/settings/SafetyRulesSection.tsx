@@ -10,7 +10,7 @@ import {
   TUTORIAL_RULES,
 } from "../../../../../model/protocol/config/config.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { labelRule } from "../../../../narration/commandText.ts";
+import { labelRule } from "../../../../narration/events/commandText.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

@@ -3,8 +3,8 @@
 import { capitalize } from "../../../../../base/formatText.ts";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
-import { describeNprobe } from "../../../../narration/commandText.ts";
-import { describeMergedAnswerQuality } from "../../../../narration/shardedSearchText.ts";
+import { describeNprobe } from "../../../../narration/events/commandText.ts";
+import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { SearchCounters } from "./SearchStats.tsx";

@@ -10,7 +10,7 @@ import {
   describeReceiptRequest,
   getReceiptState,
   type ReceiptState,
-} from "../../../../narration/writeReceiptText.ts";
+} from "../../../../narration/writes/writeReceiptText.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { filterVoters } from "../../../../store/membership/membershipView.ts";
 import { selectEventsAtRisk } from "../../../../store/timeline/timelineMarks.ts";

@@ -2,7 +2,7 @@
  * The "What if one dies?" preview: how a machine failure would affect each shard, and what a second failure would stop.
  */
 import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
-import type { OutageForecast, ShardImpact } from "../../../../narration/shardAvailability.ts";
+import type { OutageForecast, ShardImpact } from "../../../../narration/shards/shardAvailability.ts";
 import { shardNames } from "../../../../store/shards/shardedSelectors.ts";
 
 const IMPACT_LABELS: Readonly<Record<ShardImpact, string>> = {

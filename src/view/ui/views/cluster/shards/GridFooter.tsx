@@ -3,7 +3,7 @@
 import type { Ref } from "react";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
-import { canAddMachine } from "../../../../narration/rebalancePlan.ts";
+import { canAddMachine } from "../../../../narration/shards/rebalancePlan.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { findGroup, getRoleLabels, roleOfMember } from "../../../../store/controller/controllerStatusText.ts";
 import { hasOpenQuestion, isLessonOpen, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";

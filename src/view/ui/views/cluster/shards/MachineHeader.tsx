@@ -2,8 +2,8 @@
 
 import { Hourglass, Pause, Snail, TriangleAlert, Unplug, X } from "lucide-react";
 import { machineName, shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { canRemoveMachine } from "../../../../narration/rebalancePlan.ts";
-import { secondsUntilRepair } from "../../../../narration/shardRepairText.ts";
+import { canRemoveMachine } from "../../../../narration/shards/rebalancePlan.ts";
+import { secondsUntilRepair } from "../../../../narration/shards/shardRepairText.ts";
 import { findGroup, findMemberRole, getRoleLabels } from "../../../../store/controller/controllerStatusText.ts";
 import type { MachineSummary } from "../../../../store/shards/shardedSelectors.ts";
 import type { HypotheticalChange } from "../../../../store/uiState.ts";

@@ -1,7 +1,7 @@
 /** Shows under-replicated shards, and the progress of their replacement replicas. */
 import type { CSSProperties } from "react";
 import type { QuorumHealth } from "../../../../../model/protocol/shards/healing.ts";
-import { describeRepairStatus } from "../../../../narration/shardRepairText.ts";
+import { describeRepairStatus } from "../../../../narration/shards/shardRepairText.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Says how many replicas a shard has left, and when it will get a new one. */

@@ -1,8 +1,8 @@
 /** Shows actual and previewed moves of replicas between machines in the shard grid. */
 import type { CSSProperties } from "react";
 import type { MachineId, MoveEvent, Placement, ReplicaMove } from "../../../../../model/protocol/shards/shards.ts";
-import type { RebalancePlan } from "../../../../narration/rebalancePlan.ts";
-import { describeMoveProgress } from "../../../../narration/replicaMoveText.ts";
+import type { RebalancePlan } from "../../../../narration/shards/rebalancePlan.ts";
+import { describeMoveProgress } from "../../../../narration/shards/replicaMoveText.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 interface MovePathProps {

@@ -17,10 +17,10 @@ import {
   shardName,
 } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { planRebalance, type RebalancePlan } from "../../../../narration/rebalancePlan.ts";
-import { type OutageForecast, predictOutage } from "../../../../narration/shardAvailability.ts";
-import { diagnoseShards } from "../../../../narration/shardProblemLabels.ts";
-import { predictRepairs, type RepairForecast } from "../../../../narration/shardRepairText.ts";
+import { planRebalance, type RebalancePlan } from "../../../../narration/shards/rebalancePlan.ts";
+import { type OutageForecast, predictOutage } from "../../../../narration/shards/shardAvailability.ts";
+import { diagnoseShards } from "../../../../narration/shards/shardProblemLabels.ts";
+import { predictRepairs, type RepairForecast } from "../../../../narration/shards/shardRepairText.ts";
 import { formatList } from "../../../../store/format.ts";
 import {
   findPartitionSides,

@@ -1,6 +1,6 @@
 /** The narration for a sharded cluster, beside the grid or a single shard. */
-import { narrateSilentShards } from "../../../../narration/shardedSearchText.ts";
-import { selectShardedStory } from "../../../../narration/shardedStories.ts";
+import { narrateSilentShards } from "../../../../narration/shards/shardedSearchText.ts";
+import { selectShardedStory } from "../../../../narration/shards/shardedStories.ts";
 import type { Story } from "../../../../narration/storyTypes.ts";
 import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";

@@ -13,8 +13,8 @@ import {
   type ReplicaMove,
   shardName,
 } from "../../../../../model/protocol/shards/shards.ts";
-import { isSurvivorLabel, type ShardProblems } from "../../../../narration/shardProblemLabels.ts";
-import { getRebuildProgress } from "../../../../narration/shardRepairText.ts";
+import { isSurvivorLabel, type ShardProblems } from "../../../../narration/shards/shardProblemLabels.ts";
+import { getRebuildProgress } from "../../../../narration/shards/shardRepairText.ts";
 import { getShardTerm } from "../../../../store/shards/shardedSelectors.ts";
 import { stableTermHues, type TermHues } from "../../../drawing/figures/termHues.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

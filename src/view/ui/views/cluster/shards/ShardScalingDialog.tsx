@@ -11,7 +11,7 @@ import {
   WORK_COSTS,
 } from "../../../../../model/protocol/shards/shardingCapacity.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { describeShardingBenchmark } from "../../../../narration/shardedSearchText.ts";
+import { describeShardingBenchmark } from "../../../../narration/shards/shardedSearchText.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../../shared/controls/DialogFrame.tsx";

@@ -3,7 +3,7 @@ import { type ReactElement, useMemo } from "react";
 import { type Box, centreOf, direction, movePoint } from "../../../../layout/geometry.ts";
 import { LARGE_BADGE_SIZE, placeAnswerBadge } from "../../../../layout/search/answerBadgePlacement.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
-import { findRecentConflict } from "../../../../narration/conflictText.ts";
+import { findRecentConflict } from "../../../../narration/leaderless/conflictText.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { useCustomer } from "../../../shared/hooks/useCustomer.ts";

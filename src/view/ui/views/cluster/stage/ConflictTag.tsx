@@ -1,6 +1,6 @@
 /** Marks a write conflict on the stage. */
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
-import { findRecentConflict, formatConflictLabel } from "../../../../narration/conflictText.ts";
+import { findRecentConflict, formatConflictLabel } from "../../../../narration/leaderless/conflictText.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { VersionIcon } from "../../../drawing/productImages/VersionIcon.tsx";
 import { actionById } from "../../../shared/actions/actions.ts";

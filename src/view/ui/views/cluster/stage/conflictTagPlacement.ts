@@ -1,7 +1,7 @@
 import { placeTag } from "../../../../layout/faults/tagPlacement.ts";
 import { type Box, interpolatePoint } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
-import type { findRecentConflict } from "../../../../narration/conflictText.ts";
+import type { findRecentConflict } from "../../../../narration/leaderless/conflictText.ts";
 
 /** The largest comes first. */
 export const CONFLICT_TAG_SIZES = {

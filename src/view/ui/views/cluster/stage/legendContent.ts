@@ -5,7 +5,7 @@ import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiv
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../../../model/protocol/network/messages.ts";
 import { isInFlight } from "../../../../layout/network/messagePositions.ts";
-import { describeOmittedEntries } from "../../../../narration/logGapText.ts";
+import { describeOmittedEntries } from "../../../../narration/replication/logGapText.ts";
 import {
   findGroup,
   getRoleLabels,

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { withDrillResult } from "../../../../narration/drillStory.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
-import { selectShardedStory } from "../../../../narration/shardedStories.ts";
+import { selectShardedStory } from "../../../../narration/shards/shardedStories.ts";
 import { isPreviewShown } from "../../../../store/search/searchPanel.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { useCustomerStory } from "../../../shared/hooks/useCustomerStory.ts";

@@ -3,7 +3,7 @@
  */
 import { useStore } from "zustand";
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { describeShardProbe, type ShardMapSearch } from "../../../../narration/shardMapText.ts";
+import { describeShardProbe, type ShardMapSearch } from "../../../../narration/shards/shardMapText.ts";
 import type { MapScene } from "../mapScene.ts";
 import { SHARD_TEXT_COLOUR, shardColour } from "./shardColours.ts";
 import { describeShardCategories } from "./shardMapRenderer.ts";

@@ -7,7 +7,7 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { analyzeShardedSearch, probesOnlyRelevantShards } from "../../../../narration/shardMapText.ts";
+import { analyzeShardedSearch, probesOnlyRelevantShards } from "../../../../narration/shards/shardMapText.ts";
 import { hasOpenQuestion, isSceneOnMap, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../../../shared/browser/breakpoints.ts";

@@ -1,7 +1,7 @@
 /** The shard map's footer: its symbols, and notes on how to read the 2D projection. */
 import { useStore } from "zustand";
 import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replication/replicaContents.ts";
-import type { ShardMapSearch } from "../../../../narration/shardMapText.ts";
+import type { ShardMapSearch } from "../../../../narration/shards/shardMapText.ts";
 import { formatCount } from "../../../../store/format.ts";
 import { ItemStateIcon } from "../ItemStateIcon.tsx";
 import { ITEM_STATE_LABELS } from "../itemStateIcons.ts";

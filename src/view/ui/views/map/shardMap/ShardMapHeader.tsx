@@ -1,7 +1,7 @@
 /** The shard map's header: a summary of the last search, and a search field. */
 import { useStore } from "zustand";
 import { capitalize } from "../../../../../base/formatText.ts";
-import { formatShardMapTitle, type ShardMapSearch } from "../../../../narration/shardMapText.ts";
+import { formatShardMapTitle, type ShardMapSearch } from "../../../../narration/shards/shardMapText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { selectUserSearch } from "../../cluster/shards/useDisplayedSearch.ts";

@@ -6,7 +6,7 @@ import {
   describeNeighbourResult,
   describeShardProbe,
   type ShardMapSearch,
-} from "../../../../narration/shardMapText.ts";
+} from "../../../../narration/shards/shardMapText.ts";
 import { formatCount } from "../../../../store/format.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 import type { MapModel } from "../mapModel.ts";

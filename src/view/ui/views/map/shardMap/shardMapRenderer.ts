@@ -3,7 +3,7 @@ import { shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { distance, type Point } from "../../../../layout/geometry.ts";
 import { geometricMedian } from "../../../../layout/search/mapNeighbours.ts";
 import { computeVoronoiRegions, type RegionPoint } from "../../../../layout/search/voronoiRegions.ts";
-import { describeNeighbourFault, type ShardMapSearch } from "../../../../narration/shardMapText.ts";
+import { describeNeighbourFault, type ShardMapSearch } from "../../../../narration/shards/shardMapText.ts";
 import { type AreaLabelStyle, type AreaPoint, BASELINE_RATIO, categoryLabelAt } from "../areaLabels.ts";
 import type { BasePointLayer, MapModel, MapPoints } from "../mapModel.ts";
 import type { MapRenderer } from "../mapRenderer.ts";

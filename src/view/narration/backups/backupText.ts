@@ -1,0 +1,52 @@
+/** Describes backups, restores and bulk deletes in the event feed and the story. */
+
+import { plural } from "../../../base/formatText.ts";
+import { formatClock } from "../../../base/formatTime.ts";
+import { nameOf } from "../../../base/ids.ts";
+import type { BackupCommand } from "../../../model/protocol/backups/backups.ts";
+import type { StoryContext } from "../storyContext.ts";
+import { pickFittingHeadline } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+
+/** Returns undefined unless the last command was a restore. */
+export function narrateRestore({ past, facts }: StoryContext): Story | undefined {
+  const last = past.done.at(-1)?.command;
+  if (last?.kind !== "restoreBackup") return undefined;
+  const next = {
+    question: "Do the guarantees still hold?",
+    step: { label: "Show the guarantees", action: { kind: "open", dialog: "verdicts" } },
+  } as const;
+  return last.only === undefined
+    ? {
+        sentence: "The cluster was restored from a backup.",
+        reason: `Restoring has discarded ${plural(facts.counters?.writesDiscarded ?? 0, "acknowledged write")}.`,
+        ...next,
+      }
+    : {
+        sentence: `${nameOf(last.only)} alone was restored from a backup.`,
+        reason: "It ends up with the leader's data, including any deletes.",
+        ...next,
+      };
+}
+
+/** Returns undefined unless the last command was a bulk delete. Its deletes may still be on their way. */
+export function narrateBulkDelete({ past }: StoryContext): Story | undefined {
+  const last = past.done.at(-1)?.command;
+  if (last?.kind !== "deleteCategory") return undefined;
+  const who = nameOf(last.client);
+  return {
+    sentence: pickFittingHeadline(`${who} sent a bulk delete for “${last.category}”.`, `${who} sent a bulk delete.`),
+    reason: "A bulk delete is replicated like any other write.",
+    question: "Can a backup undo it?",
+    step: { label: "Show the backups", action: { kind: "showDiagram", diagram: "backups" } },
+  };
+}
+
+export function describeBackupCommand(command: BackupCommand): string {
+  if (command.kind === "backup") return "A backup was taken";
+  if (command.kind === "deleteCategory")
+    return `${nameOf(command.client)} deletes every product in “${command.category}”`;
+  const { to, replayLog, only } = command;
+  const source = to === undefined ? "the newest backup" : `the last backup up to ${formatClock(to)}`;
+  return `${only === undefined ? "The cluster" : nameOf(only)} was restored from ${source}${replayLog ? ", with log replay" : ""}`;
+}

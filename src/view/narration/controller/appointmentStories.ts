@@ -1,0 +1,151 @@
+/** Stories for the time in which a cluster with a controller has no working leader. */
+
+import { nameOf } from "../../../base/ids.ts";
+import { allowsUncleanElection, silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { compareVersions } from "../../../model/protocol/item.ts";
+import { explainLostMajority } from "../../store/controller/controllerStatusText.ts";
+import { formatShortDuration } from "../../store/format.ts";
+import { listReplicaIds } from "../../store/membership/membershipView.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { isResponsive } from "../clusterHealth.ts";
+import { createCommandButton, createHealButton, createRecoverButton } from "../storyButtons.ts";
+import type { Story } from "../storyTypes.ts";
+import {
+  type ControllerContext,
+  canBeAppointed,
+  describeCountdown,
+  describeInSyncSet,
+  findAppointment,
+  findCountdown,
+  isHeard,
+  isInContact,
+  isInSync,
+  isRestarted,
+  nameOrCount,
+  suggestRepair,
+  suggestSkipping,
+  suggestWatching,
+} from "./controllerContext.ts";
+
+type Outlook = Omit<Story, "sentence">;
+
+function describeVacancy({ past, controller }: ControllerContext, appointed: ReplicaSummary): string {
+  const who = nameOf(appointed.replicaId);
+  if (!isResponsive(appointed)) return `the leader ${who} is ${appointed.alive ? "paused" : "down"}`;
+  if (appointed.isEmpty) return `the leader ${who} lost its data`;
+  if (appointed.term < controller.assignment.term) return `${who} has not taken over yet`;
+  const last = past.events.findLast(
+    (event) =>
+      event.source === "replica" &&
+      event.replicaId === appointed.replicaId &&
+      (event.fact.kind === "steppedDown" || event.fact.kind === "becameLeader"),
+  )?.fact;
+  return last?.kind === "steppedDown" && last.reason === "leaseExpired"
+    ? `${who}'s lease has run out`
+    : `${who} no longer leads`;
+}
+
+/** The controller reaches the `survivors`, but may appoint none of them. */
+function explainNoSuccessor(context: ControllerContext, survivors: readonly ReplicaSummary[]): Outlook {
+  const { controller, health, config } = context;
+  const stale = survivors.filter(({ isEmpty }) => !isEmpty);
+  const [best] = stale.toSorted((a, b) => (a.logEnd && b.logEnd ? compareVersions(b.logEnd, a.logEnd) : 0));
+  if (best === undefined)
+    return { reason: "The controller reaches no replica that has any data.", ...suggestRepair(context) };
+  const who = nameOf(best.replicaId);
+  const promote = createCommandButton(`Promote ${who}`, { kind: "promote", replicaId: best.replicaId });
+  const obstacle = allowsUncleanElection(config)
+    ? `${who} is too far behind to be appointed.`
+    : describeInSyncSet(context);
+  const told = {
+    reason: `${obstacle} Promoting ${who} would lose any acknowledged writes that it lacks.`,
+    question: "How can writes resume?",
+  };
+  const holder = health.facts.replicas.find(
+    (one) => isInSync(context, one) && controller.eligible.includes(one.replicaId),
+  );
+  if (holder === undefined) return { ...told, step: promote };
+  return { ...told, step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder), more: promote };
+}
+
+function findPendingPromotion(context: ControllerContext): ReplicaSummary | undefined {
+  const last = context.past.done.at(-1);
+  if (last?.command.kind !== "promote" || (findAppointment(context)?.event.sequence ?? 0) > last.event.sequence)
+    return undefined;
+  const { replicaId } = last.command;
+  return context.health.alive.find((one) => one.replicaId === replicaId && isInContact(context, one));
+}
+
+function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): Outlook {
+  const { controller, facts, health, options } = context;
+  const { replicaId } = appointed;
+  const needsRepair = (reason: string): Outlook => ({ reason, ...suggestRepair(context) });
+  if (controller.status !== "up")
+    return needsRepair(`Only the controller can appoint a leader, and it is ${controller.status}.`);
+  const { group } = controller;
+  if (group?.election !== undefined)
+    return {
+      reason: "The controller can appoint nobody until its members have elected one of them to lead it.",
+      ...suggestSkipping(context, group.election, "What happens after the election?"),
+    };
+  if (group !== undefined && group.leader === undefined)
+    return needsRepair(`Only the controller can appoint a leader. ${explainLostMajority(group)}`);
+  const promoted = findPendingPromotion(context);
+  if (promoted !== undefined)
+    return {
+      reason: `${nameOf(promoted.replicaId)} is asking the controller for its promotion.`,
+      ...suggestWatching(context, "Is anything lost?"),
+    };
+  const successors = facts.replicas.filter((one) => canBeAppointed(context, one));
+  // An unclean election waits until the whole in-sync set has been declared down.
+  const isUnclean = successors.length > 0 && !successors.some((one) => isInSync(context, one));
+  const blockers = isUnclean ? [replicaId, ...controller.assignment.inSync] : [replicaId];
+  const silence = findCountdown(context, blockers, "silence");
+  if (silence !== undefined) {
+    const isLeaseWait =
+      options.detectsDisconnect &&
+      options.lease !== undefined &&
+      !appointed.alive &&
+      silence.replicaId === replicaId &&
+      !isRestarted(context, silence);
+    return {
+      reason: isLeaseWait
+        ? `${nameOf(replicaId)} held a lease (a permission to lead), so the controller waits for ${formatShortDuration(silenceLimitOf(options))} of silence.`
+        : describeCountdown(context, silence),
+      ...suggestSkipping(context, silence, "Can another replica take over?"),
+    };
+  }
+  const unanswered = facts.replicas.filter(
+    (one) => blockers.includes(one.replicaId) && !one.isEmpty && isHeard(context, one) && !isInContact(context, one),
+  );
+  const isAboutToAppoint = successors.length > 0 && !isUnclean && appointed.term >= controller.assignment.term;
+  if (unanswered.length > 0 && !isAboutToAppoint)
+    return needsRepair(`The controller hears ${nameOrCount(listReplicaIds(unanswered))}, but its replies are dropped.`);
+  if (successors.includes(appointed) && appointed.term < controller.assignment.term)
+    return {
+      reason: `The controller has appointed ${nameOf(replicaId)}, which does not know that yet.`,
+      ...suggestWatching(context, "When do writes resume?"),
+    };
+  if (successors.length > 0)
+    return {
+      reason: "The controller checks which replicas respond, and then appoints a leader.",
+      ...suggestWatching(context, "Which replica will it appoint?"),
+    };
+  const survivors = health.alive.filter((one) => isInContact(context, one));
+  if (survivors.length > 0) return explainNoSuccessor(context, survivors);
+  return needsRepair(
+    health.alive.some(isResponsive)
+      ? "The controller is cut off from every running replica, so none can take over."
+      : "No replica is running, so none can take over.",
+  );
+}
+
+/** `appointed` is the leader in the controller's assignment. It is down, paused or not acting as that leader. */
+export function narrateVacancy(context: ControllerContext, appointed: ReplicaSummary): Story {
+  return {
+    explains: "writeOutage",
+    about: appointed.replicaId,
+    sentence: `Writes have stopped: ${describeVacancy(context, appointed)}.`,
+    ...explainOutlook(context, appointed),
+  };
+}

@@ -1,0 +1,105 @@
+/** Chooses the highest-priority story for an unsharded cluster with a controller. This module is loaded lazily. */
+
+import type { Micros } from "../../../base/units.ts";
+import { silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { findControllerFailoverTime } from "../../../model/protocol/replication/failoverTime.ts";
+import { findLeaders } from "../../store/clusterSelectors.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { narrateBulkDelete, narrateRestore } from "../backups/backupText.ts";
+import { canAcknowledgeWrites, isReachableByClient, isResponsive } from "../clusterHealth.ts";
+import { narrateDistantReplicas, wasReplicaJustMoved } from "../faults/distantReplicaStories.ts";
+import { narrateSlowdown } from "../faults/slowdownStories.ts";
+import { assessClientExperience } from "../requests/clientExperience.ts";
+import { putFailingClientsFirst } from "../requests/failingClientStories.ts";
+import { narrateLossInSearch, narrateMissedOwnWrite, narrateRejectedWrite } from "../requests/requestStories.ts";
+import { narrateHeldClients } from "../requests/stickyClientStory.ts";
+import { narrateIndexRebuild } from "../search/indexRebuildStory.ts";
+import type { Story } from "../storyTypes.ts";
+import { narrateVacancy } from "./appointmentStories.ts";
+import { type ControllerContext, isInContact, suggestWatching } from "./controllerContext.ts";
+import { narrateOperation, narrateTransfer, withOperation } from "./controllerOperationStories.ts";
+import { narrateControllerTour } from "./controllerTourStories.ts";
+import { narrateFencedLeader, narrateLostContact, narrateUnfencedLeader } from "./fencingStories.ts";
+import {
+  narrateAbsentFollowers,
+  narrateRejoining,
+  narrateTooFewFollowers,
+  narrateUnheardFollowers,
+  narrateWaitingWrites,
+} from "./inSyncStories.ts";
+import { narrateLossWithController } from "./uncleanElectionStories.ts";
+
+function narrateWorkingLeader(context: ControllerContext, leader: ReplicaSummary, deposed?: ReplicaSummary): Story {
+  const far = narrateDistantReplicas(context, leader);
+  return (
+    narrateRejectedWrite(context) ??
+    narrateLossInSearch(context) ??
+    (wasReplicaJustMoved(context) ? far : undefined) ??
+    narrateLossWithController(context, leader) ??
+    narrateOperation(context, leader) ??
+    (deposed && narrateFencedLeader(context, leader, deposed)) ??
+    narrateAbsentFollowers(context, leader) ??
+    narrateUnheardFollowers(context, leader) ??
+    narrateRestore(context) ??
+    narrateBulkDelete(context) ??
+    narrateRejoining(context) ??
+    narrateMissedOwnWrite(context) ??
+    narrateIndexRebuild(context) ??
+    narrateSlowdown(context, leader) ??
+    far ??
+    narrateControllerTour(context, leader)
+  );
+}
+
+function narrateCluster(context: ControllerContext): Story {
+  const {
+    facts,
+    health,
+    controller: { assignment },
+  } = context;
+  const leaders = findLeaders(facts.replicas);
+  const [newest] = leaders;
+  if (newest?.handsOverTo !== undefined && isResponsive(newest))
+    return narrateTransfer(context, newest, newest.handsOverTo);
+  const deposed = leaders.filter((one) => one.replicaId !== assignment.leader && one.handsOverTo === undefined);
+  const unfenced = deposed.find((one) => canAcknowledgeWrites(health, one) && isReachableByClient(health, one));
+  if (unfenced !== undefined) return narrateUnfencedLeader(context, unfenced);
+  const leader = facts.replicas.find(({ replicaId }) => replicaId === assignment.leader);
+  if (leader === undefined)
+    return {
+      explains: "writeOutage",
+      sentence: "Writes have stopped: there is no leader.",
+      reason: "The last leader has left the cluster.",
+      ...suggestWatching(context, "Can another replica take over?"),
+    };
+  if (!leaders.includes(leader) || !isResponsive(leader)) return narrateVacancy(context, leader);
+  if (leader.lacksFollowers) return narrateTooFewFollowers(context, leader);
+  const canAcknowledge = canAcknowledgeWrites(health, leader);
+  const held = canAcknowledge ? narrateHeldClients(context, leader) : undefined;
+  if (held !== undefined) return held;
+  if (!isInContact(context, leader)) return narrateLostContact(context, leader);
+  return canAcknowledge ? narrateWorkingLeader(context, leader, deposed[0]) : narrateWaitingWrites(context, leader);
+}
+
+/** When the cluster last reacted to the command at `commandAt`. Requests from before then may still time out. */
+function findLastReaction({ past, options }: ControllerContext, commandAt: Micros): Micros | undefined {
+  // Later changes mean that the cluster is not settling, which is no excuse for failing requests.
+  const followerWait = Math.max(silenceLimitOf(options), options.maxLag);
+  const limit = commandAt + findControllerFailoverTime(options) + options.demoteAfter + followerWait;
+  const reaction = past.events.findLast(
+    ({ at, fact }) =>
+      at <= limit && (fact.kind === "waitsFor" || fact.kind === "steppedDown" || fact.kind === "takeoverEnded"),
+  );
+  return reaction?.at;
+}
+
+export function narrateControllerCluster(context: ControllerContext): Story {
+  const story = withOperation(context, narrateCluster(context));
+  if (context.facts.requests === undefined) return story;
+  const experience = assessClientExperience(context, context.facts.requests);
+  const shown = putFailingClientsFirst(story, {
+    ...experience,
+    reactedAt: findLastReaction(context, experience.changedAt),
+  });
+  return shown !== story && story.step?.action.kind === "skip" ? { more: story.step, ...shown } : shown;
+}

@@ -1,0 +1,48 @@
+/** The buttons that skip a wait or repair the controller, with or without shards. */
+
+import { type Address, CONTROLLER } from "../../../base/ids.ts";
+import { between, type Micros, toSeconds } from "../../../base/units.ts";
+import type { ControllerFrame } from "../../../model/protocol/controller/controller.ts";
+import { conditionOf, listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
+import type { Wait } from "../../store/controller/countdowns.ts";
+import { createCommandButton } from "../storyButtons.ts";
+import type { StoryButton } from "../storyTypes.ts";
+
+const MAX_LABEL_SECONDS = 120;
+
+/** Advances the run to just after the countdown ends. Fractions of a second would make the label flicker. */
+export function createSkipButton(countdown: Wait, now: Micros): StoryButton {
+  const left = countdown.endsAt > now ? Math.round(toSeconds(between(now, countdown.endsAt))) : 0;
+  const span = left > MAX_LABEL_SECONDS ? `${Math.floor(left / 60)} min` : `${left} s`;
+  return { label: left > 0 ? `Skip ahead ${span}` : "Skip ahead", action: { kind: "skip", countdown } };
+}
+
+interface ControllerRepair {
+  readonly step: StoryButton;
+  readonly started: Address;
+}
+
+/** The repairs of the whole controller, and of the members that no data machine brings back. */
+export function listControllerRepairs(
+  controller: Pick<ControllerFrame, "status" | "group">,
+): readonly ControllerRepair[] {
+  const { status, group } = controller;
+  const recover = (started: Address, isDown: boolean, name: string, target = {}): ControllerRepair => ({
+    started,
+    step: isDown
+      ? createCommandButton(`Restart ${name}`, { kind: "restartController", ...target })
+      : createCommandButton(`Resume ${name}`, { kind: "resumeController", ...target }),
+  });
+  if (status !== "up") return [recover(CONTROLLER, status === "down", "the controller")];
+  const repairs = listOwnMembers(group)
+    .filter(({ ownStatus }) => ownStatus !== "up")
+    .map(({ address, ownStatus, number }) =>
+      recover(address, ownStatus === "down", `member #${number}`, { member: number }),
+    );
+  const needsRebuild = conditionOf(controller) === "noMajority" && group?.members.some((one) => one.status === "wiped");
+  const rebuild = {
+    started: CONTROLLER,
+    step: createCommandButton("Rebuild the controller", { kind: "restartController" }),
+  };
+  return needsRebuild ? [...repairs, rebuild] : repairs;
+}

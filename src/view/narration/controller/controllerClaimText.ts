@@ -1,0 +1,83 @@
+/** Describes the steps of a "Why?" explanation that occur only in a cluster with a controller. */
+
+import type { ControllerStatement } from "../../../model/protocol/controller/controllerChronicle.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { describeDuration, formatNames } from "../../store/format.ts";
+
+function describeWait({ who, follower, lasted, outcome }: Extract<ControllerStatement, { kind: "waited" }>): string {
+  if (outcome === "waiting") return `${shownName(who)} was still waiting for ${shownName(follower)}'s confirmation`;
+  const wait = `${shownName(who)} waited ${describeDuration(lasted)} for ${shownName(follower)}`;
+  return outcome === "gaveUp" ? `${wait} before giving up on it` : `${wait}'s confirmation`;
+}
+
+export function describeControllerStatement(statement: ControllerStatement): string {
+  const who = "who" in statement ? shownName(statement.who) : "";
+  switch (statement.kind) {
+    case "pings":
+      return `${who} pings the controller regularly`;
+    case "bestInSync":
+      return `${who} was as up to date as any responding in-sync replica`;
+    case "noneInSync":
+      return "the settings allow an unclean election when no in-sync replica is available";
+    case "vacant":
+      return `the controller had lost its ${statement.canElect ? "leading member" : "majority"}`;
+    case "timeoutsRestarted":
+      return "an election among the controller's members had restarted its timeouts";
+    case "newDisk":
+      return `${who} reported an empty or restored disk`;
+    case "askedToRemove":
+      return `${who} requested ${shownName(statement.follower)}'s removal`;
+    case "lagged":
+      return `${who} had been silent or behind for more than ${describeDuration(statement.maxLag)}`;
+    case "leaving":
+      return `${who} is leaving the cluster`;
+    case "surplus":
+      return "the in-sync set had more replicas than the mode requires";
+    case "caughtUp":
+      return `the leader reported that ${who} had every committed entry`;
+    case "stillListed":
+      return `the leader had only skipped ${who}, and knew of no removal from the in-sync set`;
+    case "joining":
+      return `${who} had caught up enough to start joining the in-sync set`;
+    case "leaseNotRenewed":
+      return `${who} could not renew its ${describeDuration(statement.lease)} lease with the controller in time`;
+    case "notAwaited":
+      return `${formatNames(statement.followers)} ${statement.followers.length === 1 ? "was" : "were"} outside ${who}'s in-sync set`;
+    case "waited":
+      return describeWait(statement);
+    case "requestUnanswered":
+      return `${who} had no answer to its request to change the in-sync set`;
+    case "atMinimum":
+      return "the in-sync set was already at its minimum size";
+    case "droppedFollower":
+      return `${shownName(statement.follower)} had been silent for ${describeDuration(statement.silence)}, after which ${who} may skip it without the controller's consent`;
+    case "removalNotDue":
+      return `${who} gives up on a follower only once it is declared down or lags by ${describeDuration(statement.maxLag)}`;
+  }
+}
+
+/** A short reference to a statement that was made before, to which its reasons are attached. */
+export function referBackToStatement(statement: ControllerStatement): string {
+  switch (statement.kind) {
+    case "askedToRemove":
+      return `${shownName(statement.who)} gave up on ${shownName(statement.follower)}`;
+    case "lagged":
+      return `${shownName(statement.who)} lagged`;
+    case "leaseNotRenewed":
+      return "the renewal failed";
+    case "vacant":
+      return "the controller stopped";
+    case "timeoutsRestarted":
+      return "the election was held";
+    case "droppedFollower":
+      return `${shownName(statement.follower)} seemed silent`;
+    case "notAwaited":
+      return "the set had shrunk";
+    case "waited":
+      return `${shownName(statement.who)} ${statement.outcome === "gaveUp" ? "stopped waiting" : "had to wait"} for ${shownName(statement.follower)}`;
+    case "requestUnanswered":
+      return "the request was unanswered";
+    default:
+      return "that happened";
+  }
+}

@@ -1,0 +1,118 @@
+/** Stories about planned work in a cluster with a controller: transfers, membership changes and rolling restarts. */
+import { nameOf, type ReplicaId } from "../../../base/ids.ts";
+import type { MembershipRequest } from "../../../model/protocol/membership/membership.ts";
+import { isConnected } from "../../store/clusterSelectors.ts";
+import { formatNames } from "../../store/format.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { isResponsive } from "../clusterHealth.ts";
+import { narrateRollingRestart, offerCancel, suggestRestoring } from "../membership/membershipChangeStories.ts";
+import { narrateMembershipOutcome } from "../membership/membershipOutcomeStories.ts";
+import { createKillButton } from "../storyButtons.ts";
+import { suggestWaiting } from "../storyContext.ts";
+import { formatReplicaCount, hasOrHave, isOrAre, pickFittingHeadline } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import { type ControllerContext, describeInSyncSet, isInContact, suggestWatching } from "./controllerContext.ts";
+
+const CHANGE_TEXT = "A membership change is in progress.";
+
+export function narrateTransfer(context: ControllerContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
+  return {
+    explains: "writeOutage",
+    sentence: `Writes wait while ${nameOf(replicaId)} transfers leadership to ${nameOf(to)}.`,
+    reason: `${nameOf(to)} must have every write before the controller appoints it.`,
+    ...suggestWatching(context, "How long does that take?"),
+  };
+}
+
+function narrateChange(
+  context: ControllerContext,
+  leader: ReplicaSummary,
+  { joining, leaving }: MembershipRequest,
+): Story {
+  const { facts, controller } = context;
+  const { voters, learners } = controller.assignment.members;
+  const newcomer = facts.replicas.find(({ replicaId }) => joining.includes(replicaId) && !voters.includes(replicaId));
+  const next = suggestWatching(context, "Who will be in the in-sync set?");
+  const recorded = "The controller records each change, and then the leader writes it to the log.";
+  if (newcomer === undefined) {
+    if (leaving.length === 0) return { sentence: CHANGE_TEXT, reason: recorded, ...next };
+    const isHeld = leaving.some((id) => controller.assignment.inSync.includes(id));
+    return {
+      sentence: pickFittingHeadline(`${formatNames(leaving)} ${isOrAre(leaving)} being removed.`, CHANGE_TEXT),
+      reason: isHeld ? "A replica must leave the in-sync set first, and enough others must be in that set." : recorded,
+      ...next,
+    };
+  }
+  const about = newcomer.replicaId;
+  const who = nameOf(about);
+  if (!isResponsive(newcomer) || !isConnected(facts.cuts, about, leader.replicaId))
+    return {
+      sentence: `The new replica ${who} is not responding.`,
+      reason: "It cannot catch up until it responds.",
+      ...suggestRestoring(context, [about]),
+    };
+  if (newcomer.isEmpty && !controller.connected.includes(about))
+    return {
+      sentence: `${who} is waiting to join.`,
+      reason: "An empty replica accepts no data until the controller has answered it.",
+      ...suggestRestoring(context, [about]),
+    };
+  return learners.includes(about)
+    ? {
+        about,
+        sentence: `${who} is catching up as a learner.`,
+        reason: "A learner becomes a full member once it has caught up.",
+        ...next,
+      }
+    : { sentence: `${who} is waiting to join.`, reason: recorded, ...next };
+}
+
+function narrateCompletedChange(
+  context: ControllerContext,
+  leader: ReplicaSummary,
+  { joining, leaving }: MembershipRequest,
+): Story {
+  const size = `The cluster has ${formatReplicaCount(context.health.total)}.`;
+  const [changed, verb] = joining.length > 0 ? [joining, "joined"] : [leaving, "been removed"];
+  return {
+    sentence: pickFittingHeadline(`${formatNames(changed)} ${hasOrHave(changed)} ${verb}. ${size}`, size),
+    reason: describeInSyncSet(context),
+    question: "What if the leader dies now?",
+    step: createKillButton(leader.replicaId),
+  };
+}
+
+/** The story of the operation that is in progress or has just ended, while `leader` can acknowledge writes. */
+export function narrateOperation(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
+  const { group } = context.facts;
+  if (group === undefined) return undefined;
+  const [order] = group.orders;
+  if (order === undefined)
+    return narrateMembershipOutcome(context, (_, done) => narrateCompletedChange(context, leader, done));
+  return order.kind === "restarts"
+    ? narrateRollingRestart(context, group, order)
+    : { ...narrateChange(context, leader, order), ...offerCancel(group) };
+}
+
+/** Mentions the operation in progress in the story of an outage, which that operation may have caused. */
+export function withOperation(context: ControllerContext, story: Story): Story {
+  const { group, replicas } = context.facts;
+  const order = group?.orders[0];
+  if (group === undefined || order === undefined || story.explains !== "writeOutage") return story;
+  const note = order.kind === "restarts" ? "A rolling restart is in progress." : CHANGE_TEXT;
+  const mayHelp = replicas.some((one) =>
+    order.kind === "restarts"
+      ? !one.alive && one.replicaId === order.stopped.at(-1)
+      : order.joining.includes(one.replicaId) && isInContact(context, one),
+  );
+  const { step, ...told } = story;
+  if (mayHelp && step?.action.kind === "give" && story.otherStep === undefined)
+    return {
+      ...offerCancel(group),
+      ...told,
+      ...suggestWaiting(context, "Do writes resume without your help?", note),
+      note,
+      otherStep: step,
+    };
+  return { ...offerCancel(group), ...story, ...(story.otherStep === undefined && { note }) };
+}

@@ -1,0 +1,208 @@
+/** Stories about a leader that has lost contact with the controller, or that the controller has replaced. */
+
+import { nameOf } from "../../../base/ids.ts";
+import { conditionOf } from "../../../model/protocol/controller/controllerMembers.ts";
+import { countGuaranteedCopies, mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
+import { describeControllerFault, explainLostMajority } from "../../store/controller/controllerStatusText.ts";
+import { formatShortDuration } from "../../store/format.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import {
+  canAcknowledgeWrites,
+  findReachableReplicas,
+  findStoringReplicas,
+  isReachableByClient,
+  isResponsive,
+} from "../clusterHealth.ts";
+import { suggestRecovery } from "../faults/leaderFaultStories.ts";
+import { narrateStaleAnswer } from "../search/staleAnswerStory.ts";
+import { createHealButton, createKillButton } from "../storyButtons.ts";
+import { suggestWaiting } from "../storyContext.ts";
+import { pickFittingHeadline } from "../storyPhrases.ts";
+import type { Story, StorySuggestion } from "../storyTypes.ts";
+import {
+  describeWrites,
+  describeWritesAtRisk,
+  isWritingAtRisk,
+  listClientsReaching,
+} from "../writes/writeAccessText.ts";
+import {
+  type ControllerContext,
+  describeCountdown,
+  findCountdown,
+  findReconnectButton,
+  isInContact,
+  isInSync,
+  suggestRepair,
+  suggestSkipping,
+  suggestWatching,
+} from "./controllerContext.ts";
+import { describeDropped } from "./droppedFollowerText.ts";
+import { describeWaitingWrites } from "./inSyncStories.ts";
+
+function describeLostContact({ controller }: ControllerContext, { replicaId }: ReplicaSummary): string {
+  const condition = conditionOf(controller);
+  return condition === "up"
+    ? `${nameOf(replicaId)} is cut off from the controller.`
+    : `The controller ${describeControllerFault(condition)}.`;
+}
+
+/** Undefined unless a leader that cannot acknowledge writes now will do so once it has dropped its silent followers. */
+function announceDropping({ config, options, health }: ControllerContext, leader: ReplicaSummary): string | undefined {
+  const { replicaId, awaited = [], lacksFollowers } = leader;
+  const remaining = findStoringReplicas(health, leader).filter((id) => awaited.includes(id));
+  if (options.dropFollowerAfter === undefined || lacksFollowers || !mayDropFollowers(config)) return undefined;
+  if (remaining.length < countGuaranteedCopies(config)) return undefined;
+  return `${nameOf(replicaId)} waits only ${formatShortDuration(options.dropFollowerAfter)} for a silent follower.`;
+}
+
+/** Without a lease or in failsafe mode, a leader carries on for as long as nothing else fails. */
+function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSummary): Omit<Story, "sentence"> {
+  const { controller, health, options } = context;
+  const repair = findReconnectButton(context, leader);
+  if (conditionOf(controller) === "up" && controller.down.includes(leader.replicaId))
+    return {
+      reason: `The controller believes that ${nameOf(leader.replicaId)} is down, but has found no replica that it may appoint.`,
+      question: "What happens when the partition heals?",
+      step: repair,
+    };
+  if (health.facts.clients.length > 0 && !isReachableByClient(health, leader))
+    return {
+      reason: `A partition separates the leader ${nameOf(leader.replicaId)} from every client.`,
+      question: "How can writes resume?",
+      step: createHealButton(),
+    };
+  const { replicaId } = health.alive.find((one) => one !== leader && isInSync(context, one)) ?? leader;
+  const dropped = describeDropped(leader);
+  if (dropped !== undefined) return { reason: `${dropped}.`, question: "What happens after recovery?", step: repair };
+  return {
+    reason:
+      options.failsafe && options.lease !== undefined
+        ? `In failsafe mode, ${nameOf(leader.replicaId)} leads while every other replica answers it.`
+        : "Writes do not pass through the controller.",
+    more: repair,
+    question: `What if ${nameOf(replicaId)} dies now?`,
+    step: createKillButton(replicaId),
+  };
+}
+
+/** The story while the pings of the current leader go unanswered. */
+export function narrateLostContact(context: ControllerContext, leader: ReplicaSummary): Story {
+  const { health, controller } = context;
+  const { group } = controller;
+  const about = leader.replicaId;
+  const fault = describeLostContact(context, leader);
+  const countdown = findCountdown(context, [about], "lease", "silence");
+  const question =
+    countdown?.kind === "lease" ? "What happens when the lease runs out?" : "Can another replica take over?";
+  const next = group?.election
+    ? {
+        reason: `Its members must elect one of them to lead it${context.options.keepsTimers ? "" : ", which restarts its timeouts"}.`,
+        ...suggestSkipping(context, group.election, "What happens after the election?"),
+      }
+    : countdown && { reason: describeCountdown(context, countdown), ...suggestSkipping(context, countdown, question) };
+  const shortfall = group && conditionOf(controller) === "noMajority" ? explainLostMajority(group) : undefined;
+  const dropping = announceDropping(context, leader);
+  if (!canAcknowledgeWrites(health, leader))
+    return {
+      about,
+      explains: "writeOutage",
+      sentence: describeWaitingWrites(context, leader),
+      ...(next ??
+        (dropping
+          ? suggestWaiting(context, "When do writes resume?", `Watch ${nameOf(about)}.`)
+          : suggestRepair(context))),
+      reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : (dropping ?? `${nameOf(about)} cannot change the in-sync set without the controller.`)}`,
+    };
+  const dropped = describeDropped(leader);
+  const outlook = next ?? explainUnsupervisedWrites(context, leader);
+  const writers = listClientsReaching(health, leader);
+  if (writers.length > 0 && isWritingAtRisk(health, leader))
+    return {
+      about,
+      explains: "someFailures",
+      warnsOfLoss: true,
+      sentence: describeWritesAtRisk(writers, health.facts.clients.length),
+      ...outlook,
+      reason: dropped ? `${fault} ${dropped}.` : next && !group?.election ? `${fault} ${next.reason}` : fault,
+    };
+  const effect = describeWrites(context, leader);
+  return {
+    about,
+    explains: writers.length > 0 ? "someFailures" : "writeOutage",
+    sentence: pickFittingHeadline(`${fault} ${effect}`, effect),
+    ...outlook,
+    reason: shortfall === undefined ? outlook.reason : `${shortfall} ${outlook.reason}`,
+  };
+}
+
+/** Offers whatever makes a running, deposed leader step down. */
+function suggestDemotion(context: ControllerContext, deposed: ReplicaSummary, question: string): StorySuggestion {
+  const { health, controller, facts } = context;
+  const countdown = findCountdown(context, [deposed.replicaId], "demotion", "lease");
+  if (countdown !== undefined) return suggestSkipping(context, countdown, question);
+  const willHear =
+    isInContact(context, deposed) ||
+    findReachableReplicas(health, deposed).some((one) => isResponsive(one) && one.term > deposed.term);
+  if (!willHear && facts.cuts.length > 0) return { question, step: createHealButton() };
+  if (!willHear && controller.group?.election) return suggestSkipping(context, controller.group.election, question);
+  if (!willHear && conditionOf(controller) !== "up") return { question, step: findReconnectButton(context, deposed) };
+  return suggestWatching(context, question);
+}
+
+/** The story while a deposed leader waits for no replica that would reject its term. */
+export function narrateUnfencedLeader(context: ControllerContext, deposed: ReplicaSummary): Story {
+  const about = deposed.replicaId;
+  const demotion = findCountdown(context, [about], "demotion");
+  const dropped = describeDropped(deposed);
+  const successor = nameOf(context.controller.assignment.leader);
+  const unaware = dropped
+    ? `${dropped}. That puts its writes at risk, because ${successor} now leads.`
+    : `${nameOf(about)} doesn't know that the controller has appointed ${successor}.`;
+  return {
+    about,
+    explains: "someFailures",
+    sentence: `${nameOf(about)} was replaced, but can still acknowledge writes.`,
+    reason: demotion ? describeCountdown(context, demotion) : unaware,
+    ...(dropped && { warnsOfLoss: true }),
+    ...suggestDemotion(context, deposed, "What becomes of those writes?"),
+  };
+}
+
+/** The story while `leader` works and no client can complete a write on `deposed`. */
+export function narrateFencedLeader(
+  context: ControllerContext,
+  leader: ReplicaSummary,
+  deposed: ReplicaSummary,
+): Story {
+  const who = nameOf(deposed.replicaId);
+  const told = {
+    about: deposed.replicaId,
+    explains: "someFailures",
+    sentence: `${nameOf(leader.replicaId)} is now the leader. ${describeWrites(context, leader)}`,
+  } as const;
+  if (!isResponsive(deposed))
+    return {
+      ...told,
+      reason: `${who} is paused, and still thinks it is the leader.`,
+      ...suggestRecovery(context, deposed, false),
+    };
+  const dropping = canAcknowledgeWrites(context.health, deposed) ? undefined : announceDropping(context, deposed);
+  if (dropping !== undefined && !isInContact(context, deposed))
+    return {
+      ...told,
+      reason: `${who} still acts as leader. ${dropping}`,
+      ...suggestWaiting(context, `What does ${who} do then?`, `Watch ${who}.`),
+    };
+  const obstacle = canAcknowledgeWrites(context.health, deposed)
+    ? "no client can reach it"
+    : deposed.lacksFollowers
+      ? "hears too few followers to accept a write"
+      : "cannot get its in-sync set to confirm a write";
+  return (
+    narrateStaleAnswer(context, deposed) ?? {
+      ...told,
+      reason: `${who} still acts as leader, but ${obstacle}.`,
+      ...suggestDemotion(context, deposed, `What makes ${who} step down?`),
+    }
+  );
+}

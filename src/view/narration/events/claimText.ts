@@ -1,0 +1,168 @@
+/** Describes each step (claim) of a "Why?" explanation. `causalExplanation.ts` joins the steps into a paragraph. */
+
+import { plural } from "../../../base/formatText.ts";
+import { CONTROLLER } from "../../../base/ids.ts";
+import type { ChronicleMessage, Claim, LossReason } from "../../../model/protocol/events/chronicle.ts";
+import type { MessageShape } from "../../../model/protocol/network/messages.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { describeDuration, formatAddress, formatNames } from "../../store/format.ts";
+import { describeControllerStatement } from "../controller/controllerClaimText.ts";
+import { formatItem } from "../itemNames.ts";
+import { describeLeaderlessClaim, isLeaderlessClaim } from "../leaderless/leaderlessClaimText.ts";
+import { describeEvent, describeWriteVersion, type NarrationContext } from "./eventText.ts";
+
+const SHAPE_NAMES: Readonly<Record<MessageShape, string>> = {
+  voteRequest: "vote request",
+  voteGranted: "vote",
+  voteRefused: "vote rejection",
+  handover: "leadership transfer",
+  heartbeat: "heartbeat",
+  entries: "append",
+  accepted: "acceptance",
+  refused: "rejection",
+  snapshot: "snapshot",
+  write: "write",
+  read: "read",
+  search: "search",
+  acknowledgement: "acknowledgement",
+  answer: "answer",
+  redirect: "redirect",
+  leaderQuestion: "leader lookup",
+  probe: "probe",
+  probeReply: "probe reply",
+  ping: "ping",
+  pingReply: "ping reply",
+  connectionClosed: "disconnect notice",
+  copy: "replicated write",
+  copied: "write confirmation",
+  repair: "repair",
+  letter: "hint",
+  comparison: "anti-entropy message",
+};
+
+const LOSS_TEXT: Readonly<Record<LossReason, string>> = {
+  cut: "the link is down",
+  chance: "the network loses messages",
+  down: "the replica is down",
+  dropped: "it was dropped",
+  restored: "a backup was restored",
+  full: "the network is saturated",
+};
+
+/** A message in words: "append 41 to 43 of term 2 from r1 to r3". */
+export function describeTracedMessage({ shape, from, to, term, content }: ChronicleMessage): string {
+  const carried = content.kind === "appendEntries" ? describeEntries(content.entries) : "";
+  const ofTerm = term === undefined ? "" : ` of term ${term}`;
+  return `${SHAPE_NAMES[shape]}${carried}${ofTerm} from ${formatAddress(from)} to ${formatAddress(to)}`;
+}
+
+function describeEntries(entries: readonly (readonly [number, number])[]): string {
+  const [first, last] = [entries[0], entries.at(-1)];
+  if (first === undefined || last === undefined) return "";
+  return first === last ? ` of entry ${first[1]}` : ` of entries ${first[1]} to ${last[1]}`;
+}
+
+/** Lost messages in words: "5 messages from r1 to r2 were lost: the link is down". */
+export function describeLostMessages(lost: Extract<Claim, { kind: "lost" }>, withoutReason = false): string {
+  const { from, to, shape, reason, count } = lost;
+  const what = count === 1 ? `the ${SHAPE_NAMES[shape]}` : plural(count, "message");
+  const cause = reason === "down" && to === CONTROLLER ? "the sender or the controller is down" : LOSS_TEXT[reason];
+  const why = reason === "dropped" && count > 1 ? "they were dropped" : cause;
+  const words = `${what} from ${formatAddress(from)} to ${formatAddress(to)} ${count === 1 ? "was" : "were"} lost`;
+  return withoutReason ? words : `${words}: ${why}`;
+}
+
+function describeCopiesLost({ from, to }: Extract<Claim, { kind: "copiesLost" }>): string {
+  const [copies, were] = to.length === 1 ? ["replicated write", "was"] : ["replicated writes", "were"];
+  return `the ${copies} from ${formatAddress(from)} to ${formatNames(to)} ${were} lost`;
+}
+
+function describeUnapplied(
+  { who, version, id, how }: Extract<Claim, { kind: "unapplied" }>,
+  context: NarrationContext,
+): string {
+  const entry = describeWriteVersion(version);
+  const write = id === "" ? entry : `the write of ${formatItem(id, context)}`;
+  switch (how) {
+    case "down":
+      return `${shownName(who)} does not have ${write}: it is down`;
+    case "absent":
+      return `${shownName(who)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
+    case "unsearchable":
+      return `${shownName(who)} has applied ${write}, but its searches see that write only after the next refresh`;
+    case "uncommitted":
+      return `${shownName(who)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
+  }
+}
+
+function describeSilence({ who, lasted, leader }: Extract<Claim, { kind: "silence" }>): string {
+  const whom = leader === undefined ? "from no leader" : `nothing from ${shownName(leader)}`;
+  return `${formatAddress(who)} heard ${whom} for ${describeDuration(lasted)}`;
+}
+
+function describeFailedElections({ who, from, to }: Extract<Claim, { kind: "failedElections" }>): string {
+  return from === to
+    ? `${shownName(who)} did not win the election in term ${to}`
+    : `${shownName(who)} won none of its elections from term ${from} to term ${to}`;
+}
+
+function describeCommitted({ who, index, copies }: Extract<Claim, { kind: "committed" }>): string {
+  if (copies.length === 0) return `${shownName(who)} learned that everything up to entry ${index} is committed`;
+  const held = copies.length === 1 ? "it needed no other replica" : `${formatNames(copies)} had it`;
+  return `${shownName(who)} committed up to entry ${index}: ${held}`;
+}
+
+function describeAsked({ client, what, id }: Extract<Claim, { kind: "asked" }>, context: NarrationContext): string {
+  const verb = { put: "asked to write", delete: "asked to delete", get: "read", search: "searched" }[what];
+  return `${shownName(client)} ${verb}${id === "" ? "" : ` ${formatItem(id, context)}`}`;
+}
+
+/** One step of an explanation as a sentence without a full stop. */
+export function describeClaim(claim: Claim, context: NarrationContext): string {
+  if (isLeaderlessClaim(claim)) return describeLeaderlessClaim(claim, context);
+  switch (claim.kind) {
+    case "fact":
+      return describeEvent(claim.fact, context);
+    case "controller":
+      return describeControllerStatement(claim.statement);
+    case "arrived":
+      return `${formatAddress(claim.message.to)} received the ${describeTracedMessage(claim.message)}`;
+    case "sent":
+      return `${formatAddress(claim.message.from)} sent the ${describeTracedMessage(claim.message)}`;
+    case "lost":
+      return describeLostMessages(claim);
+    case "copiesLost":
+      return describeCopiesLost(claim);
+    case "silence":
+      return describeSilence(claim);
+    case "failedElections":
+      return describeFailedElections(claim);
+    case "beats":
+      return `${shownName(claim.who)} sends heartbeats as the leader in term ${claim.term}`;
+    case "stored":
+      return `${shownName(claim.who)} stored ${describeWriteVersion(claim.version)}`;
+    case "committed":
+      return describeCommitted(claim);
+    case "asked":
+      return describeAsked(claim, context);
+    case "unapplied":
+      return describeUnapplied(claim, context);
+    case "underWay":
+      return `the ${describeTracedMessage(claim.message)} was still in flight`;
+    case "neverSent":
+      return `${shownName(claim.from)} had not sent ${describeWriteVersion(claim.version)} to ${shownName(claim.to)}`;
+    case "refusesWrites":
+      return `${shownName(claim.who)} rejects replicated writes`;
+    case "began":
+      return "the run had just started and had no leader";
+    case "earlier":
+      return "of an event too far back to trace";
+  }
+}
+
+/** The sentence for use inside another one, with its first word in lower case, unless that is a name. */
+export function toMidSentence(sentence: string): string {
+  return /^(You|The|No|Nothing|Random|Guarantee|Allowed)\b/.test(sentence)
+    ? `${sentence.charAt(0).toLowerCase()}${sentence.slice(1)}`
+    : sentence;
+}

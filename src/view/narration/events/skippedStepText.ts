@@ -1,0 +1,171 @@
+/** Describes a scripted command that was skipped because the user had already overridden its setting. */
+
+import type { Setting, SettingPart, SkippedScriptStep } from "../../../model/protocol/commands.ts";
+import type { LinkQuality, SearchIndexConfig } from "../../../model/protocol/config/config.ts";
+import { partsOf } from "../../../model/protocol/config/settingParts.ts";
+import { describeDuration, formatAddress, formatCount, formatList, formatPercent } from "../../store/format.ts";
+import { describeLeaderlessSettings } from "../leaderless/leaderlessSettingsText.ts";
+import { describeOverloadSetting } from "../overload/overloadSettingsText.ts";
+import {
+  describeNprobe,
+  describeRandomFault,
+  formatLinkLatency,
+  labelRule,
+  READ_POLICY_LABELS,
+  ROUTING_LABELS,
+} from "./commandText.ts";
+
+/** A setting and its value as text: "the replication mode", "quorum". */
+interface SettingText {
+  readonly thing: string;
+  readonly value: string;
+}
+
+function indexValue(index: SearchIndexConfig | undefined): string {
+  if (index === undefined) return "exact";
+  const rebuild = index.insertTime ? `, rebuilt in ${describeDuration(index.insertTime)} per vector` : "";
+  return `approximate, with M ${index.m}, efConstruction ${index.efConstruction} and ef ${index.ef}${rebuild}`;
+}
+
+/** The texts for a setting with a single value; undefined for a setting with several parts. */
+function describeSimpleSetting(setting: Setting, hasController = false): SettingText | undefined {
+  switch (setting.kind) {
+    case "setMode":
+      return { thing: "the replication mode", value: setting.mode };
+    case "setDegrade":
+      return { thing: "degraded mode", value: setting.synchronousDegrades ? "allowed" : "not allowed" };
+    case "setRule":
+      return { thing: `the rule “${labelRule(setting.rule, hasController)}”`, value: setting.on ? "on" : "off" };
+    case "setSearchIndex":
+      return { thing: "search", value: indexValue(setting.index) };
+    case "setNprobe":
+      return { thing: "the search scope", value: describeNprobe(setting.nprobe) };
+    case "setRouting":
+      return { thing: "routing", value: ROUTING_LABELS[setting.routing] };
+    case "setRetries":
+    case "setLoadBalancing":
+    case "setQueueTimeout":
+    case "setQueueOrder":
+      return describeOverloadSetting(setting);
+    case "setAskAgain": {
+      const value = setting.askAgainAfter === 0 ? "never" : `after ${describeDuration(setting.askAgainAfter)}`;
+      return { thing: "backup requests", value };
+    }
+    case "setLeaderless":
+      return { thing: "the leaderless options", value: `“${describeLeaderlessSettings(setting.settings)}”` };
+    case "setGameDay": {
+      const { plan } = setting;
+      const value =
+        plan === undefined ? "none" : `“${describeRandomFault(plan)} every ${describeDuration(plan.every)}”`;
+      return { thing: "random faults", value };
+    }
+    default:
+      return undefined;
+  }
+}
+
+const PART_TEXT: Readonly<Record<SettingPart, string>> = {
+  writeQuorum: "W",
+  readQuorum: "R",
+  readPolicy: "the read policy",
+  stalenessBound: "the staleness bound",
+  electionTimeout: "the election timeout",
+  heartbeatInterval: "the heartbeat interval",
+  processingCost: "the processing time",
+  diskSync: "the disk sync time",
+  latency: "the latency",
+  loss: "packet loss",
+  duplication: "duplication",
+  reordering: "reordering",
+  bandwidth: "the bandwidth",
+  writesPerSecond: "writes",
+  readsPerSecond: "reads",
+  searchesPerSecond: "searches",
+};
+
+type PartValues = Readonly<Partial<Record<SettingPart, string>>>;
+
+function qualityValues(quality: LinkQuality): PartValues {
+  const { loss, duplication, reordering, bandwidth } = quality;
+  return {
+    latency: formatLinkLatency(quality),
+    loss: formatPercent(loss),
+    duplication: formatPercent(duplication),
+    reordering: formatPercent(reordering),
+    bandwidth: bandwidth === undefined ? "unlimited" : `${formatCount(bandwidth / 1_000)} kB/s`,
+  };
+}
+
+function valuesOf(setting: Setting): PartValues {
+  switch (setting.kind) {
+    case "setQuorum":
+      return { writeQuorum: formatCount(setting.writeQuorum), readQuorum: formatCount(setting.readQuorum) };
+    case "setPolicy":
+      return {
+        readPolicy: READ_POLICY_LABELS[setting.readPolicy],
+        stalenessBound: describeDuration(setting.stalenessBound),
+      };
+    case "setTimings": {
+      const { electionTimeout, heartbeatInterval } = setting;
+      const election = `${describeDuration(electionTimeout.min)} to ${describeDuration(electionTimeout.max)}`;
+      return { electionTimeout: election, heartbeatInterval: describeDuration(heartbeatInterval) };
+    }
+    case "setCosts":
+      return { processingCost: describeDuration(setting.processingCost), diskSync: describeDuration(setting.diskSync) };
+    case "setNetwork":
+    case "setLink":
+      return setting.quality === undefined ? {} : qualityValues(setting.quality);
+    case "setRates": {
+      const { writesPerSecond, readsPerSecond, searchesPerSecond } = setting.rates;
+      return {
+        writesPerSecond: `${writesPerSecond} per second`,
+        readsPerSecond: `${readsPerSecond} per second`,
+        searchesPerSecond: `${searchesPerSecond} per second`,
+      };
+    }
+    default:
+      return {};
+  }
+}
+
+/** The sentence for a command that changes several parts, of which some take effect and others keep their values. */
+function describePartialSkip(
+  step: Setting,
+  chosen: readonly SettingPart[],
+  holds: Setting,
+  hasController: boolean,
+): string {
+  const names = hasController ? { ...PART_TEXT, electionTimeout: "the transfer timeout" } : PART_TEXT;
+  const [wanted, held] = [valuesOf(step), valuesOf(holds)];
+  const valueIn = (values: PartValues, part: SettingPart) => values[part] ?? "the network default";
+  const changed = partsOf(step).filter((part) => wanted[part] !== held[part]);
+  const left = changed.filter((part) => chosen.includes(part));
+  const set = changed.filter((part) => !chosen.includes(part));
+  const told = (parts: readonly SettingPart[]) =>
+    formatList(parts.map((part) => `${names[part]} to ${valueIn(wanted, part)}`));
+  const where =
+    step.kind === "setLink" ? ` on the link from ${formatAddress(step.from)} to ${formatAddress(step.to)}` : "";
+  // Two different values can format to the same text.
+  const out = left.length === 0 ? chosen : left;
+  const kept = formatList(
+    out.map((part) => (out.length === 1 ? valueIn(held, part) : `${names[part]} at ${valueIn(held, part)}`)),
+  );
+  const instead = `Your setting stays: ${kept}`;
+  if (set.length === 0) return `The script would have set ${told(out)}${where} here. ${instead}`;
+  return `The script sets ${told(set)}${where} here. It would also have set ${told(out)}. ${instead}`;
+}
+
+/** A sentence about the ignored command and the value that stays, without a full stop at its end. */
+export function describeSkippedStep(
+  { step, parts = partsOf(step) }: SkippedScriptStep,
+  holds: Setting | undefined,
+  hasController = false,
+): string {
+  const words = describeSimpleSetting(step, hasController);
+  if (words === undefined) return describePartialSkip(step, parts, holds ?? step, hasController);
+  const { thing, value } = words;
+  const held = holds === undefined ? undefined : describeSimpleSetting(holds)?.value;
+  if (held === undefined) return `The script skips a step here: it would have set ${thing} to ${value}`;
+  if (held === value) return `The script sets ${thing} to ${value} here, which you had already chosen`;
+  return `The script would have set ${thing} to ${value} here. Your setting stays: ${held}`;
+}

@@ -1,0 +1,147 @@
+/** Names the user's last fault when no other story does, and says why the cluster still works. */
+
+import { nameOf } from "../../../base/ids.ts";
+import { between, type Micros, seconds } from "../../../base/units.ts";
+import type { Command } from "../../../model/protocol/commands.ts";
+import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { FaultKind } from "../../../model/protocol/faults/faultTable.ts";
+import { describeDuration } from "../../store/format.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { hasBacklog } from "../replication/backlogStories.ts";
+import { createIsolateButton } from "../storyButtons.ts";
+import type { StoryContext } from "../storyContext.ts";
+import { findElectionWin } from "../storyHistory.ts";
+import type { Story } from "../storyTypes.ts";
+import { narrateDisconnectedLink, narrateLossyLink } from "./linkFaultStories.ts";
+import {
+  narrateCorruptRecord,
+  narrateDiskFault,
+  narrateRejectedReplication,
+  narrateWrongClock,
+} from "./machineFaultStories.ts";
+
+/** How long a fault that is over stays in the headline. */
+const PAST_FAULT_STORY_TIME = seconds(15);
+
+interface LastFault {
+  readonly command: Command;
+  readonly at: Micros;
+  /** The running voter that the command names. */
+  readonly replica: ReplicaSummary | undefined;
+  readonly leader: ReplicaSummary | undefined;
+}
+
+const MESSAGE_STORIES: Readonly<Record<Extract<Command, { kind: "message" }>["action"]["kind"], Story>> = {
+  drop: {
+    sentence: "One message was dropped.",
+    reason: "Any network can lose a message, so clients use timeouts and replicas send again.",
+  },
+  delay: {
+    sentence: "One message was delayed.",
+    reason: "Any network can delay a message, so clients use timeouts and replicas send again.",
+  },
+  duplicate: {
+    sentence: "One message was duplicated.",
+    reason: "A replica that receives the same version twice stores it once.",
+  },
+};
+
+/** Commands that other stories cover, or that leave nothing to explain. */
+type ToldElsewhere =
+  | Exclude<Command["kind"], FaultKind>
+  | ("crash" | "restart" | "wipe" | "pause" | "resume" | "slow" | "acceptWrites" | "distance" | "isolate")
+  | ("promote" | "transfer" | "removeReplica" | "replaceReplica" | "forceNewCluster")
+  | ("crashController" | "restartController" | "pauseController" | "resumeController")
+  | ("partition" | "heal" | "restore");
+
+function narrateActiveFault(context: StoryContext, { command, replica, leader }: LastFault): Story | undefined {
+  switch (command.kind) {
+    case "cut":
+      return narrateDisconnectedLink(context, command, leader);
+    case "setLink":
+      return narrateLossyLink(context, command, leader);
+    case "disk":
+      return replica && narrateDiskFault(context, replica, leader);
+    case "corrupt":
+      return replica && narrateCorruptRecord(replica);
+    case "clock":
+      return replica && narrateWrongClock(context, replica);
+    case "refuseWrites":
+      return replica && narrateRejectedReplication(context, replica, leader);
+    default:
+      command.kind satisfies ToldElsewhere;
+      return undefined;
+  }
+}
+
+function explainWipe(context: StoryContext, replica: ReplicaSummary, at: Micros): string {
+  if (replica.role === "leader") return "It leads with the data that it has now.";
+  const lacksOlderData = replica.lagEntries > 0 && replica.lag >= between(at, context.facts.virtualNow);
+  return replica.isEmpty || lacksOlderData || hasBacklog(context, replica)
+    ? "It still lacks data that other replicas have."
+    : "It has since copied what the other replicas had then.";
+}
+
+function describePastFault(context: StoryContext, { command, at, replica, leader }: LastFault): Story | undefined {
+  if (command.kind === "message") return MESSAGE_STORIES[command.action.kind];
+  if (replica === undefined) return undefined;
+  const who = nameOf(replica.replicaId);
+  const isElectedLeader = replica === leader && electsLeader(context.config);
+  if (command.kind === "wipe")
+    return { sentence: `${who} restarted with an empty disk.`, reason: explainWipe(context, replica, at) };
+  if (command.kind === "pause" && command.lasts !== undefined && !replica.conditions.paused)
+    return {
+      sentence: `${who} was paused for ${describeDuration(command.lasts)}.`,
+      reason: "Its messages waited until it resumed.",
+    };
+  if (command.kind === "transfer" && isElectedLeader)
+    return {
+      sentence: `Leadership has moved to ${who}.`,
+      reason: "A planned transfer does not have to wait for a timeout.",
+    };
+  if (command.kind === "promote" && electsLeader(context.config))
+    return {
+      sentence: `${who} was promoted without an election.`,
+      reason: "No vote checked that it had every acknowledged write.",
+    };
+  return undefined;
+}
+
+function narratePastFault(context: StoryContext, fault: LastFault): Story | undefined {
+  const { facts, health } = context;
+  const target = fault.leader ?? health.alive[0];
+  if (target === undefined || between(fault.at, facts.virtualNow) > PAST_FAULT_STORY_TIME) return undefined;
+  const told = describePastFault(context, fault);
+  return (
+    told && {
+      ...told,
+      question: "What if the network fails instead?",
+      step: createIsolateButton(target.replicaId, facts.clients),
+    }
+  );
+}
+
+/** An election is over too quickly to be seen at real speed. */
+function describeElectionSince({ past }: StoryContext, { command, at, leader, replica }: LastFault): string {
+  const isIntended = (command.kind === "transfer" || command.kind === "promote") && replica === leader;
+  if (leader === undefined || isIntended || (findElectionWin(past, leader.replicaId)?.at ?? 0) <= at) return "";
+  return ` ${nameOf(leader.replicaId)} now leads a new term.`;
+}
+
+/** Undefined if the last command was no fault. Omit `leader` in a leaderless cluster. */
+export function narrateLastFault(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
+  const { past, health } = context;
+  const done = past.done.findLast(({ command, isOwn }) => isOwn || command.kind !== "resume");
+  if (done === undefined || !done.isOwn || health.total === 1) return undefined;
+  const { command, event } = done;
+  const replica = health.alive.find(({ replicaId }) => "replicaId" in command && replicaId === command.replicaId);
+  const fault = { command, at: event.at, replica, leader };
+  const story = narrateActiveFault(context, fault) ?? narratePastFault(context, fault);
+  return (
+    story && {
+      ...story,
+      ...(replica && { about: replica.replicaId }),
+      reason: `${story.reason}${describeElectionSince(context, fault)}`,
+    }
+  );
+}

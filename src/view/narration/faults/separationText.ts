@@ -1,0 +1,23 @@
+/** Chooses the words for replicas that have lost links. Only those that have no link left to the others are isolated. */
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { type ClusterHealth, findReachableReplicas, hasElectionQuorum } from "../clusterHealth.ts";
+
+/** True if no message passes between `group` and the other live voters, in either direction. */
+function isIsolated({ alive, facts }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
+  const isCut = (one: ReplicaSummary, other: ReplicaSummary): boolean =>
+    facts.cuts.some(({ from, to }) => from === one.replicaId && to === other.replicaId);
+  return alive.every((other) => group.includes(other) || group.every((one) => isCut(one, other) && isCut(other, one)));
+}
+
+/** Completes "r4 and r5 are …". Each replica of `group` must have lost a link. */
+export function describeSeparation(health: ClusterHealth, group: readonly ReplicaSummary[]): string {
+  return isIsolated(health, group) ? "isolated" : "partly disconnected";
+}
+
+/** Completes "r1 …" for a leader that has lost a link. */
+export function describeLeaderSeparation(health: ClusterHealth, leader: ReplicaSummary): string {
+  if (isIsolated(health, [leader])) return "is isolated";
+  return hasElectionQuorum(health, findReachableReplicas(health, leader))
+    ? "is partly disconnected"
+    : "lacks a majority";
+}

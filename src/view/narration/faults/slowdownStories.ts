@@ -1,0 +1,178 @@
+/** Stories about slow replicas and slow links. */
+
+import { capitalize } from "../../../base/formatText.ts";
+import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
+import type { UserCommand } from "../../../model/protocol/commands.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import { estimateSlowLoad } from "../../../model/protocol/faults/slowdown.ts";
+import { roundTrip } from "../../../model/protocol/network/roundTrips.ts";
+import { meetsQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { assessClusterHealth, type ClusterHealth, currentRulesOf, findStoringReplicas } from "../clusterHealth.ts";
+import { canAllCoordinateWrites } from "../leaderless/leaderlessAvailability.ts";
+import { findBackloggedWrite, hasBacklog, isSlow, narrateRestoredSpeed } from "../replication/backlogStories.ts";
+import { createCommandButton, createSearchButton } from "../storyButtons.ts";
+import type { StoryContext } from "../storyContext.ts";
+import {
+  formatClientsByReplica,
+  formatReplicaCount,
+  formatReplicaNames,
+  isOrAre,
+  pickFittingHeadline,
+  spellNumber,
+} from "../storyPhrases.ts";
+import type { Story, StoryButton } from "../storyTypes.ts";
+import { describeStalledClients } from "../writes/writeAccessText.ts";
+
+type Link = readonly [Address, Address];
+
+/** A link is slow if its round trip takes at least this many times as long as usual. */
+const SLOW_LINK_FACTOR = 1.05;
+
+/** Considers links within a region, and links between a client and its own replica. */
+function findSlowLinks({ run: { network, cluster }, facts, health }: StoryContext): readonly Link[] {
+  const regionOf = (id: Address) => cluster.regions.findIndex(({ replicas }) => replicas.some((one) => one === id));
+  const ids = health.facts.replicas.map(({ replicaId }) => replicaId);
+  const near = ids.flatMap((id, at) => ids.slice(at + 1).map((other) => [id, other] as const));
+  const links = [
+    ...near.filter(([id, other]) => regionOf(id) === regionOf(other)),
+    ...(hasController(cluster) && cluster.regions.length === 0 ? ids.map((id) => [id, CONTROLLER] as const) : []),
+    ...facts.clients.map(({ home, clientId }) => [home, clientId] as const),
+  ];
+  const usual = { ...network, overrides: [] };
+  return links.filter(([from, to]) => roundTrip(network, from, to) >= SLOW_LINK_FACTOR * roundTrip(usual, from, to));
+}
+
+function narrateSlowLinks({ facts }: StoryContext, links: readonly Link[]): Story {
+  const [[from, to] = []] = links;
+  const shop = facts.clients.find(({ clientId }) => clientId === to);
+  const sentence =
+    links.length > 1 || from === undefined || to === undefined
+      ? `${capitalize(spellNumber(links.length))} links are slow.`
+      : `The link between ${nameOf(from)} and ${to === CONTROLLER ? "the " : ""}${shop === undefined ? nameOf(to) : "its client"} is slow.`;
+  return { sentence, reason: "Messages take longer on a slow link." };
+}
+
+/** True if a write can reach its quorum without the replicas that satisfy `isLate`. */
+export function canWriteWithout(
+  health: ClusterHealth,
+  leader: ReplicaSummary | undefined,
+  isLate: (replica: ReplicaSummary) => boolean,
+): boolean {
+  const { facts, config } = health;
+  const replicas = facts.replicas.map((replica) =>
+    isLate(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
+  );
+  const quick = assessClusterHealth({ ...facts, replicas }, config);
+  if (leader === undefined) return canAllCoordinateWrites(quick);
+  const quorum = currentRulesOf(health, leader).writeQuorum(leader.replicaId, findStoringReplicas(health, leader));
+  return meetsQuorum(quorum, findStoringReplicas(quick, leader));
+}
+
+const MAX_NAMED_REPLICAS = 3;
+
+/** Below this estimated load, a slow replica has time to spare. */
+const COMFORTABLE_LOAD = 0.7;
+/** A replica that keeps up can still have this many messages waiting after a burst. */
+const MAX_ROUTINE_INBOX = 8;
+
+function nameSubject(replicas: readonly ReplicaSummary[]): string {
+  const { length } = replicas;
+  const names = length > MAX_NAMED_REPLICAS ? capitalize(formatReplicaCount(length)) : formatReplicaNames(replicas);
+  return `${names} ${isOrAre(replicas)}`;
+}
+
+function describeWritesWithout({ facts }: StoryContext, slow: readonly ReplicaSummary[]): string {
+  return describeStalledClients(facts) ?? `Writes continue without ${slow.length === 1 ? "it" : "them"}.`;
+}
+
+function explainWritesWithout({ config }: StoryContext, leader?: ReplicaSummary): string {
+  if (leader !== undefined && config.mode === "asynchronous") return "The leader does not wait for followers.";
+  return hasController(config) ? "A write waits only for the in-sync set." : "The other replicas form a quorum.";
+}
+
+/** The story when writes do not wait for the slow replicas, and some of those have a backlog. */
+function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: ReplicaSummary): Story | undefined {
+  const { health, run } = context;
+  const behind = health.alive.filter((one) => isSlow(one) && hasBacklog(context, one));
+  const [first] = behind;
+  if (first === undefined || (leader && isSlow(leader)) || !canWriteWithout(health, leader, isSlow)) return undefined;
+  const isGrowing =
+    run.workload.writesPerSecond > 0 &&
+    behind.every(({ conditions, inboxDepth }) => inboxDepth > 0 && estimateSlowLoad(run, conditions.slowFactor) > 1);
+  const backlog = `${nameSubject(behind)} ${isGrowing ? "falling behind" : "slow and behind"}.`;
+  const cause = isGrowing
+    ? `Messages arrive faster than ${behind.length === 1 ? "it" : "they"} can process them. `
+    : "";
+  const who = nameOf(first.replicaId);
+  const write = findBackloggedWrite(context, first);
+  return {
+    about: first.replicaId,
+    backlog,
+    sentence: pickFittingHeadline(`${backlog} ${describeWritesWithout(context, behind)}`, backlog),
+    reason: `${cause}${explainWritesWithout(context, leader)}`,
+    ...(write !== undefined && {
+      more: restore,
+      question: `What does a search on ${who} return?`,
+      step: createSearchButton(`Search on ${who}`, first.replicaId, write),
+    }),
+  };
+}
+
+function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummary[], leader?: ReplicaSummary): Story {
+  const { health, facts, run } = context;
+  const who = `${nameSubject(slow)} slow`;
+  if (leader !== undefined && slow.includes(leader)) {
+    return {
+      sentence: `${nameOf(leader.replicaId)} is slow, and so are writes.`,
+      reason: "It is the leader, so every write goes through it.",
+    };
+  }
+  if (!canWriteWithout(health, leader, isSlow)) {
+    return { sentence: `${who}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
+  }
+  const shops = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
+  const keepsUp =
+    describeStalledClients(facts) === undefined &&
+    // The estimate leaves out the clients' searches.
+    slow.every(
+      ({ conditions, inboxDepth }) =>
+        inboxDepth <= MAX_ROUTINE_INBOX && estimateSlowLoad(run, conditions.slowFactor) < COMFORTABLE_LOAD,
+    );
+  return {
+    sentence: keepsUp ? `${who}, but fast enough to keep up.` : `${who}. ${describeWritesWithout(context, slow)}`,
+    reason:
+      shops.length === 0
+        ? explainWritesWithout(context, leader)
+        : `${formatClientsByReplica(shops, facts.clients)} may wait longer for an answer.`,
+  };
+}
+
+const resetLink = (from: Address, to: Address): UserCommand => ({ kind: "setLink", from, to, quality: undefined });
+
+/** Ends the slowness of every replica and link. Undefined if nothing is slow. */
+export function offerNormalSpeed(context: StoryContext): StoryButton | undefined {
+  const [first, ...others] = [
+    ...findSlowLinks(context).flatMap(([from, to]) => [resetLink(from, to), resetLink(to, from)]),
+    ...context.health.alive
+      .filter(isSlow)
+      .map(({ replicaId }): UserCommand => ({ kind: "slow", replicaId, factor: 1 })),
+  ];
+  return first && createCommandButton("Restore normal speed", first, ...others);
+}
+
+/** Returns undefined if nothing is slow, or was until recently. Omit `leader` in a leaderless cluster. */
+export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
+  const step = offerNormalSpeed(context);
+  if (step === undefined) return narrateRestoredSpeed(context);
+  const slow = context.health.alive.filter(isSlow);
+  const links = findSlowLinks(context);
+  const told =
+    narrateBacklog(context, step, leader) ??
+    (links.length === 0
+      ? narrateSlowReplicas(context, slow, leader)
+      : slow.length === 0
+        ? narrateSlowLinks(context, links)
+        : { sentence: "Some replicas and links are slow.", reason: "Messages take longer on a slow link." });
+  return { question: "What if nothing were slow?", step, ...told };
+}

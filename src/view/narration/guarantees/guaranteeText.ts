@@ -1,0 +1,144 @@
+/**
+ * Summarizes the checkers' verdicts for the toolbar. The verdict turns red only if a guarantee was violated. Of the
+ * anomalies that the settings allow, it names the first and counts the rest.
+ */
+import { plural } from "../../../base/formatText.ts";
+import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../../model/protocol/guarantees/verdict.ts";
+import { formatCount } from "../../store/format.ts";
+import type { RunState } from "../../store/runState.ts";
+import { countLostWrites, type LossFigures } from "../../store/writes/lostWrites.ts";
+import { RAFT_RULE_LABELS } from "../events/commandText.ts";
+
+/**
+ * The verdict. `broken`: a guarantee was violated. `named`: acknowledged writes were lost, which the settings
+ * allow. `atRisk`: some are about to be lost, but none is yet. `counted`: some other allowed anomaly occurred.
+ */
+export interface GuaranteeSummary {
+  readonly state: "intact" | "counted" | "atRisk" | "named" | "broken";
+  /** Why the property was not guaranteed. Empty in the states `intact` and `broken`. */
+  readonly note: string;
+  readonly sentence: string;
+  /** A shorter sentence for phones. */
+  readonly short: string;
+}
+
+const VIOLATION_TEXT: Readonly<Record<VerdictName, string>> = {
+  AcknowledgedWritesKept: "Acknowledged writes lost",
+  ElectionSafety: "Two leaders in one term",
+  LeaderAppendOnly: "A leader changed its own log",
+  LogMatching: "Two logs differ before a matching entry",
+  LeaderCompleteness: "A leader is missing a committed entry",
+  StateMachineSafety: "Replicas applied different entries",
+  Liveness: "Healthy replicas made no progress",
+  LeaseSafety: "A replaced leader kept leading",
+  LeaderStability: "A healthy leader was deposed",
+  ReadYourWrites: "A client missed its own write",
+  MonotonicReads: "A client’s reads went back in time",
+  FreshReads: "A read missed an acknowledged write",
+  ReadYourWritesInRegion: "A client missed its own write within a region",
+  MonotonicReadsInRegion: "A client’s reads went back in time within a region",
+  FreshReadsInRegion: "A read missed a write from its own region",
+  NoDirtyReads: "A client read a rolled-back write",
+  Linearizability: "A read was not linearizable",
+  DeletedStaysDeleted: "A deleted item came back",
+  Convergence: "Replicas did not converge",
+};
+
+/** Returns the statement of a guarantee and the text for its violation. */
+export function describeGuarantee(name: VerdictName): { readonly promise: string; readonly broken: string } {
+  return { promise: GUARANTEE_DESCRIPTIONS[name], broken: VIOLATION_TEXT[name] };
+}
+
+interface Losses {
+  readonly total: number;
+  readonly fate: "at risk" | "lost" | "will be lost";
+}
+
+function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state"], note: string): GuaranteeSummary {
+  return {
+    state,
+    note,
+    sentence: `${plural(total, "acknowledged write")} ${fate}`,
+    short: `${formatCount(total)} ${fate}`,
+  };
+}
+
+function brokenVerdict(broken: Verdict, losses: Losses): GuaranteeSummary {
+  // A violation is red, so it avoids the words "at risk", which are always amber.
+  if (broken.name === "AcknowledgedWritesKept")
+    return losses.fate === "lost"
+      ? summarizeLosses(losses, "broken", "")
+      : { ...summarizeLosses({ ...losses, fate: "will be lost" }, "broken", ""), short: "Violation" };
+  const sentence = VIOLATION_TEXT[broken.name];
+  return { state: "broken", note: "", sentence, short: "Violation" };
+}
+
+/** Matches reasons that name a setting, which follow the word "by"; all others follow "because". */
+const SETTING = /^(a?synchronous |the read policy |the earlier (mode|settings)|W=)/;
+
+/** Formats the reason why a guarantee does not apply, replacing rule ids with their display names. */
+export function formatExemptionReason(because: string): string {
+  return because.replace(/(?<=(?:^|, and )the rule )\w+/g, (name) => {
+    const words = Object.entries(RAFT_RULE_LABELS).find(([rule]) => rule === name)?.[1];
+    return words === undefined ? name : `“${words}”`;
+  });
+}
+
+/**
+ * A footnote to the FreshReads verdict, which checks only single-item reads, giving the stale count including searches.
+ */
+export function describeStaleAnswers({ name }: Pick<Verdict, "name">, stale: number): string | undefined {
+  if (name !== "FreshReads" || stale === 0) return undefined;
+  return `${plural(stale, "answer")} to clients missed an acknowledged write, including searches. This check covers only single-item reads.`;
+}
+
+/** Shorter forms of long reasons, for the verdict. The list of verdicts has the full text. */
+const SHORT_REASONS: readonly (readonly [RegExp, string])[] = [
+  [/^(\w+)'s clock is wrong$/, "with $1’s clock wrong"],
+  [/^timestamps from a wrong clock .*$/, "after a clock was wrong"],
+  [/^(\w+) was away for longer than .*$/, "after $1 was offline too long"],
+];
+
+/** Turns the reason why a guarantee does not apply into the verdict's note. */
+function explainNotGuaranteed(reason: string): string {
+  const because = formatExemptionReason(reason);
+  const short = SHORT_REASONS.find(([long]) => long.test(because));
+  if (short !== undefined) return `not guaranteed ${because.replace(...short)}`;
+  const rule = /^the rule (“.+”)/.exec(because)?.[1];
+  if (rule !== undefined) return `not guaranteed without ${rule}`;
+  return SETTING.test(because) ? `not guaranteed by ${because}` : `not guaranteed because ${because}`;
+}
+
+/** Names the first allowed anomaly with its count, and says how many `others` there are. */
+function summarizeAnomalies({ name, count: times, withdrawnBy }: Verdict, others: number): GuaranteeSummary {
+  const often = times > 1 ? `, ${formatCount(times)} times` : "";
+  const more = others === 0 ? "" : `, and ${others} more`;
+  return {
+    state: "counted",
+    note: explainNotGuaranteed(withdrawnBy || "the earlier settings"),
+    sentence: `${VIOLATION_TEXT[name]}${often}${more}`,
+    short: plural(others + 1, "anomaly", "anomalies"),
+  };
+}
+
+/** Violations take priority, then lost writes, then discarded writes, then other anomalies. */
+export function summarizeGuarantees(
+  facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
+  { lost, atRisk }: Omit<LossFigures, "omittedLate"> = { lost: countLostWrites(facts).total, atRisk: 0 },
+): GuaranteeSummary {
+  const broken = facts.verdicts.find((verdict) => verdict.brokenPromise);
+  const losses: Losses = lost === 0 && atRisk > 0 ? { total: atRisk, fate: "at risk" } : { total: lost, fate: "lost" };
+  if (broken !== undefined) return brokenVerdict(broken, losses);
+  const kept = facts.verdicts.find((verdict) => verdict.name === "AcknowledgedWritesKept");
+  const note = explainNotGuaranteed(kept?.withdrawnBy || "the earlier mode");
+  if (countLostWrites(facts).total > 0)
+    return summarizeLosses(losses, losses.fate === "lost" ? "named" : "atRisk", note);
+  const discarded = facts.counters?.writesDiscarded;
+  if (discarded !== undefined) {
+    const sentence = `${plural(discarded, "write")} discarded by a restore`;
+    return { state: "counted", note: "", sentence, short: `${formatCount(discarded)} discarded` };
+  }
+  const [first, ...others] = facts.verdicts.filter((verdict) => verdict.count > 0);
+  if (first !== undefined) return summarizeAnomalies(first, others.length);
+  return { state: "intact", note: "", sentence: "No acknowledged write lost", short: "Nothing lost" };
+}

@@ -1,0 +1,73 @@
+/** Sums up a run in the few words of the toolbar's verdict. */
+import { plural } from "../../../base/formatText.ts";
+import { countDrillFailures } from "../../store/drillResult.ts";
+import { formatCount, formatList } from "../../store/format.ts";
+import { countFailedRequests, type FailedRequests } from "../../store/requests/failedRequests.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { selectLossFigures } from "../../store/writes/lostWrites.ts";
+import { listFailures } from "../requests/counterText.ts";
+import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
+
+export interface RunVerdict {
+  /** "failed" means that no write is lost, but clients met failed requests or stale results. */
+  readonly state: GuaranteeSummary["state"] | "failed";
+  readonly label: string;
+  /** Replaces `label` in a narrow toolbar. */
+  readonly short: string;
+  /** The verdict for screen readers, which also says why no guarantee applied. */
+  readonly description: string;
+}
+
+function createVerdict(state: RunVerdict["state"], label: string, short: string): RunVerdict {
+  return { state, label, short, description: label };
+}
+
+function judgeRequests(failed: FailedRequests, stale: number): RunVerdict | undefined {
+  const total = failed.writes + failed.reads + failed.searches;
+  if (total + stale === 0) return undefined;
+  const staleResults = plural(stale, "stale result");
+  if (total === 0) return createVerdict("failed", `${staleResults}, nothing lost`, `${formatCount(stale)} stale`);
+  const failures = listFailures(failed);
+  const subject = failures.length === 1 ? formatList(failures) : plural(total, "request");
+  const rest = stale > 0 ? staleResults : `${total === failed.writes ? "none" : "nothing"} lost`;
+  return createVerdict("failed", `${subject} failed, ${rest}`, `${formatCount(total)} failed`);
+}
+
+/** Violations come first, then writes that are lost or at risk, restores, failed or stale requests, and anomalies. */
+function judgeRun(view: ViewState): RunVerdict {
+  const losses = selectLossFigures(view);
+  const { state, note, sentence, short } = summarizeGuarantees(view, losses);
+  const verdict = { state, label: sentence, short, description: note === "" ? sentence : `${note}: ${sentence}` };
+  if (state === "broken") return verdict;
+  const failed = countDrillFailures(view) ?? countFailedRequests(view);
+  const andFailed = failed.writes > 0 ? `, ${formatCount(failed.writes)} failed` : "";
+  if (state === "named") {
+    const rest = losses.atRisk > 0 ? `, ${formatCount(losses.atRisk)} at risk` : andFailed;
+    return { ...verdict, label: `${plural(losses.lost, "write")} lost${rest}` };
+  }
+  const atRisk = `${plural(losses.atRisk, "write")} at risk${andFailed}`;
+  if (state === "atRisk") return { ...verdict, label: atRisk };
+  if (view.stranded !== undefined || view.shownStory?.warnsOfLoss)
+    return createVerdict("atRisk", atRisk, `${formatCount(losses.atRisk)} at risk`);
+  const { writesRecovered: recovered, writesDiscarded } = view.counters ?? {};
+  if (writesDiscarded !== undefined) return verdict;
+  if (recovered !== undefined)
+    return createVerdict(
+      "counted",
+      `${plural(recovered, "lost write")} recovered`,
+      `${formatCount(recovered)} recovered`,
+    );
+  const stale = view.sharded === undefined ? (view.customers?.stale ?? 0) : 0;
+  const label =
+    state === "intact" ? `${plural(view.requests?.writes.succeeded ?? 0, "write")}, nothing lost` : sentence;
+  return judgeRequests(failed, stale) ?? { ...verdict, label };
+}
+
+export function selectVerdict(view: ViewState): RunVerdict {
+  const verdict = judgeRun(view);
+  const shards = view.allShards?.worst ?? [];
+  if (shards.length === 0 || verdict.state === "failed") return verdict;
+  const where =
+    shards.length > 2 ? `${shards.length} shards` : `${shards.length === 1 ? "shard" : "shards"} ${formatList(shards)}`;
+  return { ...verdict, description: `${verdict.description}, in ${where}` };
+}

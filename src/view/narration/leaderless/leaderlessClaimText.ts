@@ -1,0 +1,127 @@
+/** Describes each step (claim) of a "Why?" explanation in a leaderless cluster. */
+
+import { plural } from "../../../base/formatText.ts";
+import { formatClock } from "../../../base/formatTime.ts";
+import { type Micros, micros, millis } from "../../../base/units.ts";
+import type { Claim } from "../../../model/protocol/events/chronicle.ts";
+import type { LeaderlessClaim, Remedy } from "../../../model/protocol/leaderless/leaderlessChronicle.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { describeDuration, formatCount, formatList, formatNames } from "../../store/format.ts";
+import { formatItem, type ItemNameContext } from "../itemNames.ts";
+
+type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;
+
+const MILLISECOND = millis(1);
+
+const KINDS: Readonly<Record<LeaderlessClaim["kind"], true>> = {
+  outstamped: true,
+  stamped: true,
+  copied: true,
+  diskLost: true,
+  counted: true,
+  missedBy: true,
+  unconfirmed: true,
+  modelsMixed: true,
+  lacked: true,
+  keptFor: true,
+  cameBack: true,
+  remedies: true,
+};
+
+export function isLeaderlessClaim(claim: Claim): claim is LeaderlessClaim {
+  return claim.kind in KINDS;
+}
+
+function describeClockSkew(clockAhead: Micros): string {
+  if (clockAhead === 0) return "";
+  const off = describeDuration(micros(Math.abs(clockAhead)));
+  return `, when its clock was ${off} ${clockAhead > 0 ? "fast" : "slow"},`;
+}
+
+function describeStamped({ which, who, takenAt, stamp, clockAhead }: ClaimOfKind<"stamped">): string {
+  const took = `${shownName(who)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
+  // The time stamp of a coordinator is always higher than all that it has given or received.
+  const above = stamp > takenAt + clockAhead + MILLISECOND ? ", later than any timestamp it had seen" : "";
+  return `${took} and timestamped it ${formatClock(stamp)}${above}`;
+}
+
+function describeOutstamped({ where }: ClaimOfKind<"outstamped">): string {
+  const place =
+    where.length === 0 ? "" : `, so ${formatNames(where)} ${where.length === 1 ? "keeps" : "keep"} the older write`;
+  return `an older write of the same item has a later timestamp${place}`;
+}
+
+function describeCopied({ who, needed }: ClaimOfKind<"copied">): string {
+  const had = who.length === 0 ? "no disk kept it" : `${formatNames(who)} had it on disk`;
+  return `${had} when it was acknowledged with W = ${needed}`;
+}
+
+const DISK_LOSSES: Readonly<Record<ClaimOfKind<"diskLost">["how"], string>> = {
+  wiped: "when its disk was wiped",
+  crashed: "in a crash, before it was synced to disk",
+  damaged: "when a record was corrupted",
+};
+
+function describeCounted({ who, question }: ClaimOfKind<"counted">): string {
+  const alone = who.length === 1 ? " alone" : "";
+  return `the answer is based on what ${formatNames(who)}${alone} ${question === "get" ? "held" : "found"}: R was ${who.length}`;
+}
+
+function describeMissedBy({ id, who, holders, wasRead }: ClaimOfKind<"missedBy">, context: ItemNameContext): string {
+  const newest = wasRead ? "the version that the client had read before" : "the latest acknowledged write";
+  const had = holders.length === 0 ? "" : `; ${formatNames(holders)} had it`;
+  const lacked = who.length === 1 ? `${formatNames(who)} did not have` : `neither ${formatNames(who, "nor")} had`;
+  return `${lacked} ${newest} of ${formatItem(id, context)}${had}`;
+}
+
+function describeMixed({ models: { asked, others, items } }: ClaimOfKind<"modelsMixed">): string {
+  const [own, other] = asked === 1 ? ["first", "second"] : ["second", "first"];
+  return `the query was embedded by the ${own} model, and ${formatCount(others)} of ${plural(items, "item")} by the ${other}: vectors from different models cannot be compared`;
+}
+
+function describeRemedy(remedy: Remedy): string {
+  switch (remedy.kind) {
+    case "rightClocks":
+      return "accurate clocks";
+    case "askBeforeWriting":
+      return `“Read before writing”${remedy.overlap ? " with W + R above the number of replicas" : ""}`;
+    case "overlap":
+      return `W + R above ${remedy.replicas}`;
+    case "blockingRepair":
+      return `blocking read repair${remedy.replicas === undefined ? "" : `, with W + R above ${remedy.replicas},`}`;
+    case "moreCopies":
+      return `W = ${remedy.copies}`;
+    case "longerMemory":
+      return "keeping tombstones for longer than a replica is away";
+  }
+}
+
+/** One step of an explanation for a leaderless cluster, as a sentence without a full stop. */
+export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNameContext): string {
+  switch (claim.kind) {
+    case "outstamped":
+      return describeOutstamped(claim);
+    case "stamped":
+      return describeStamped(claim);
+    case "copied":
+      return describeCopied(claim);
+    case "diskLost":
+      return `${shownName(claim.who)} lost it ${DISK_LOSSES[claim.how]}`;
+    case "counted":
+      return describeCounted(claim);
+    case "missedBy":
+      return describeMissedBy(claim, context);
+    case "unconfirmed":
+      return "the results may include deleted or stale items, because “Confirm search results” is off";
+    case "modelsMixed":
+      return describeMixed(claim);
+    case "lacked":
+      return `${shownName(claim.who)} does not have the latest write of ${formatItem(claim.id, context)}`;
+    case "keptFor":
+      return `${shownName(claim.who)} holds it as a hint until ${shownName(claim.to)} is reachable again`;
+    case "cameBack":
+      return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${describeDuration(claim.remembered)}`;
+    case "remedies":
+      return `${formatList(claim.remedies.map(describeRemedy), "or")} would have prevented it`;
+  }
+}

@@ -1,0 +1,43 @@
+/** Describes the settings of a leaderless cluster. */
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../model/protocol/leaderless/leaderless.ts";
+import { describeDuration, formatList, formatShortDuration } from "../../store/format.ts";
+
+/** Says which of two concurrent writes survives under each rule. */
+export const CONFLICT_RULE_TEXT: Readonly<Record<ConflictRule, string>> = {
+  lastWrite: "the later timestamp wins",
+  siblings: "both versions are kept",
+  newestModel: "the newer embedding model wins",
+  mean: "the mean of both embeddings is shown",
+};
+
+const READ_REPAIR_TEXT: Readonly<Record<ReadRepair, string>> = {
+  off: "read repair is off",
+  background: "read repair runs in the background",
+  blocking: "reads wait until W replicas have the latest version",
+};
+
+export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
+  const { conflictRule, readRepair, hintedHandoff, antiEntropy, antiEntropyInterval } = settings;
+  return formatList([
+    CONFLICT_RULE_TEXT[conflictRule],
+    READ_REPAIR_TEXT[readRepair],
+    settings.askBeforeWriting ? "coordinators read before writing" : "timestamps come from the coordinator’s clock",
+    hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
+    antiEntropy ? `anti-entropy runs every ${describeDuration(antiEntropyInterval)}` : "anti-entropy is off",
+    ...(antiEntropy && settings.repairDelay
+      ? [`it skips writes from the last ${describeDuration(settings.repairDelay)}`]
+      : []),
+    settings.confirmNeighbours ? "search results are confirmed" : "search results are not confirmed",
+    `tombstones are kept for ${describeDuration(settings.tombstoneGrace)}`,
+    settings.quorumOf === "all" ? "quorums count all regions" : "quorums count only the local region",
+  ]);
+}
+
+export function describeDelayedRepair(config: ClusterConfig): string | undefined {
+  const { antiEntropy, antiEntropyInterval, repairDelay } = leaderlessConfigOf(config);
+  if (hasLeader(config) || !antiEntropy || !repairDelay) return undefined;
+  return `Background repair runs every ${formatShortDuration(antiEntropyInterval)}, but holds back writes from the last ${formatShortDuration(repairDelay)}.`;
+}

@@ -1,0 +1,81 @@
+/** Stories and sentences about the metadata of a leaderless cluster, with or without shards. */
+import { type Address, isReplica } from "../../../base/ids.ts";
+import { type Micros, ZERO } from "../../../base/units.ts";
+import { labelMember } from "../../store/controller/controllerStatusText.ts";
+import { formatList, formatShortDuration } from "../../store/format.ts";
+import type { ClusterHealth } from "../clusterHealth.ts";
+import { createSkipButton } from "../controller/controllerButtons.ts";
+import { createKillButton } from "../storyButtons.ts";
+import { spellNumber, spellQuantity } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import { findShrunkenQuorum } from "./leaderlessAvailability.ts";
+
+const MAX_NAMED_MEMBERS = 3;
+
+function countMembers(count: number, isSharded: boolean): string {
+  return spellQuantity(count, isSharded ? "machine" : "replica");
+}
+
+function nameMembers(members: readonly Address[], isSharded: boolean): string {
+  if (members.length > MAX_NAMED_MEMBERS) return countMembers(members.length, isSharded);
+  return formatList(members.map((member) => labelMember(member, isSharded)));
+}
+
+/** Undefined while the metadata has a leader. Without a majority, the caller suggests the repair. */
+export function narrateMetadataOutage({ facts }: ClusterHealth, now: Micros, isSharded = false): Story | undefined {
+  if (facts.metadata === undefined || facts.metadata.group.leader !== undefined) return undefined;
+  const { election, needed, members } = facts.metadata.group;
+  if (election === undefined) {
+    const lack = members.some(({ status }) => status === "wiped")
+      ? `A ${isSharded ? "machine" : "replica"} that has lost its disk cannot vote for one.`
+      : `Electing one takes ${spellNumber(needed)} of ${countMembers(members.length, isSharded)}.`;
+    return {
+      explains: "writeOutage",
+      sentence: "Writes are refused: the metadata has no majority.",
+      reason: `Every write needs the metadata's leader. ${lack}`,
+    };
+  }
+  return {
+    explains: "writeOutage",
+    sentence: "Writes are refused: the metadata has no leader.",
+    reason:
+      "Every write needs the schema from that leader, so writes stop until an election ends. Searches do not need it.",
+    question: "What happens after the election?",
+    step: createSkipButton(election, now),
+  };
+}
+
+/** For writes that will resume once their quorums have shrunk. */
+export function explainAwaitedExclusion({ facts, config }: ClusterHealth, isSharded = false): string {
+  const { unreachable = [], excluded = [] } = facts.metadata?.group ?? {};
+  const names = nameMembers(
+    unreachable.filter((id) => !excluded.includes(id)),
+    isSharded,
+  );
+  return `Quorums leave out ${names} only after ${formatShortDuration(config.metadata?.excludeAfter ?? ZERO)} of silence.`;
+}
+
+/** `groups` has the cluster, or some of its shards. Undefined unless a quorum there leaves out a replica. */
+export function describeExclusion(groups: readonly ClusterHealth[], isSharded = false): string | undefined {
+  const affected = groups.find(({ facts: { metadata } }) => metadata?.group.leader && metadata.excluded.length > 0);
+  if (affected === undefined) return undefined;
+  const names = nameMembers(affected.facts.metadata?.group.excluded ?? [], isSharded);
+  const sizes = groups.flatMap((health) => findShrunkenQuorum(health) ?? []);
+  const usual = affected.config.writeQuorum;
+  return sizes.length === 0
+    ? `New writes skip ${names}, but still need ${spellQuantity(usual, "replica")}.`
+    : `Quorums now leave out ${names}, so a write may be on only ${spellQuantity(Math.min(...sizes), "replica")} instead of ${spellNumber(usual)}.`;
+}
+
+/** Introduces the metadata of a healthy cluster without shards. */
+export function narrateMetadataLeader({ facts, total }: ClusterHealth): Story | undefined {
+  const leader = facts.metadata?.group.leader;
+  if (leader === undefined || !isReplica(leader) || total === 1) return undefined;
+  const who = labelMember(leader, false);
+  return {
+    sentence: `The data has no leader, but ${who} leads the metadata.`,
+    reason: `Metadata describes the data, such as its schema. Any replica accepts writes while it can reach ${who}.`,
+    question: `What stops if ${who} dies?`,
+    step: createKillButton(leader),
+  };
+}

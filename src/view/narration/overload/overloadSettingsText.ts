@@ -1,0 +1,42 @@
+/** Describes the settings for retries, load balancing and queues. */
+import { ZERO } from "../../../base/units.ts";
+import type { OverloadCommand, RetryOptions } from "../../../model/protocol/overload/overload.ts";
+import { formatShortDuration } from "../../store/format.ts";
+
+function describeBudget(tokensPerAnswer: number): string {
+  if (tokensPerAnswer === 0) return "a few retries in total";
+  const answers = Number((1 / tokensPerAnswer).toFixed(1));
+  return answers === 1 ? "one retry per answer" : `one retry per ${answers} answers`;
+}
+
+function describeRetries({ retries = 0, retryBackoff = ZERO, retryBudget }: RetryOptions): string {
+  if (retries === 0) return "no retries";
+  const backoff = retryBackoff === 0 ? "" : ` with a backoff of ${formatShortDuration(retryBackoff)}`;
+  const budget = retryBudget === undefined ? "" : `, within a budget of ${describeBudget(retryBudget)}`;
+  return `${retries} ${retries === 1 ? "retry" : "retries"}${backoff}${budget}`;
+}
+
+/** The name of the setting and its new value. */
+export function describeOverloadSetting(command: OverloadCommand): { readonly thing: string; readonly value: string } {
+  switch (command.kind) {
+    case "setRetries":
+      return { thing: "the retry policy", value: describeRetries(command) };
+    case "setLoadBalancing":
+      return {
+        thing: "load balancing",
+        value: command.loadBalancing === "nearest" ? "nearest replica" : "round robin",
+      };
+    case "setQueueTimeout":
+      return {
+        thing: "the queue timeout",
+        value: command.queueTimeout === 0 ? "off" : formatShortDuration(command.queueTimeout),
+      };
+    case "setQueueOrder":
+      return { thing: "queue priority", value: command.queueOrder === "fifo" ? "first in, first out" : "reads last" };
+  }
+}
+
+export function describeOverloadCommand(command: OverloadCommand): string {
+  const { thing, value } = describeOverloadSetting(command);
+  return `Changed ${thing}: ${value}`;
+}

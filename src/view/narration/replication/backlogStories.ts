@@ -1,0 +1,66 @@
+/** The backlog of a slow replica: what a search there misses, and how the replica catches up at normal speed. */
+
+import { nameOf, slotOf } from "../../../base/ids.ts";
+import { micros, seconds } from "../../../base/units.ts";
+import { describeDuration } from "../../store/format.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { createIsolateButton } from "../storyButtons.ts";
+import { type StoryContext, suggestWaiting } from "../storyContext.ts";
+import type { Story } from "../storyTypes.ts";
+import { isLagging, MAX_CATCH_UP_TIME, NOTICEABLE_LAG } from "./catchUpText.ts";
+
+/** After this time, other stories may take over from the news that a replica has caught up. */
+const CAUGHT_UP_STORY_TIME = seconds(30);
+
+export function isSlow({ alive, conditions }: ReplicaSummary): boolean {
+  return alive && conditions.slowFactor > 1;
+}
+
+export function hasBacklog(context: StoryContext, replica: ReplicaSummary): boolean {
+  const [leader] = context.health.leaders;
+  return leader === undefined ? replica.lag >= NOTICEABLE_LAG : isLagging(context, leader, replica);
+}
+
+/** The event number of the newest acknowledged product in a slow replica's backlog, which stays stale the longest. */
+export function findBackloggedWrite(context: StoryContext, replica: ReplicaSummary): number | undefined {
+  if (!isSlow(replica) || !hasBacklog(context, replica)) return undefined;
+  const appliedUntil = context.facts.virtualNow - replica.lag;
+  return context.past.events.findLast(
+    ({ at, fact }) =>
+      fact.kind === "writeAcknowledged" &&
+      fact.operation.kind === "put" &&
+      fact.version.stamp?.coordinator !== replica.replicaId &&
+      (replica.lag === 0 || at - fact.latency > appliedUntil),
+  )?.sequence;
+}
+
+/** The story after the user has restored the speed of a replica that had fallen behind. */
+export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
+  const { past, health, facts } = context;
+  const done = past.done.at(-1);
+  if (done?.command.kind !== "slow" || !done.isOwn) return undefined;
+  const { replicaId } = done.command;
+  const replica = health.alive.find((one) => one.replicaId === replicaId);
+  const elapsed = facts.virtualNow - done.event.at;
+  if (replica === undefined || isSlow(replica) || elapsed > CAUGHT_UP_STORY_TIME) return undefined;
+  const lag = facts.lanes.samples.findLast(({ at }) => at < done.event.at)?.lag[slotOf(replicaId)] ?? 0;
+  if (lag < NOTICEABLE_LAG) return undefined;
+  const who = nameOf(replicaId);
+  const reason = `${who} was about ${describeDuration(micros(lag))} behind when its speed was restored.`;
+  if (hasBacklog(context, replica)) {
+    return {
+      about: replicaId,
+      sentence: `${who} is at normal speed ${elapsed < MAX_CATCH_UP_TIME ? "and catching up" : "but still behind"}.`,
+      reason,
+      ...suggestWaiting(context, "How long does catching up take?", "Watch its queue."),
+    };
+  }
+  const target = (health.leaders[0] ?? replica).replicaId;
+  return {
+    about: replicaId,
+    sentence: `${who} is at normal speed and has caught up.`,
+    reason,
+    question: "What if the network fails instead?",
+    step: createIsolateButton(target, facts.clients),
+  };
+}

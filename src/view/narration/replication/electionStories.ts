@@ -1,0 +1,119 @@
+/**
+ * Stories for a leader-based cluster that has no leader, because an election is in progress or no majority is
+ * available.
+ */
+
+import { nameOf } from "../../../base/ids.ts";
+import { type ClusterHealth, canVote, canWinElection, hasElectionQuorum } from "../clusterHealth.ts";
+import { narrateAllDown } from "../faults/allDownStory.ts";
+import { explainSlowVotes } from "../faults/distantReplicaStories.ts";
+import { suggestFix } from "../faults/suggestFix.ts";
+import { createCommandButton } from "../storyButtons.ts";
+import { type StoryContext, suggestWaiting } from "../storyContext.ts";
+import { formatReplicaCount, formatReplicaNames, isOrAre, pickFittingHeadline, spellNumber } from "../storyPhrases.ts";
+import type { Story, StorySuggestion } from "../storyTypes.ts";
+
+function canElect(health: ClusterHealth): boolean {
+  return health.alive.some((replica) => canWinElection(health, replica));
+}
+
+/** The beginning of a sentence, such as "A leader needs two of three votes". */
+function describeVotesNeeded({ majority, total }: ClusterHealth): string {
+  return `A leader needs ${spellNumber(majority)} of ${spellNumber(total)} votes`;
+}
+
+function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" | "reason"> {
+  const { health } = context;
+  const { alive, dead, total } = health;
+  if (total === 1) {
+    return {
+      sentence: "Writes have stopped: the only replica cannot lead.",
+      reason: "It is either paused, or corrupted with no replica to repair it.",
+    };
+  }
+  const needs = describeVotesNeeded(health);
+  if (!hasElectionQuorum(health, alive)) {
+    return {
+      sentence: `Writes have stopped: ${spellNumber(dead.length)} of ${spellNumber(total)} replicas ${isOrAre(dead)} down.`,
+      reason: `${needs}, but only ${formatReplicaCount(alive.length)} ${isOrAre(alive)} left.`,
+    };
+  }
+  const voters = alive.filter(canVote);
+  if (!hasElectionQuorum(health, voters)) {
+    const silent = health.facts.replicas.filter((replica) => !voters.includes(replica));
+    return {
+      sentence: pickFittingHeadline(
+        `Writes have stopped: ${formatReplicaNames(silent)} cannot vote.`,
+        `Writes have stopped: ${spellNumber(silent.length)} replicas cannot vote.`,
+      ),
+      reason: `${needs}. Replicas that are down, paused or corrupted cannot vote.`,
+    };
+  }
+  return { sentence: "Writes have stopped: no side has a majority.", reason: `${needs}, all on one side.` };
+}
+
+export function describeCandidates({ health }: StoryContext): string {
+  const candidates = health.candidates.filter((candidate) => canWinElection(health, candidate));
+  const [front] = candidates;
+  if (front === undefined) return "Writes must wait for a new leader.";
+  const rivals = candidates.filter(({ term }) => term === front.term);
+  if (rivals.length > 1) return `${formatReplicaNames(rivals)} are competing for votes. The vote may be split.`;
+  if (front.role === "preCandidate")
+    return `${formatReplicaNames([front])} is checking whether it could win (pre-vote).`;
+  return `${formatReplicaNames([front])} is a candidate and needs ${spellNumber(health.majority)} of ${spellNumber(health.total)} votes.`;
+}
+
+function narrateElection(context: StoryContext): Story {
+  const { dead } = context.health;
+  const isFirst = !context.past.events.some(({ fact }) => fact.kind === "becameLeader") && dead.length === 0;
+  if (context.health.total === 1) {
+    return {
+      sentence: "The only replica is about to become leader.",
+      reason: "Writes must wait until then.",
+      ...suggestWaiting(context, "Does it need any other votes?", "Watch the election."),
+    };
+  }
+  const former = context.facts.lanes.leaderships.at(-1)?.replicaId;
+  const isRemoved = former !== undefined && context.health.facts.replicas.every((one) => one.replicaId !== former);
+  const reelection = isRemoved
+    ? `The leader ${nameOf(former)} was removed. The followers hold an election.`
+    : "The replicas are electing a new leader.";
+  const choosing = isFirst ? "The replicas are electing their first leader." : reelection;
+  return {
+    sentence:
+      dead.length === 0
+        ? choosing
+        : pickFittingHeadline(
+            `${formatReplicaNames(dead)} ${isOrAre(dead)} down. The followers hold an election.`,
+            choosing,
+          ),
+    ...(explainSlowVotes(context) ?? {
+      reason: describeCandidates(context),
+      ...suggestWaiting(context, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote."),
+    }),
+  };
+}
+
+/** Suggests promoting a replica manually when only corrupted logs prevent an election. */
+function suggestPromotion({ alive }: ClusterHealth): StorySuggestion {
+  const replicaId = alive.find(canVote)?.replicaId;
+  if (replicaId === undefined) return { note: "Only a leader can repair them, but none is healthy enough to lead." };
+  return {
+    question: "How can writes resume?",
+    step: createCommandButton(`Force-promote ${nameOf(replicaId)}`, { kind: "promote", replicaId }),
+    note: "Only a leader can repair the others. Any writes it is missing will be lost.",
+  };
+}
+
+/** Explains why there is no leader and how to restore writes. */
+export function narrateMissingLeader(context: StoryContext): Story {
+  const { health } = context;
+  if (health.alive.length === 0) return narrateAllDown(context.facts, health.total);
+  if (canElect(health)) return narrateElection(context);
+  const { sentence, reason } = explainBlockedElection(context);
+  return {
+    sentence,
+    reason,
+    ...(suggestFix(health, canElect) ?? suggestPromotion(health)),
+  };
+}

@@ -1,0 +1,262 @@
+/** Stories for a cluster in which every replica is up and connected. Each suggests an experiment to try next. */
+
+import { capitalize } from "../../../base/formatText.ts";
+import { nameOf } from "../../../base/ids.ts";
+import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
+import { roundTrip, votersByDistance } from "../../../model/protocol/network/roundTrips.ts";
+import { formatLatency } from "../../store/format.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { narrateLastFault } from "../faults/lastFaultStory.ts";
+import {
+  createCommandButton,
+  createIsolateButton,
+  createIsolateRegionButton,
+  createKillButton,
+  createLeaderlessButton,
+  createMajorityQuorumButton,
+  createRealTimeButton,
+} from "../storyButtons.ts";
+import type { StoryContext } from "../storyContext.ts";
+import { hasExecuted, isPartitionCommand } from "../storyHistory.ts";
+import {
+  acknowledgesAtOnce,
+  formatClientsByReplica,
+  formatReplicaCount,
+  formatWriteCount,
+  getClientsToIsolate,
+  pickFittingHeadline,
+  spellQuantity,
+} from "../storyPhrases.ts";
+import type { Story, StorySuggestion } from "../storyTypes.ts";
+import { attributeLosses, compareModes, compareModesAfterRepair } from "../writes/modeResultText.ts";
+import { withLateLosses } from "../writes/writeOutcomeText.ts";
+import { describeLaggingFollowers, describeRestartedFollower } from "./catchUpText.ts";
+import { explainTermJump } from "./termJumpStory.ts";
+
+/** Offers to isolate the leader, and notes which clients would be isolated with it. */
+export function suggestIsolatingLeader(
+  { facts }: StoryContext,
+  { replicaId }: ReplicaSummary,
+  question: string,
+): StorySuggestion {
+  const shops = getClientsToIsolate(replicaId, facts.clients);
+  return {
+    about: replicaId,
+    question,
+    step: createIsolateButton(replicaId, facts.clients),
+    ...(shops.length === 0
+      ? {}
+      : { note: `${formatClientsByReplica(shops, facts.clients)} will be isolated with it.` }),
+  };
+}
+
+/** The story while random faults or a script are driving the run. Undefined if neither is. */
+export function narrateAutomaticFaults({ facts }: StoryContext, sentence: string): Story | undefined {
+  if (facts.gameDay !== undefined) {
+    return {
+      sentence: "Random faults are being injected.",
+      reason: "Each fault is repaired after a while.",
+      question: "Does the cluster recover when they stop?",
+      step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
+    };
+  }
+  if (facts.travelled.scriptEnd === undefined) return undefined;
+  return {
+    sentence,
+    reason: "A script is running, with more events to come.",
+    question: "What if the script stopped?",
+    step: { label: "Stop scripted events", action: { kind: "endScript" } },
+  };
+}
+
+/** The story while clients use two incompatible embedding models. */
+export function narrateMixedEmbeddings({ facts }: StoryContext): Story | undefined {
+  const { embedding, clients } = facts;
+  if (embedding === undefined) return undefined;
+  if (embedding.left > 0) {
+    return {
+      sentence: "The products are being re-embedded one by one.",
+      reason: "Old and new embeddings cannot be compared, so a search may miss products.",
+      note: "Wait for re-embedding to finish.",
+    };
+  }
+  const first = clients.map(({ clientId }) => clientId).filter((id) => !embedding.second.includes(id));
+  if (first.length === 0) return undefined;
+  return {
+    sentence: "The clients use two different embedding models.",
+    reason: "Their embeddings cannot be compared, so a search may miss products.",
+    question: "What if they all used the new model?",
+    step: createRealTimeButton("Upgrade all clients", { kind: "reembed", clients: first, perSecond: 20 }),
+  };
+}
+
+/** A name such as "a" would read as an article. */
+function nameRegion(name: string): string {
+  return name.length === 1 ? `region ${name}` : name;
+}
+
+/** Names the region that writes wait for, and offers to isolate it. */
+function narrateRegions({ run, config, facts, past }: StoryContext, { replicaId }: ReplicaSummary): Story | undefined {
+  const regionOf = (id: number | undefined) =>
+    config.regions.find(({ replicas }) => replicas.some((one) => one === id));
+  const last = votersByDistance(run, replicaId, facts.group?.members.voters)[replicasToAcknowledge(config) - 1];
+  const [home, awaitedRegion] = [regionOf(replicaId), regionOf(last)];
+  if (replicasToAcknowledge(config) < 2 || home === undefined || awaitedRegion === undefined || last === undefined)
+    return undefined;
+  if (hasExecuted(past, isPartitionCommand)) return undefined;
+  const who = nameOf(replicaId);
+  const isNear = awaitedRegion === home;
+  const wait = formatLatency(roundTrip(run.network, replicaId, last));
+  return {
+    sentence: isNear
+      ? pickFittingHeadline(
+          `${who} is the leader in ${nameRegion(home.name)}. Its quorum is nearby.`,
+          `${who} is the leader. Its quorum is nearby.`,
+        )
+      : pickFittingHeadline(
+          `Every write waits ${wait} for ${nameRegion(awaitedRegion.name)}.`,
+          `Every write waits ${wait} for a distant region.`,
+        ),
+    reason: isNear
+      ? capitalize(`${formatReplicaCount(replicasToAcknowledge(config))} are enough, and they are in one region.`)
+      : `${who} needs a replica outside its own region to reach a quorum.`,
+    question: "What if that region is isolated?",
+    step: createIsolateRegionButton(awaitedRegion.replicas, facts.clients),
+  };
+}
+
+function narrateSingleReplica({ replicaId }: ReplicaSummary): Story {
+  return {
+    sentence: "One replica holds all the data.",
+    reason: "Each write is stored on only one disk.",
+    question: "What can clients do if it dies?",
+    step: createKillButton(replicaId),
+  };
+}
+
+/** The story when the leader acknowledges writes alone, which is fast but can lose them. */
+function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Story {
+  const { losses, config } = context;
+  const who = nameOf(leader.replicaId);
+  const sentence = `${who} now acknowledges writes immediately.`;
+  if (losses.total > 0) {
+    return {
+      sentence,
+      reason: withLateLosses(
+        `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`,
+        context.facts.requests,
+        losses.total,
+      ),
+      question: "What if it waited for a majority?",
+      step: createMajorityQuorumButton(config),
+    };
+  }
+  return {
+    sentence,
+    reason: "The followers get them later.",
+    ...suggestIsolatingLeader(context, leader, "What if the network fails in between?"),
+  };
+}
+
+function narrateSynchronous({ health, config, past }: StoryContext, leader: ReplicaSummary): Story {
+  const other = health.alive.find((replica) => replica !== leader);
+  const hasKilled = hasExecuted(past, ({ kind }) => kind === "crash");
+  return {
+    sentence: `Every write waits for all ${formatReplicaCount(health.total)}.`,
+    reason: "The slowest replica determines how long a client waits.",
+    ...(hasKilled || other === undefined
+      ? { question: "What if a majority were enough?", step: createMajorityQuorumButton(config) }
+      : { question: "What if one of them dies?", step: createKillButton(other.replicaId) }),
+  };
+}
+
+/** Suggests the first experiment of the guided tour that the user has not tried. */
+function suggestExperiment(context: StoryContext, leader: ReplicaSummary): StorySuggestion & Pick<Story, "reason"> {
+  const { past, config } = context;
+  const who = nameOf(leader.replicaId);
+  const reason = `${who} waits for ${spellQuantity(replicasToAcknowledge(config) - 1, "follower")} before acknowledging a write.`;
+  if (!hasExecuted(past, ({ kind }) => kind === "crash")) {
+    return {
+      reason: past.done.length === 0 ? "They run in this page. You can break them." : reason,
+      question: "What is lost if one dies?",
+      step: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
+    };
+  }
+  if (!hasExecuted(past, (command) => command.kind === "setMode" && command.mode === "asynchronous")) {
+    const step = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
+    return { about: leader.replicaId, reason, question: "What if it didn't?", step };
+  }
+  if (!hasExecuted(past, isPartitionCommand))
+    return { reason, ...suggestIsolatingLeader(context, leader, `What if ${who} is isolated?`) };
+  return {
+    reason: `Only ${who} accepts writes. The followers copy its log.`,
+    question: "What if every replica accepted writes?",
+    step: createLeaderlessButton(),
+  };
+}
+
+/** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
+export function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
+  const { past, losses, config, facts, health } = context;
+  const done = past.done.at(-1);
+  if (done === undefined) return undefined;
+  const last = done.command;
+  if (last.kind === "setMode" || last.kind === "setQuorum") {
+    return `A write now needs ${formatReplicaCount(replicasToAcknowledge(config))}.`;
+  }
+  if (last.kind === "restart") {
+    const restarted = health.alive.find(({ replicaId }) => replicaId === last.replicaId);
+    if (restarted !== leader) return restarted && describeRestartedFollower(context, leader, restarted, done.event.at);
+    const hasLed = facts.lanes.leaderships.some((one) => one.replicaId === leader.replicaId && one.term < leader.term);
+    return `${nameOf(leader.replicaId)} is back and is the leader ${hasLed ? "again" : "now"}.`;
+  }
+  return last.kind === "heal" && losses.total === 0 ? "The partition has healed. Nothing was lost." : undefined;
+}
+
+/** Suggests the mode that the user has yet to try, in words that do not depend on the rest of the story. */
+function suggestOtherMode({ config, facts }: StoryContext): StorySuggestion {
+  if (acknowledgesAtOnce(config))
+    return { question: "What if writes waited for a majority?", step: createMajorityQuorumButton(config) };
+  if (facts.modes?.some(({ mode }) => mode === "asynchronous"))
+    return { question: "What if every replica accepted writes?", step: createLeaderlessButton() };
+  const step = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
+  return { question: "What if writes waited for no follower?", step };
+}
+
+/** Sums up a fault that has just ended, or says which earlier mode lost the writes that the counters show. */
+function narrateOutcome(context: StoryContext, leader: ReplicaSummary, sentence: string): Story | undefined {
+  const { facts, losses, config } = context;
+  const compared = compareModesAfterRepair(context);
+  if (compared !== undefined) return { ...compared, ...suggestOtherMode(context) };
+  const tryIsolating = suggestIsolatingLeader(context, leader, `What if ${nameOf(leader.replicaId)} is isolated?`);
+  const earlier = attributeLosses(facts, "lost") === undefined ? undefined : compareModes(facts);
+  if (earlier !== undefined) return { sentence, reason: earlier.reason, ...tryIsolating };
+  const reason = explainTermJump(context);
+  if (reason === undefined) return undefined;
+  return {
+    sentence,
+    reason,
+    ...(acknowledgesAtOnce(config) && losses.total === 0 ? tryIsolating : suggestOtherMode(context)),
+  };
+}
+
+/** The story when there is a leader and every replica is participating. */
+export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSummary): Story {
+  const { health, config, losses } = context;
+  const { total } = health;
+  if (total === 1) return narrateSingleReplica(leader);
+  const sentence =
+    describeLastChange(context, leader) ??
+    describeLaggingFollowers(context, leader) ??
+    capitalize(`${formatReplicaCount(total)} hold the same vectors.`);
+  const special =
+    narrateAutomaticFaults(context, sentence) ??
+    narrateMixedEmbeddings(context) ??
+    narrateLastFault(context, leader) ??
+    narrateOutcome(context, leader, sentence) ??
+    (losses.total === 0 ? narrateRegions(context, leader) : undefined);
+  if (special !== undefined) return special;
+  if (acknowledgesAtOnce(config)) return narrateAsynchronous(context, leader);
+  if (replicasToAcknowledge(config) === total && total > 2) return narrateSynchronous(context, leader);
+  return { sentence, ...suggestExperiment(context, leader) };
+}

@@ -1,0 +1,79 @@
+/** Chooses the highest-priority story for a leader-based cluster. */
+
+import type { ReplicaId } from "../../../base/ids.ts";
+import { shownName } from "../../names/shownNames.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { narrateBulkDelete, narrateRestore } from "../backups/backupText.ts";
+import {
+  canAcknowledgeWrites,
+  canWinElection,
+  findReachableReplicas,
+  hasElectionQuorum,
+  isResponsive,
+} from "../clusterHealth.ts";
+import { narrateDistantReplicas, wasReplicaJustMoved } from "../faults/distantReplicaStories.ts";
+import {
+  narrateChallengedLeader,
+  narrateIsolatedLeader,
+  narrateMultipleLeaders,
+  narratePausedLeader,
+} from "../faults/leaderFaultStories.ts";
+import { narrateSlowdown } from "../faults/slowdownStories.ts";
+import { narrateUnavailableReplicas } from "../faults/unavailableReplicaStories.ts";
+import { narrateLossInSearch, narrateMissedOwnWrite, narrateRejectedWrite } from "../requests/requestStories.ts";
+import { narrateIndexRebuild } from "../search/indexRebuildStory.ts";
+import { narrateStaleAnswer } from "../search/staleAnswerStory.ts";
+import { type StoryContext, suggestWaiting } from "../storyContext.ts";
+import type { Story } from "../storyTypes.ts";
+import { narrateLostWrites } from "../writes/lostWriteStories.ts";
+import { narrateMissingLeader } from "./electionStories.ts";
+import { narrateHealthyCluster } from "./healthyClusterStories.ts";
+
+function narrateLeadershipTransfer(context: StoryContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
+  const [from, next] = [shownName(replicaId), shownName(to)];
+  return {
+    explains: "writeOutage",
+    sentence: `Writes wait while ${from} transfers leadership to ${next}.`,
+    reason: `${next} must catch up with ${from} and then win an election.`,
+    ...suggestWaiting(context, "How long does that take?", "Watch the transfer."),
+  };
+}
+
+function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Story {
+  const { health } = context;
+  const about = leader.replicaId;
+  if (!isResponsive(leader)) return { about, explains: "writeOutage", ...narratePausedLeader(context, leader) };
+  const reached = findReachableReplicas(health, leader);
+  const isCutOff = !hasElectionQuorum(health, reached) && reached.length < health.alive.length;
+  const explains = canAcknowledgeWrites(health, leader) ? "someFailures" : "writeOutage";
+  if (isCutOff)
+    return { about, explains, ...(narrateStaleAnswer(context, leader) ?? narrateIsolatedLeader(context, leader)) };
+  const isChallenger = (one: ReplicaSummary) => one.term > leader.term && canWinElection(health, one);
+  if (health.candidates.some(isChallenger)) return narrateChallengedLeader(context, leader);
+  const told = narrateRejectedWrite(context) ?? narrateLossInSearch(context);
+  if (told !== undefined) return told;
+  const far = narrateDistantReplicas(context, leader);
+  if (far !== undefined && wasReplicaJustMoved(context)) return far;
+  const lost = canAcknowledgeWrites(health, leader) ? narrateLostWrites(context, leader) : undefined;
+  return (
+    lost ??
+    narrateUnavailableReplicas(context, leader) ??
+    narrateRestore(context) ??
+    narrateBulkDelete(context) ??
+    narrateMissedOwnWrite(context) ??
+    narrateIndexRebuild(context) ??
+    narrateSlowdown(context, leader) ??
+    far ??
+    narrateHealthyCluster(context, leader)
+  );
+}
+
+export function narrateLeaderBasedCluster(context: StoryContext): Story {
+  const [leader, next, ...others] = context.health.leaders;
+  if (leader === undefined) return { explains: "writeOutage", ...narrateMissingLeader(context) };
+  if (leader.handsOverTo !== undefined && isResponsive(leader))
+    return narrateLeadershipTransfer(context, leader, leader.handsOverTo);
+  return next === undefined
+    ? narrateSingleLeader(context, leader)
+    : narrateMultipleLeaders(context, leader, [next, ...others]);
+}

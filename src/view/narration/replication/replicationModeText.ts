@@ -1,0 +1,58 @@
+/** One-line descriptions of the four replication modes. */
+
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, ReplicationMode } from "../../../model/protocol/config/config.ts";
+import {
+  allowsUncleanElection,
+  minimumInSync,
+  replicasToAcknowledge,
+} from "../../../model/protocol/config/effectiveConfig.ts";
+import {
+  countVotesToElect,
+  keepsWritesOnFailover,
+  mayDropFollowers,
+} from "../../../model/protocol/replication/quorumRules.ts";
+import { spellQuantity } from "../storyPhrases.ts";
+
+export const MODE_DISPLAY_ORDER: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
+
+/** Says how many replicas have a write when it is acknowledged, and the mode's trade-off. */
+export function describeReplicationMode(kind: ReplicationMode, cluster: ClusterConfig): string {
+  const { replicaCount: total, writeQuorum } = cluster;
+  const inMode = { ...cluster, mode: kind };
+  if (hasController(inMode)) return describeInSyncSet(inMode);
+  switch (kind) {
+    case "asynchronous":
+      return "Waits for the leader only. Fast, but can lose acknowledged writes.";
+    case "quorum":
+      return describeQuorum(total, writeQuorum);
+    case "synchronous":
+      return `Waits for all ${total === 1 ? "" : `${total} `}replicas. One failure stops all writes.`;
+    case "leaderless":
+      return cluster.metadata
+        ? "Any replica that reaches the metadata's leader accepts writes."
+        : "Any replica accepts writes, so they can conflict.";
+  }
+}
+
+function describeQuorum(total: number, copies: number): string {
+  const where = `Waits for ${copies} of ${total}.`;
+  if (copies < countVotesToElect(total)) return `${where} Without a majority, it can lose acknowledged writes.`;
+  const spare = total - copies;
+  if (spare === 0) return `${where} One failure stops all writes.`;
+  return `${where} Tolerates ${spellQuantity(spare, "failure")}.`;
+}
+
+function describeInSyncSet(cluster: ClusterConfig): string {
+  const [size, minimum] = [replicasToAcknowledge(cluster), minimumInSync(cluster)];
+  const total = cluster.replicaCount;
+  const isSafe = keepsWritesOnFailover(cluster);
+  const members = cluster.mode === "synchronous" ? "every in-sync replica" : `an in-sync set of ${size} of ${total}`;
+  const waits = `Waits for ${size === 1 ? "the leader only" : members}.`;
+  if (minimum === total) return `${waits} One failure stops all writes.`;
+  if (mayDropFollowers(cluster) && !allowsUncleanElection(cluster))
+    return `${waits} Isolating ${minimum === 1 ? "the leader" : `${minimum} together`} can lose writes.`;
+  if (!isSafe) return `${waits} A failover can lose acknowledged writes.`;
+  if (size === 1) return `${waits} No follower takes over automatically.`;
+  return `${waits} ${minimum === size ? "Failed members are replaced" : `The set can shrink to ${minimum}`}.`;
+}

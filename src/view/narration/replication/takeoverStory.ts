@@ -1,0 +1,27 @@
+/** The story while a new leader refuses writes, whether it was elected or appointed. */
+import { nameOf } from "../../../base/ids.ts";
+import { between } from "../../../base/units.ts";
+import { formatShortDuration } from "../../store/format.ts";
+import { isResponsive } from "../clusterHealth.ts";
+import { createSkipButton } from "../controller/controllerButtons.ts";
+import type { StoryContext } from "../storyContext.ts";
+import type { Story } from "../storyTypes.ts";
+
+export function narrateTakeover({ health, facts }: StoryContext): Story | undefined {
+  const [leader] = health.leaders;
+  if (leader?.takeover === undefined || !isResponsive(leader)) return undefined;
+  if (leader.term < (facts.controller?.assignment.term ?? 0)) return undefined;
+  const { since, until, predecessor } = leader.takeover;
+  const who = nameOf(leader.replicaId);
+  return {
+    about: leader.replicaId,
+    explains: "writeOutage",
+    sentence: `The new leader ${who} does not accept writes yet.`,
+    reason:
+      predecessor === undefined
+        ? `The controller has appointed ${who}, but its promotion takes ${formatShortDuration(between(since, until))}.`
+        : `${who} won the election, but first waits for its silent predecessor ${nameOf(predecessor)} to time out.`,
+    question: "What happens when the time is up?",
+    step: createSkipButton({ endsAt: until }, facts.virtualNow),
+  };
+}

@@ -1,0 +1,50 @@
+/** Collects what `failingClientStories.ts` needs to know about an unsharded cluster. */
+
+import { ZERO } from "../../../base/units.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { supports } from "../../../model/protocol/config/features.ts";
+import type { RequestsFrame } from "../../../model/protocol/requests/requests.ts";
+import { searchTime } from "../../../model/protocol/search/searchTime.ts";
+import { shownName } from "../../names/shownNames.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { isResponsive } from "../clusterHealth.ts";
+import { suggestFix } from "../faults/suggestFix.ts";
+import type { StoryContext } from "../storyContext.ts";
+import type { StoryButton } from "../storyTypes.ts";
+import { findWritableReplicas } from "../writes/writeAvailability.ts";
+import type { ClientExperience } from "./failingClientStories.ts";
+import { CRITICAL_DELAY_SHARE } from "./failureCauses.ts";
+
+const SHOW_QUEUES_BUTTON: StoryButton = { label: "Show the queues", action: { kind: "showDiagram", diagram: "load" } };
+
+function isOverloaded(
+  { cluster, workload }: RunConfig,
+  { replicaId, inboxDepth, indexRebuild, conditions: { slowFactor } }: ReplicaSummary,
+): boolean {
+  const search = searchTime(cluster, replicaId, workload.k, indexRebuild !== undefined);
+  const wait = inboxDepth * slowFactor * (cluster.processingCost + search);
+  return (
+    wait >= CRITICAL_DELAY_SHARE * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)
+  );
+}
+
+export function assessClientExperience(
+  { run, facts, health, past }: StoryContext,
+  requests: RequestsFrame,
+): ClientExperience {
+  return {
+    run,
+    requests,
+    now: facts.virtualNow,
+    changedAt: past.done.at(-1)?.event.at ?? ZERO,
+    groups: [health],
+    hosts: health.alive.filter(isResponsive).map((one) => ({
+      id: one.replicaId,
+      name: shownName(one.replicaId),
+      conditions: one.conditions,
+      isOverloaded: isOverloaded(run, one),
+    })),
+    recovery: suggestFix(health, (after) => findWritableReplicas(after, "now").length > 0)?.step,
+    showQueues: supports("overload", run) ? SHOW_QUEUES_BUTTON : undefined,
+  };
+}

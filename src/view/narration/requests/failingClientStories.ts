@@ -1,0 +1,103 @@
+/** Puts failing clients first: replaces any story that does not account for the requests that are failing now. */
+
+import { capitalize } from "../../../base/formatText.ts";
+import { type Micros, seconds } from "../../../base/units.ts";
+import { REQUEST_KINDS, type RequestKind, type RequestsFrame } from "../../../model/protocol/requests/requests.ts";
+import { formatList, formatShortDuration } from "../../store/format.ts";
+import { pickFittingHeadline } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import { type CauseInputs, type FailureCause, findFailureCause } from "./failureCauses.ts";
+
+export interface ClientExperience extends CauseInputs {
+  readonly requests: RequestsFrame;
+  readonly now: Micros;
+  /** When the last command changed the cluster. */
+  readonly changedAt: Micros;
+  /** When a controller's timeout last took effect. The outage before then says nothing about the present. */
+  readonly reactedAt?: Micros | undefined;
+}
+
+interface FailingRequests {
+  readonly kind: RequestKind;
+  /** True if no request of this kind has succeeded recently. */
+  readonly isTotal: boolean;
+  readonly cause: FailureCause | undefined;
+}
+
+/** A failure counts for this long, so that the successes in between do not make the headline flicker. */
+const RECENT_SPAN = seconds(3);
+/** At a bottleneck, failures and successes alternate at random, so each counts for longer. */
+const BOTTLENECK_SPAN = seconds(10);
+
+/** Requests from before a repair, or from the election that follows it, keep timing out for this many microseconds. */
+function measureAftermath({ run: { workload, cluster } }: ClientExperience, kind: RequestKind): number {
+  const attempts = kind === "writes" ? 1 : 1 + (workload.retries ?? 0);
+  return attempts * workload.clientTimeout + 2 * cluster.electionTimeout.max;
+}
+
+function assessRequests(experience: ClientExperience, kind: RequestKind): FailingRequests | undefined {
+  const { requests, now, changedAt, reactedAt = 0 } = experience;
+  const { lastFailedAt, lastSucceededAt, failingClients } = requests[kind];
+  if (lastFailedAt === undefined) return undefined;
+  const isRecent = failingClients.length > 0 || now - lastFailedAt < RECENT_SPAN;
+  if (!isRecent && now - lastFailedAt >= BOTTLENECK_SPAN) return undefined;
+  const cause = findFailureCause(experience, kind);
+  const isBottleneck = cause?.kind === "bottleneck";
+  const isAftermath = lastFailedAt - Math.max(changedAt, reactedAt) <= measureAftermath(experience, kind);
+  if (isAftermath && (cause === undefined || cause.isUncertain)) return undefined;
+  const isOngoing = isAftermath ? failingClients.length > 0 || (isRecent && isBottleneck) : isRecent || isBottleneck;
+  if (!isOngoing) return undefined;
+  // With a quorum, a few seconds without a success may be chance.
+  const span = cause?.kind === "noQuorum" ? RECENT_SPAN : BOTTLENECK_SPAN;
+  return {
+    kind,
+    cause,
+    isTotal: lastSucceededAt === undefined || lastFailedAt - Math.max(lastSucceededAt, reactedAt) >= span,
+  };
+}
+
+function isExplained({ explains }: Story, { isTotal, cause }: FailingRequests): boolean {
+  if (explains === undefined || cause?.kind === "bottleneck") return false;
+  if (explains === "strayRequests") return cause === undefined && !isTotal;
+  return explains !== "someFailures" || !isTotal;
+}
+
+function narrateFailures({ run, recovery }: ClientExperience, failures: readonly FailingRequests[]): Story {
+  const total = failures.filter(({ isTotal }) => isTotal);
+  // A list of the kinds that fail occasionally would keep changing.
+  const worst = total.length > 0 ? total : failures.slice(0, 1);
+  const kinds = formatList(worst.map(({ kind }) => kind));
+  const cause = worst.find((one) => one.cause !== undefined)?.cause;
+  const symptom =
+    recovery === undefined
+      ? `They get no answer within ${formatShortDuration(run.workload.clientTimeout)}, are refused, or are skipped because too many are open.`
+      : "Part of the cluster is unavailable, and a request that depends on it can time out.";
+  const step = cause?.step ?? recovery;
+  return {
+    explains: "allFailures",
+    sentence: `${total.length > 0 ? capitalize(kinds) : `Some ${kinds}`} are failing.`,
+    reason: cause?.reason ?? symptom,
+    ...(cause?.more && { more: cause.more }),
+    ...(step === undefined
+      ? { note: "Try other settings, or undo the last change." }
+      : { question: "What restores service?", step }),
+  };
+}
+
+/** Returns `story` unless requests are failing that it does not explain. */
+export function putFailingClientsFirst(story: Story, experience: ClientExperience): Story {
+  const failures = REQUEST_KINDS.flatMap((kind) => assessRequests(experience, kind) ?? []);
+  const unexplained = failures.filter((one) => !isExplained(story, one));
+  const hasStoppedWrites =
+    story.explains === "writeOutage" && failures.some((one) => one.kind === "writes" && isExplained(story, one));
+  if (unexplained.length === 0 || hasStoppedWrites) return story;
+  const failing = narrateFailures(experience, unexplained);
+  if (story.backlog !== undefined && unexplained.every(({ isTotal, cause }) => !isTotal && cause?.isSlowHost)) {
+    const sentence = pickFittingHeadline(`${story.backlog} ${failing.sentence}`, failing.sentence);
+    return { ...story, explains: "allFailures", sentence, reason: failing.reason };
+  }
+  // The operation in progress may be what the clients suffer from.
+  const { more } = story;
+  const canCancel = more?.action.kind === "give" && more.action.commands[0].kind === "cancelOrder";
+  return { ...failing, ...(canCancel && { more }) };
+}

@@ -1,0 +1,183 @@
+/** Looks for the reason why clients' requests fail, in the current state of a cluster or of its shards. */
+
+import type { ReplicaId } from "../../../base/ids.ts";
+import { ZERO } from "../../../base/units.ts";
+import type { UserCommand } from "../../../model/protocol/commands.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { mayWaitForRefresh } from "../../../model/protocol/config/effectiveConfig.ts";
+import { meanLatency } from "../../../model/protocol/network/latency.ts";
+import type { FaultConditions } from "../../../model/protocol/replication/step.ts";
+import type { RequestKind } from "../../../model/protocol/requests/requests.ts";
+import { isConnected } from "../../store/clusterSelectors.ts";
+import { formatList, formatShortDuration } from "../../store/format.ts";
+import { listReplicaIds } from "../../store/membership/membershipView.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { type ClusterHealth, canVote, findReachableReplicas } from "../clusterHealth.ts";
+import { createCommandButton } from "../storyButtons.ts";
+import { hasOrHave, isOrAre } from "../storyPhrases.ts";
+import type { StoryButton } from "../storyTypes.ts";
+import { findWritableReplicas } from "../writes/writeAvailability.ts";
+
+/** A running replica or, in a sharded cluster, a running machine. */
+export interface Host {
+  readonly id: ReplicaId;
+  readonly name: string;
+  readonly conditions: FaultConditions;
+  readonly isOverloaded: boolean;
+}
+
+export interface CauseInputs {
+  readonly run: RunConfig;
+  /** The cluster, or each of its shards. */
+  readonly groups: readonly ClusterHealth[];
+  readonly hosts: readonly Host[];
+  /** Ends a crash, a pause or a partition. Undefined if there is none. */
+  readonly recovery: StoryButton | undefined;
+  /** Undefined if this kind of cluster has no load diagram. */
+  readonly showQueues: StoryButton | undefined;
+}
+
+export interface FailureCause {
+  /** A bottleneck makes requests fail although enough replicas are reachable. */
+  readonly kind: "noQuorum" | "partition" | "bottleneck";
+  /** True for a fault that is often harmless, and is blamed only for failures that no recent command explains. */
+  readonly isUncertain?: true;
+  readonly isSlowHost?: true;
+  readonly reason: string;
+  readonly step: StoryButton | undefined;
+  readonly more?: StoryButton | undefined;
+}
+
+/** A request meets a delay several times, so a delay of this share of its timeout can make it fail. */
+export const CRITICAL_DELAY_SHARE = 0.25;
+
+function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly ReplicaSummary[] {
+  if (kind === "writes") return [...findWritableReplicas(group, "now"), ...findWritableReplicas(group, "next")];
+  const leaders = [undefined, ...listReplicaIds([...group.leaders, ...findWritableReplicas(group, "next")])];
+  return group.alive.filter(canVote).filter((one) => {
+    const reachable = listReplicaIds(findReachableReplicas(group, one).filter(canVote));
+    return leaders.some((leader) => group.rules.canRead(one.replicaId, reachable, leader));
+  });
+}
+
+function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: RequestKind): FailureCause | undefined {
+  const metadata = groups[0]?.facts.metadata;
+  if (kind === "writes" && metadata !== undefined && metadata.group.leader === undefined)
+    return { kind: "noQuorum", reason: "The replicas refuse them while the metadata has no leader.", step };
+  const serving = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
+  if (serving.some(({ replicas }) => replicas.length === 0))
+    return {
+      kind: "noQuorum",
+      reason: hasController(run.cluster)
+        ? "No replica can serve them at the moment."
+        : `Too few replicas are available ${kind === "writes" ? "for a write quorum" : "to answer"}.`,
+      step,
+    };
+  const isCutOff = serving.some(({ clients, cuts, replicas }) =>
+    clients.some(({ clientId }) => replicas.every(({ replicaId }) => !isConnected(cuts, clientId, replicaId))),
+  );
+  return isCutOff
+    ? {
+        kind: "partition",
+        reason: "A partition separates at least one client from the replicas that could serve it.",
+        step,
+      }
+    : undefined;
+}
+
+const formatHosts = (hosts: readonly Host[]): string => formatList(hosts.map(({ name }) => name));
+
+function blameHosts(
+  hosts: readonly Host[],
+  fault: string,
+  label: string,
+  repair: (id: ReplicaId) => UserCommand,
+): FailureCause | undefined {
+  const [first, ...others] = hosts.map(({ id }) => repair(id));
+  return (
+    first && {
+      kind: "bottleneck",
+      reason: `${formatHosts(hosts)} ${fault}.`,
+      step: createCommandButton(label, first, ...others),
+    }
+  );
+}
+
+function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined {
+  const limit = CRITICAL_DELAY_SHARE * run.workload.clientTimeout;
+  if (run.cluster.diskSync >= limit)
+    return {
+      kind: "bottleneck",
+      reason: `Every disk sync takes at least ${formatShortDuration(run.cluster.diskSync)}.`,
+      step: undefined,
+    };
+  const stalled = hosts.filter(({ conditions }) => conditions.extraDiskSync >= limit);
+  const fault = `${hasOrHave(stalled)} a stalled disk, and requests wait for it to sync`;
+  return blameHosts(stalled, fault, "Restore disk speed", (replicaId) => ({
+    kind: "disk",
+    replicaId,
+    syncTime: ZERO,
+    lies: false,
+  }));
+}
+
+function blameSlowHosts(hosts: readonly Host[]): FailureCause | undefined {
+  const slow = hosts.filter(({ conditions }) => conditions.slowFactor > 1);
+  const fault = `${isOrAre(slow)} slow, so requests can queue up there`;
+  const cause = blameHosts(slow, fault, "Restore normal speed", (replicaId) => ({
+    kind: "slow",
+    replicaId,
+    factor: 1,
+  }));
+  return cause && { ...cause, isSlowHost: true };
+}
+
+function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCause | undefined {
+  const overloaded = hosts.filter(({ isOverloaded }) => isOverloaded);
+  if (overloaded.length === 0) return undefined;
+  return (
+    blameSlowHosts(overloaded) ?? {
+      kind: "bottleneck",
+      reason: "The cluster is overloaded: requests wait too long in its queues.",
+      step: recovery ?? showQueues,
+      more: recovery && showQueues,
+    }
+  );
+}
+
+function findSlowRefresh({ run: { cluster, workload } }: CauseInputs, kind: RequestKind): FailureCause | undefined {
+  const { refreshInterval = ZERO } = cluster;
+  if (kind !== "searches" || !mayWaitForRefresh(cluster) || refreshInterval < workload.clientTimeout) return undefined;
+  const reason = `Searches wait for a refresh, which happens only every ${formatShortDuration(refreshInterval)}.`;
+  return { kind: "bottleneck", reason, step: undefined };
+}
+
+function findBadNetwork({ run: { network, workload }, hosts }: CauseInputs): FailureCause | undefined {
+  const limit = CRITICAL_DELAY_SHARE * workload.clientTimeout;
+  const links = [network.quality, ...network.overrides.map(({ quality }) => quality)];
+  if (links.some(({ latency }) => meanLatency(latency) >= limit))
+    return { kind: "bottleneck", reason: "The network is too slow for the clients' timeout.", step: undefined };
+  const far = hosts.filter(({ conditions }) => (conditions.distance ?? 0) >= limit);
+  const label = `Bring ${far.length === 1 ? formatHosts(far) : "them"} back`;
+  const distant = blameHosts(far, `${isOrAre(far)} too far away for the clients' timeout`, label, (replicaId) => ({
+    kind: "distance",
+    replicaId,
+    extra: ZERO,
+  }));
+  if (distant !== undefined || links.every(({ loss }) => loss === 0)) return distant;
+  return { kind: "bottleneck", isUncertain: true, reason: "The network is dropping messages.", step: undefined };
+}
+
+/** Returns undefined if nothing in the current state would keep requests of this kind failing. */
+export function findFailureCause(inputs: CauseInputs, kind: RequestKind): FailureCause | undefined {
+  const slow = blameSlowHosts(inputs.hosts);
+  return (
+    findUnreachable(inputs, kind) ??
+    findOverload(inputs) ??
+    findStalledDisks(inputs) ??
+    findSlowRefresh(inputs, kind) ??
+    findBadNetwork(inputs) ??
+    (slow && { ...slow, isUncertain: true })
+  );
+}

@@ -1,0 +1,37 @@
+/** The story while a leader could take writes, but sticky clients do not send it any. */
+import { nameOf } from "../../../base/ids.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { isResponsive } from "../clusterHealth.ts";
+import type { ControllerContext } from "../controller/controllerContext.ts";
+import { createHealButton, createRecoverButton } from "../storyButtons.ts";
+import { suggestWaiting } from "../storyContext.ts";
+import type { Story } from "../storyTypes.ts";
+
+export function narrateHeldClients(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
+  const {
+    controller: { heldClients = [] },
+    facts,
+  } = context;
+  const held = heldClients.find(({ isReconnecting }) => !isReconnecting) ?? heldClients[0];
+  if (held === undefined) return undefined;
+  const isTotal = heldClients.length >= facts.clients.length;
+  const explains = isTotal ? "writeOutage" : "someFailures";
+  const [who, former] = [nameOf(leader.replicaId), nameOf(held.replicaId)];
+  if (held.isReconnecting)
+    return {
+      explains,
+      sentence: `${who} is the leader, but ${isTotal ? "no client has" : "not all clients have"} reconnected.`,
+      reason: `Their connection to ${former} has closed. These clients wait longer after each failed attempt to reconnect.`,
+      ...suggestWaiting(context, "When do they find the leader?", "Watch the clients."),
+    };
+  const replica = facts.replicas.find(({ replicaId }) => replicaId === held.replicaId);
+  const question = "What makes them move?";
+  const step =
+    replica && !isResponsive(replica) ? createRecoverButton(replica) : facts.cuts.length > 0 && createHealButton();
+  return {
+    explains,
+    sentence: `${who} is the leader, but ${isTotal ? "the" : "some"} clients stay with ${former}.`,
+    reason: `These clients are sticky: they look for a new leader only when ${former} refuses them. Silence is not enough.`,
+    ...(step ? { question, step } : suggestWaiting(context, question, `Watch ${former}.`)),
+  };
+}

@@ -1,0 +1,30 @@
+/** The story while a replica's searches are slow because it rebuilds its index. */
+import { nameOf } from "../../../base/ids.ts";
+import { onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
+import { searchTime } from "../../../model/protocol/search/searchTime.ts";
+import { formatShortDuration } from "../../store/format.ts";
+import { isResponsive } from "../clusterHealth.ts";
+import { createSkipButton } from "../controller/controllerButtons.ts";
+import type { StoryContext } from "../storyContext.ts";
+import type { Story } from "../storyTypes.ts";
+
+/** Undefined unless an exact search is slower, and the read policy sends searches to a replica that is rebuilding. */
+export function narrateIndexRebuild({ health, facts, config, run }: StoryContext): Story | undefined {
+  const needsLeader = onlyLeaderAnswers(config.readPolicy);
+  const replica = health.alive.find(
+    (one) => one.indexRebuild !== undefined && isResponsive(one) && !(needsLeader && one.role === "follower"),
+  );
+  if (replica?.indexRebuild === undefined) return undefined;
+  const { replicaId, indexRebuild } = replica;
+  const exact = searchTime(config, replicaId, run.workload.k, true);
+  const indexed = searchTime(config, replicaId, run.workload.k);
+  if (exact <= indexed) return undefined;
+  const who = nameOf(replicaId);
+  return {
+    about: replicaId,
+    sentence: `${who} is rebuilding its index, so its searches are slow.`,
+    reason: `Until the index is ready, ${who} scans every vector. A search takes ${formatShortDuration(exact)} instead of ${formatShortDuration(indexed)}.`,
+    question: "What happens when the index is ready?",
+    step: createSkipButton({ endsAt: indexRebuild.readyAt }, facts.virtualNow),
+  };
+}

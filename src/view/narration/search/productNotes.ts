@@ -1,0 +1,79 @@
+/** The short corrections shown under stale or missing products in search results. */
+
+import type { ItemPayload } from "../../../model/protocol/item.ts";
+import type { UserSearchHit } from "../../../model/protocol/requests/receipt.ts";
+import { formatPrice } from "../../store/format.ts";
+import type { StorefrontProduct } from "../../store/search/storefrontResults.ts";
+
+/** A note under a product. `value` is a price or name that follows the words in bold type. */
+interface Note {
+  readonly words: string;
+  readonly value?: string;
+}
+
+/** The line under a product's name: its price, or the hex value of a colour; empty for a row of loaded vectors. */
+export function formatProductValue(payload: ItemPayload): string {
+  switch (payload.kind) {
+    case "product":
+      return payload.priceCents > 0 ? formatPrice(payload.priceCents) : "";
+    case "colour":
+      return payload.hex;
+    case "row":
+      return "";
+  }
+}
+
+function describeStaleProduct({ item, now }: StorefrontProduct): Note {
+  if (now === undefined) return { words: "stale" };
+  const [before, after] = [formatProductValue(item.payload), formatProductValue(now)];
+  if (after !== before && after !== "") return { words: now.kind === "product" ? "now costs" : "is now", value: after };
+  return now.name === item.payload.name ? { words: "stale description" } : { words: "renamed to", value: now.name };
+}
+
+function describeLostUpdate({ item, now }: StorefrontProduct): Note {
+  if (now === undefined) return { words: "its deletion was lost" };
+  const worth = formatProductValue(now);
+  return worth !== "" && worth !== formatProductValue(item.payload)
+    ? { words: "lost:", value: worth }
+    : { words: "its latest update was lost" };
+}
+
+/** The note for a product; undefined when the customer sees its true state. */
+export function getProductNote(product: StorefrontProduct): Note | undefined {
+  const { mark, isShown, insteadOf, hasOlder } = product;
+  switch (mark) {
+    case undefined:
+      return insteadOf === undefined ? undefined : { words: `instead of the ${insteadOf.payload.name}` };
+    case "missing":
+      return { words: hasOlder ? "only a stale version here" : "missing here" };
+    case "unsearchable":
+      if (!isShown) return { words: "here, but not yet searchable" };
+      return { words: product.now === undefined ? "deleted, but still searchable" : "update not yet searchable" };
+    case "displaced":
+      return { words: "displaced" };
+    case "skipped":
+      return { words: "here, but the search missed it" };
+    case "unconfirmed":
+      return { words: "not acknowledged yet" };
+    case "outdated":
+      return describeStaleProduct(product);
+    case "ghost":
+      return { words: "was deleted" };
+    case "lost":
+      return isShown ? describeLostUpdate(product) : { words: "lost" };
+  }
+}
+
+const HIT_FAULT_NOTES: Readonly<Record<NonNullable<UserSearchHit["fault"]>, string>> = {
+  missing: "not found",
+  skipped: "missed by the index",
+  outdated: "stale",
+  ghost: "was deleted",
+  unconfirmed: "not acknowledged yet",
+};
+
+/** The note for a product in the answer to a search that was sent; empty if the product is correct. */
+export function describeHitFault({ fault, isLost, isUnsearchable }: UserSearchHit): string {
+  if (isUnsearchable && !isLost) return "awaits a refresh";
+  return fault === undefined ? "" : isLost ? "lost" : HIT_FAULT_NOTES[fault];
+}

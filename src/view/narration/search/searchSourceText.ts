@@ -1,0 +1,50 @@
+/** The search panel's words for where an answer comes from, and for how good each replica's own answer is. */
+import { plural } from "../../../base/formatText.ts";
+import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
+import { shownName } from "../../names/shownNames.ts";
+import type { SearchMark } from "../../store/search/searchTable.ts";
+import type { StorefrontProduct } from "../../store/search/storefrontResults.ts";
+import { formatClientName } from "../storyPhrases.ts";
+import type { StorefrontContext } from "./storefrontStories.ts";
+
+/** Follows "Preview:". */
+export function describePreview({ shop, server, isInstead, waits, answer, merged }: StorefrontContext): string {
+  const client = formatClientName(shop);
+  if (server === undefined) return `${client} would get no answer.`;
+  const replica = shownName(server);
+  if (isInstead) return `${replica}’s own data.`;
+  if (waits) return `${client} would wait for ${replica}.`;
+  if (answer === undefined) return `${client} would get no answer.`;
+  return `${client} would get this from ${replica}${merged === undefined ? "" : `, which merges ${merged} answers`}.`;
+}
+
+/** Follows "Sent at 10.600 s:". */
+export function describeShardReplies({ client, parts, outcome }: MergedAnswer): string {
+  const name = shownName(client);
+  if (outcome === "skipped") return `${name} had too many requests waiting.`;
+  const heard = parts.filter((part) => part.outcome === "answered").length;
+  const untold = outcome === "whole" && heard < parts.length ? ", but got no error" : "";
+  return `${name} heard from ${heard} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : untold}.`;
+}
+
+export interface AnswerVerdict {
+  readonly words: string;
+  readonly tone: "correct" | "down" | "warning" | "lost";
+}
+
+const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];
+
+/** Counts the worst kind of fault in an answer. `isAtRisk` tells whether an item's write still awaits its rollback. */
+export function judgeAnswer(products: readonly StorefrontProduct[], isAtRisk: (id: string) => boolean): AnswerVerdict {
+  const count = (marks: readonly SearchMark[]): number =>
+    products.filter(({ mark }) => mark !== undefined && marks.includes(mark)).length;
+  const lost = products.filter(({ mark, item }) => mark === "lost" && !isAtRisk(item.id)).length;
+  if (lost > 0) return { words: `${lost} lost`, tone: "lost" };
+  const faults = [
+    { word: "stale", total: count(STALE_MARKS) },
+    { word: "at risk", total: count(["lost"]) },
+    { word: "missed", total: count(["skipped", "displaced"]) },
+  ];
+  const worst = faults.find(({ total }) => total > 0);
+  return worst ? { words: `${worst.total} ${worst.word}`, tone: "warning" } : { words: "correct", tone: "correct" };
+}

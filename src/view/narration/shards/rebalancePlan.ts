@@ -1,0 +1,177 @@
+/** Predicts which replicas would move if a machine joined or left a sharded cluster. It does not change the run. */
+import { MAX_REPLICAS, replicaId, slotOf } from "../../../base/ids.ts";
+import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { isStaying } from "../../../model/protocol/shards/healing.ts";
+import {
+  computeTargetPlacement,
+  estimateMovesByStrategy,
+  type PlacementState,
+  type PlacementTable,
+  placeMissingReplicas,
+  type Reachability,
+} from "../../../model/protocol/shards/placement.ts";
+import {
+  type MachineId,
+  type Placement,
+  type ReplicaMove,
+  type ShardsConfig,
+  sideToJoin,
+  withMachine,
+} from "../../../model/protocol/shards/shards.ts";
+import type { HypotheticalChange } from "../../store/uiState.ts";
+
+/** A new replica on machine `to` that would replace a missing replica on machine `from`. */
+export type ReplacementReplica = Pick<ReplicaMove, "shard" | "from" | "to">;
+
+/** The effects of adding or removing one machine. */
+export interface RebalancePlan {
+  readonly machine: MachineId;
+  readonly joins: boolean;
+  /** The replicas that would move because of the change. */
+  readonly moves: readonly ReplicaMove[];
+  /** The missing replicas that would be rebuilt on the new machine. */
+  readonly takes: readonly ReplacementReplica[];
+  /** The shard settings afterwards, including the new machine's zone. */
+  readonly config: ShardsConfig;
+  /** The total number of replicas in the cluster. */
+  readonly copies: number;
+  /** How many replicas would move under each placement strategy. The value is an average for strategies not in use. */
+  readonly moved: Readonly<Record<Placement, number>>;
+}
+
+/** True if the machine is not already leaving and the others have capacity for all replicas. */
+export function canRemoveMachine(
+  sharded: Pick<ShardedClusterFrame, "machines" | "config"> | undefined,
+  cluster: Pick<ClusterConfig, "replicaCount"> | undefined,
+  machine: MachineId,
+): boolean {
+  const staying = sharded?.machines.filter(({ isLeaving }) => !isLeaving) ?? [];
+  if (sharded === undefined || cluster === undefined || !staying.some(({ id }) => id === machine)) return false;
+  const { count, room = count } = sharded.config;
+  return (staying.length - 1) * Math.min(room, count) >= count * cluster.replicaCount;
+}
+
+/** True if the UI can show another machine and an unused machine id remains. */
+export function canAddMachine({
+  machines,
+  lastMachine,
+}: Pick<ShardedClusterFrame, "machines" | "lastMachine">): boolean {
+  return machines.length < MAX_INTERFACE_REPLICAS && lastMachine < MAX_REPLICAS;
+}
+
+/** Returns a test for whether a replica can move between two machines. `joining` is a machine about to be added. */
+function createReachabilityCheck(
+  { machines, cuts, groups }: ShardedClusterFrame,
+  joining: MachineId | undefined,
+): Reachability {
+  const up = new Set(machines.filter(({ isUp }) => isUp).map(({ id }) => id));
+  const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+  const beside = sideToJoin(
+    groups,
+    machines.map(({ id }) => id),
+  );
+  return (from, to) => {
+    if (from === joining || to === joining)
+      return [from, to].every((id) => id === joining || (up.has(id) && beside.includes(id)));
+    return up.has(from) && up.has(to) && !cut.has(`${from} ${to}`) && !cut.has(`${to} ${from}`);
+  };
+}
+
+/** Maps each replica that is staying in its shard to its machine. */
+function buildPlacementTable({ shards, rebuilds }: ShardedClusterFrame): PlacementTable {
+  return shards.map(({ copies }, shard) => {
+    const rebuild = rebuilds.find((one) => one.shard === shard);
+    return copies.map(({ machine, membership }, slot) =>
+      isStaying(replicaId(slot + 1), membership, rebuild) ? machine : undefined,
+    );
+  });
+}
+
+/** Builds the input of the placement algorithm. `joining` is a machine about to be added. */
+export function getPlacementState(sharded: ShardedClusterFrame, joining?: MachineId): PlacementState {
+  const { machines, moves, missing, rebuilds, shards } = sharded;
+  const added = joining === undefined ? [] : [{ id: joining, isLeaving: false, isPaused: false }];
+  return {
+    machines: [...machines, ...added],
+    table: buildPlacementTable(sharded),
+    moves,
+    missing,
+    rebuilds,
+    leads: shards.map(({ copies, leader }) => leader && copies[slotOf(leader)]?.machine),
+    reaches: createReachabilityCheck(sharded, joining),
+  };
+}
+
+/** Lists the replacements that turn `table` into `healed`. */
+export function diffPlacements(table: PlacementTable, healed: PlacementTable): readonly ReplacementReplica[] {
+  return table.flatMap((places, shard) =>
+    places.flatMap((from, slot) => {
+      const to = healed[shard]?.[slot];
+      return from === undefined || to === undefined || to === from ? [] : [{ shard, from, to }];
+    }),
+  );
+}
+
+/** Planning is expensive, so the last plan is cached. `key` covers all of its inputs. */
+let cachedPlan: { readonly key: string; readonly plan: RebalancePlan } | undefined;
+
+/** Plans the machine addition or removal that the user is previewing. Undefined if it is not possible. */
+export function planRebalance(
+  sharded: ShardedClusterFrame,
+  config: RunConfig,
+  supposed: HypotheticalChange | undefined,
+): RebalancePlan | undefined {
+  if (supposed === undefined || supposed.what === "dies" || supposed.what === "dark") return undefined;
+  const before = sharded.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
+  const joins = supposed.what === "joins";
+  if (joins && !canAddMachine(sharded)) return undefined;
+  const machine = joins ? replicaId(sharded.lastMachine + 1) : supposed.machine;
+  const after = joins ? [...before, machine] : before.filter((id) => id !== machine);
+  const { replicaCount } = config.cluster;
+  if (joins ? after.length < replicaCount : !canRemoveMachine(sharded, config.cluster, machine)) return undefined;
+  const now = getPlacementState(sharded, joins ? machine : undefined);
+  const { table, leads } = now;
+  const { moves: known, cuts, groups, rebuilds } = sharded;
+  const missing = sharded.missing.map(({ givenUpAt: _, ...copy }) => copy);
+  const standing = sharded.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
+  const ways = known.map(({ shard, copy, to, phase }) => [shard, copy, to, phase]);
+  const key = JSON.stringify([
+    config.seed,
+    joins,
+    machine,
+    table,
+    leads,
+    sharded.config,
+    standing,
+    ways,
+    cuts,
+    groups,
+    missing,
+    rebuilds,
+  ]);
+  if (cachedPlan?.key === key) return cachedPlan.plan;
+  const running = sharded.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
+  const settings = joins ? withMachine(sharded.config, machine, running) : sharded.config;
+  const placing = { ...settings, seed: config.seed, copies: replicaCount };
+  const machines = now.machines.map((one) => ({ ...one, isLeaving: one.isLeaving || (!joins && one.id === machine) }));
+  const wanted = computeTargetPlacement(placing, { ...now, machines });
+  const takes = diffPlacements(table, placeMissingReplicas(placing, { ...now, machines })).filter(
+    ({ to }) => to === machine,
+  );
+  const moves = table.flatMap((copies, shard) =>
+    copies.flatMap((from, slot): readonly ReplicaMove[] => {
+      if (from === undefined) return [];
+      const to = wanted[shard]?.[slot] ?? from;
+      // A replica that has already stopped for a move always completes that move.
+      const isKnown = known.some(
+        (one) => one.shard === shard && slotOf(one.copy) === slot && (one.to === to || one.phase === "stopped"),
+      );
+      return to === from || isKnown ? [] : [{ shard, copy: replicaId(slot + 1), from, to, phase: "waits", done: 0 }];
+    }),
+  );
+  const moved = { ...estimateMovesByStrategy(placing, table, before, after), [placing.placement]: moves.length };
+  const plan = { machine, joins, moves, takes, config: settings, copies: table.length * replicaCount, moved };
+  cachedPlan = { key, plan };
+  return plan;
+}

@@ -1,0 +1,67 @@
+/** Stories about rebalancing a sharded cluster when a machine joins or leaves. */
+
+import { capitalize } from "../../../base/formatText.ts";
+import { machineName, sideToJoin } from "../../../model/protocol/shards/shards.ts";
+import { formatList } from "../../store/format.ts";
+import { createCommandButton } from "../storyButtons.ts";
+import { pickFittingHeadline, spellNumber, spellQuantity } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import { formatMachineNames } from "./machineStatusText.ts";
+import { planRebalance } from "./rebalancePlan.ts";
+import type { ShardedStoryContext } from "./shardAvailability.ts";
+import { createShowShardButton } from "./shardedStoryButtons.ts";
+
+function formatMoveCount(count: number, more: "" | "more " = ""): string {
+  return `${spellNumber(count)} ${more}${count > 1 ? "replicas move" : "replica moves"}`;
+}
+
+const SHARDS_UNCHANGED_TEXT = "Every item stays in the same shard.";
+
+/** The story while the user previews adding or removing a machine. */
+export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext): Story | undefined {
+  const plan = facts.config && planRebalance(sharded, facts.config, facts.supposed);
+  if (plan === undefined) return undefined;
+  const { joins, machine, moves, takes } = plan;
+  const name = machineName(machine);
+  const ids = sharded.machines.map(({ id }) => id);
+  const beside = sideToJoin(sharded.groups, ids);
+  const isApart = joins && beside.length < sharded.machines.length;
+  const moved = formatMoveCount(moves.length, sharded.moves.length > 0 ? "more " : "");
+  const taking = `it takes ${spellQuantity(takes.length, "missing replica")}`;
+  const command = joins ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
+  return {
+    sentence: `If ${joins ? "a machine joins" : `${name} leaves`}, ${takes.length > 0 ? taking : moved}.`,
+    reason: isApart
+      ? `The network is partitioned. The machine joins the side with ${formatList(beside.map(machineName))}.`
+      : takes.length > 0
+        ? `Missing replicas are rebuilt first. ${moves.length === 0 ? "No other replica moves" : `In addition, ${moved}`}.`
+        : moves.length === 0
+          ? "Every machine keeps its replicas."
+          : SHARDS_UNCHANGED_TEXT,
+    question: "Want to try it?",
+    step: createCommandButton(joins ? "Add a machine" : `Remove ${name}`, command),
+  };
+}
+
+/** The story while replicas are moving between machines. */
+export function narrateRebalance({ sharded, machines }: ShardedStoryContext): Story | undefined {
+  const { moves } = sharded;
+  const [first] = moves;
+  if (first === undefined) return undefined;
+  const leaving = machines.filter(({ isLeaving }) => isLeaving);
+  const targets = new Set(moves.map(({ to }) => to));
+  const where = targets.size === 1 ? ` to ${machineName(first.to)}` : "";
+  const why =
+    leaving.length === 0 ? "" : `${formatMachineNames(leaving)} ${leaving.length === 1 ? "is" : "are"} leaving. `;
+  return {
+    sentence: pickFittingHeadline(
+      `${why}${capitalize(formatMoveCount(moves.length))}${where}.`,
+      `${capitalize(formatMoveCount(moves.length))}.`,
+    ),
+    reason: moves.every(({ phase }) => phase === "stopped")
+      ? "The data has been copied. Each replica now restarts on its new machine."
+      : `Replicas keep working while they are copied. ${SHARDS_UNCHANGED_TEXT}`,
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(first.shard),
+  };
+}

@@ -1,0 +1,49 @@
+/** Describes the progress of a replica that is moving to another machine. */
+
+import { slotOf } from "../../../base/ids.ts";
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { type MachineId, machineName, type ReplicaMove } from "../../../model/protocol/shards/shards.ts";
+import { isConnected } from "../../store/clusterSelectors.ts";
+import { summarizeController } from "../../store/shards/shardedController.ts";
+
+type Places = Pick<ShardedClusterFrame, "machines" | "shards" | "cuts">;
+
+/** Returns the machine that the move is waiting for, if any. */
+function findBlockingMachine(
+  { machines, shards, cuts }: Places,
+  { shard, copy, from, to, phase }: ReplicaMove,
+): MachineId | undefined {
+  const isAway = (id: MachineId) => machines.some((one) => one.id === id && (!one.isUp || one.isPaused));
+
+  const away = [from, to].find(isAway);
+  if (away !== undefined) return away;
+  if (!isConnected(cuts, from, to)) return from;
+  // The replica stops for its move only once the shard's other replicas are up and have caught up.
+  const others = (shards[shard]?.copies ?? []).flatMap(({ machine, membership }, slot) =>
+    slot === slotOf(copy) || membership !== "voter" ? [] : (machine ?? []),
+  );
+  return phase === "ready" ? others.find((machine) => isAway(machine) || !isConnected(cuts, machine, from)) : undefined;
+}
+
+/** The progress of a move in a few words, such as "40%" or "waiting for m3". */
+export function describeMoveProgress(sharded: Places, move: ReplicaMove): string {
+  const { phase, done } = move;
+  const machine = phase === "stopped" ? undefined : findBlockingMachine(sharded, move);
+  if (machine !== undefined) return `waiting for ${machineName(machine)}`;
+  const controller = summarizeController(sharded);
+  const isUnanswered =
+    controller?.fault !== undefined || controller?.disconnected.some((id) => id === move.from || id === move.to);
+  if (phase === "ready" && isUnanswered) return "waiting for controller";
+  switch (phase) {
+    case "waits":
+      return "waiting";
+    case "copies":
+      return `${Math.round(done * 100)}%`;
+    case "handsOver":
+      return "handing over";
+    case "ready":
+      return "ready";
+    case "stopped":
+      return "starting";
+  }
+}

@@ -1,0 +1,96 @@
+/** Stories about a rolling restart of a sharded cluster's machines. */
+
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { machineName, ROLLING_RESTART_TIMEOUT } from "../../../model/protocol/shards/shards.ts";
+import { formatList, formatShortDuration } from "../../store/format.ts";
+import type { MachineSummary } from "../../store/shards/shardedSelectors.ts";
+import { createCommandButton } from "../storyButtons.ts";
+import { formatWriteCount, hasOrHave, spellNumber } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import { describeLateLosses, describeWriteOutages } from "../writes/writeOutcomeText.ts";
+import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
+import { isCatchUpPartitioned, type ShardedStoryContext } from "./shardAvailability.ts";
+import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
+
+type Restarts = NonNullable<ShardedClusterFrame["restarts"]>;
+
+/** Offers to stop after the current batch of machines, unless it is the last. */
+function offerCancel({ open }: Restarts, label: string): Pick<Story, "more"> {
+  return open.length === 0 ? {} : { more: createCommandButton(label, { kind: "cancelOrder" }) };
+}
+
+/** True while the next batch waits for the previous batch to catch up. */
+function isCatchingUp({ open, turn, phase }: Restarts): boolean {
+  return phase === "catchesUp" && open.length > 0 && turn.length > 0;
+}
+
+/** True while the restart waits because any further batch would make a shard unavailable. */
+function isProtectingQuorum({ open, phase }: Restarts): boolean {
+  return phase === "spares" && open.length > 0;
+}
+
+function describeRestartProgress(restarts: Restarts): string {
+  const { open, turn } = restarts;
+  const who = turn.length > 3 ? `${spellNumber(turn.length)} machines` : formatList(turn.map(machineName));
+  if (isProtectingQuorum(restarts)) return "The restart is waiting, because continuing would stop a shard.";
+  if (turn.length === 0) return open.length === 0 ? "The restart was cancelled." : "The restart is beginning.";
+  if (isCatchingUp(restarts)) return `The restart waits until ${who} ${hasOrHave(turn)} caught up.`;
+  return `The restart ${open.length === 0 ? "ends with" : "has reached"} ${who}.`;
+}
+
+/** The story during a rolling restart while every shard still accepts writes. */
+export function narrateShardedRestart(context: ShardedStoryContext, restarts: Restarts): Story {
+  const { sharded, dead, paused, machines, facts } = context;
+  const isInBatch = ({ id }: Pick<MachineSummary, "id">) => restarts.turn.includes(id);
+  const awaited = {
+    dead: dead.filter(isInBatch),
+    paused: paused.filter(isInBatch),
+    sharded: isCatchUpPartitioned(context, restarts.turn) ? sharded : { ...sharded, cuts: [] },
+  };
+  const catchingUp = isCatchingUp(restarts) ? pickBestRecoveryButton({ ...context, ...awaited }) : undefined;
+  const remedy = isProtectingQuorum(restarts) ? pickBestRecoveryButton(context) : catchingUp;
+  const away = describeUnavailableMachines(context);
+  const told = {
+    sentence: remedy === undefined ? "A rolling restart is in progress." : "The rolling restart has stalled.",
+    reason: joinReasonsIfShort(away === "" ? "" : `${away}.`, describeRestartProgress(restarts)),
+    ...offerCancel(restarts, "Cancel restart"),
+  };
+  if (remedy !== undefined) {
+    const note = `The restart is abandoned after waiting ${formatShortDuration(ROLLING_RESTART_TIMEOUT)}.`;
+    return { ...told, explains: "someFailures", question: "How can it continue?", step: remedy, note };
+  }
+  if ((facts.playbackRate ?? 1) < 1)
+    return { ...told, question: "Do all shards stay available?", step: REAL_TIME_BUTTON };
+  return {
+    ...told,
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(machines.find(isInBatch)?.shards[0] ?? 0),
+  };
+}
+
+/** Summarises what the last rolling restart cost the clients, until the next command. */
+export function narrateRestartOutcome({ sharded }: ShardedStoryContext): Story | undefined {
+  const { lastRestart, commands, requests, shards } = sharded;
+  if (lastRestart === undefined || commands.some(({ at }) => at >= lastRestart.to)) return undefined;
+  const { from, to, isComplete, failed, lost } = lastRestart;
+  const loss = lost === 0 ? "Nothing was lost." : `${formatWriteCount(lost)} ${lost === 1 ? "was" : "were"} lost.`;
+  const late = lost === 0 ? undefined : describeLateLosses(lastRestart);
+  const worst = Math.max(
+    0,
+    shards.findIndex(({ counters }) => counters.acknowledgedWritesLost > 0),
+  );
+  return {
+    sentence: `The rolling restart ${isComplete ? "is complete" : "ended early"}. ${loss}`,
+    reason: `${describeWriteOutages(requests, from, to)} Since the restart began, ${failed === 0 ? "no write" : formatWriteCount(failed)} failed.`,
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(worst),
+    ...(late && { note: `Of the losses, ${late}` }),
+  };
+}
+
+/** Adds a progress note and a cancel button to `story` if a rolling restart is in progress. */
+export function withRestartProgress(story: Story, restarts: Restarts | undefined): Story {
+  if (restarts === undefined) return story;
+  const note = joinReasonsIfShort(story.note ?? "", describeRestartProgress(restarts));
+  return { ...story, note, ...offerCancel(restarts, "Cancel restart") };
+}

@@ -1,0 +1,276 @@
+/** Determines which shards accept writes, both now and if certain machines were to fail. */
+
+import { type ClientId, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import { clusterOfSize, minFollowersOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import type { MachineId } from "../../../model/protocol/shards/shards.ts";
+import { isConnected } from "../../store/clusterSelectors.ts";
+import { filterVoters } from "../../store/membership/membershipView.ts";
+import { supposeShardedController } from "../../store/shards/shardedController.ts";
+import {
+  findPartitionSides,
+  getRunningMachinesInZone,
+  getShardBlockedLinks,
+  getShardReplicas,
+  type MachineSummary,
+  summarizeMachines,
+} from "../../store/shards/shardedSelectors.ts";
+import type { HypotheticalChange } from "../../store/uiState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import {
+  assessClusterHealth,
+  type ClusterHealth,
+  findReachableReplicas,
+  findStoringReplicas,
+  isReachableByClient,
+  isResponsive,
+} from "../clusterHealth.ts";
+import { findCatchUpSources, findWritableReplicas, type When } from "../writes/writeAvailability.ts";
+
+/** The view state that stories about a sharded cluster depend on. */
+export type ShardedStoryState = Pick<ViewState, "sharded" | "config" | "clients" | "lanes" | "playing" | "virtualNow"> &
+  Partial<Pick<ViewState, "supposed" | "playbackRate" | "gameDay" | "modes" | "currentBranch">>;
+
+export type ClientSummaries = ShardedStoryState["clients"];
+
+export type ShardReplicaFrame = ShardedClusterFrame["shards"][number]["copies"][number];
+
+export interface ShardedStoryContext {
+  readonly sharded: ShardedClusterFrame;
+  readonly cluster: ClusterConfig;
+  readonly facts: ShardedStoryState;
+  readonly machines: readonly MachineSummary[];
+  readonly dead: readonly MachineSummary[];
+  readonly paused: readonly MachineSummary[];
+  readonly cutOff: readonly MachineId[];
+  /** The shards that no client can currently write to. */
+  readonly stuck: readonly { readonly shard: number; readonly health: ClusterHealth }[];
+}
+
+/** Assesses one shard as if its replicas were a cluster of their own. */
+export function assessShardHealth(
+  sharded: ShardedClusterFrame,
+  shard: number,
+  cluster: ClusterConfig,
+  shops: ClientSummaries,
+): ClusterHealth {
+  const replicas = getShardReplicas(sharded, shard);
+  return assessClusterHealth(
+    {
+      replicas,
+      clients: shops,
+      cuts: getShardBlockedLinks(sharded, shard),
+      controller: sharded.shards[shard]?.controller,
+      metadata: sharded.shards[shard]?.metadata,
+    },
+    clusterOfSize(cluster, filterVoters(replicas).length),
+  );
+}
+
+/** True if some replica of the shard can complete a write now. */
+export function isShardWritable(health: ClusterHealth): boolean {
+  return findWritableReplicas(health, "now").length > 0;
+}
+
+/** True if the shard can elect a leader that would be able to complete writes. */
+export function canElectWritableLeader(health: ClusterHealth): boolean {
+  return findWritableReplicas(health, "next").length > 0;
+}
+
+/** True if the appointed leader can complete writes once the in-sync set has adapted, so no failover is needed. */
+export function keepsLeader(health: ClusterHealth): boolean {
+  return findWritableReplicas(health, "next").some(
+    ({ role, term }) => role === "leader" && term === health.facts.controller?.assignment.term,
+  );
+}
+
+/** True if some client can write to the shard, either now or after its next election. */
+export function acceptsClientWrites(health: ClusterHealth, when: When): boolean {
+  const { clients, cuts, controller } = health.facts;
+  const isHeldFrom = (client: ClientId, copy: ReplicaId): boolean =>
+    (controller?.heldClients ?? []).some(
+      ({ clientId, replicaId, isReconnecting }) =>
+        clientId === client && (isReconnecting ? when === "now" : replicaId !== copy),
+    );
+  return findWritableReplicas(health, when).some(({ replicaId }) =>
+    clients.some(({ clientId }) => isConnected(cuts, clientId, replicaId) && !isHeldFrom(clientId, replicaId)),
+  );
+}
+
+/** What keeps clients from writing to a shard that already has its new leader. */
+export function findLeaderObstacle(
+  health: ClusterHealth,
+): "takeover" | "followers" | "reconnect" | "sticky" | undefined {
+  const [leader] = health.leaders;
+  const { controller } = health.facts;
+  if (leader === undefined || !isResponsive(leader) || leader.term < (controller?.assignment.term ?? 0))
+    return undefined;
+  if (leader.takeover !== undefined) return "takeover";
+  if (leader.lacksFollowers) return "followers";
+  const { heldClients = [] } = controller ?? {};
+  if (heldClients.length === 0 || !isShardWritable(health)) return undefined;
+  return heldClients.some(({ isReconnecting }) => isReconnecting) ? "reconnect" : "sticky";
+}
+
+/** True if a partition lets some of the clients write to the shard, but not all. */
+export function isPartlyReachable(health: ClusterHealth): boolean {
+  const { clients, cuts } = health.facts;
+  const writable = findWritableReplicas(health, "now");
+  const served = clients.filter(({ clientId }) =>
+    writable.some(({ replicaId }) => isConnected(cuts, clientId, replicaId)),
+  );
+  return served.length > 0 && served.length < clients.length;
+}
+
+/**
+ * True if the shard could complete writes, now or after an election, but no client can reach the replicas that would.
+ */
+export function isUnreachableByClients(health: ClusterHealth): boolean {
+  const able = [...findWritableReplicas(health, "now"), ...findWritableReplicas(health, "next")];
+  return able.length > 0 && !able.some((copy) => isReachableByClient(health, copy));
+}
+
+/** True if a partition separates a replica on one of `machines` from a replica that it may need to catch up from. */
+export function isCatchUpPartitioned(
+  { sharded, cluster, facts }: ShardedStoryContext,
+  machines: readonly MachineId[],
+): boolean {
+  return sharded.shards.some(({ copies }, shard) => {
+    const health = assessShardHealth(sharded, shard, cluster, facts.clients);
+    const sources = findCatchUpSources(health);
+    const there = health.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
+    return sources.some((source) => there.some((one) => !findReachableReplicas(health, source).includes(one)));
+  });
+}
+
+/** Derives the input to every sharded story: the unavailable machines and shards. */
+export function createShardedStoryContext(
+  facts: ShardedStoryState,
+  sharded: ShardedClusterFrame,
+  cluster: ClusterConfig,
+): ShardedStoryContext {
+  const machines = summarizeMachines(sharded);
+  return {
+    sharded,
+    cluster,
+    facts,
+    machines,
+    dead: machines.filter(({ isUp }) => !isUp),
+    paused: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
+    cutOff: findPartitionSides(sharded).slice(1).flat(),
+    stuck: sharded.shards
+      .map((_, shard) => ({ shard, health: assessShardHealth(sharded, shard, cluster, facts.clients) }))
+      .filter(({ health }) => !acceptsClientWrites(health, "now")),
+  };
+}
+
+/**
+ * The effect of a failure on a shard. "same": writes continue. "elects": they resume after an election. "stuck": they
+ * stop. "silent": no replica is left. With a controller, they resume after it "appoints" a leader or "adapts" the
+ * in-sync set. With metadata, a shard "pauses" until an election ends or its quorums shrink.
+ */
+export type ShardImpact = "same" | "elects" | "appoints" | "adapts" | "pauses" | "stuck" | "silent";
+
+/** Applies `change` to every replica on the machines `ids`. */
+export function mapReplicasOnMachines(
+  sharded: ShardedClusterFrame,
+  ids: readonly MachineId[],
+  change: (copy: ShardReplicaFrame) => ShardReplicaFrame,
+): ShardedClusterFrame {
+  const shards = sharded.shards.map((shard) => ({
+    ...shard,
+    copies: shard.copies.map((copy) => (ids.some((id) => id === copy.machine) ? change(copy) : copy)),
+  }));
+  return { ...sharded, shards };
+}
+
+/** False if every leader that takes writes now will lose its lease, or stop for lack of followers. */
+function canSustainLeader(health: ClusterHealth): boolean {
+  const { config, rules, facts } = health;
+  if (facts.controller === undefined) return true;
+  return findWritableReplicas(health, "now").some((leader) => {
+    const storing = findStoringReplicas(health, leader);
+    const keepsLease = config.controller?.lease === undefined || rules.canKeepLeading(storing, leader.replicaId);
+    return keepsLease && storing.length > minFollowersOf(config);
+  });
+}
+
+/** Predicts the effect on each shard if these machines fail, allowing for elections. */
+function predictShardImpacts(
+  sharded: ShardedClusterFrame,
+  cluster: ClusterConfig,
+  shops: ClientSummaries,
+  dead: readonly MachineId[],
+  zone?: string,
+): readonly ShardImpact[] {
+  const after = mapReplicasOnMachines(supposeShardedController(sharded, { stopped: dead, zone }), dead, (copy) => ({
+    ...copy,
+    alive: false,
+  }));
+  return after.shards.map((_, shard) => {
+    const health = assessShardHealth(after, shard, cluster, shops);
+    if (!health.alive.some(isResponsive)) return "silent";
+    if (acceptsClientWrites(health, "now") && canSustainLeader(health)) return "same";
+    if (!acceptsClientWrites(health, "next")) return "stuck";
+    if (!hasController(cluster)) return health.facts.metadata ? "pauses" : "elects";
+    return keepsLeader(health) ? "adapts" : "appoints";
+  });
+}
+
+/** The predicted effect of losing a zone, or of losing one machine and then a second. */
+export interface OutageForecast {
+  readonly machines: readonly MachineId[];
+  /** The failing zone. Undefined for a single machine. */
+  readonly zone: string | undefined;
+  /** The effect on each shard, by the number of the shard. */
+  readonly fates: readonly ShardImpact[];
+  /** Second failures: for each other running machine, the shards that would newly stop if it failed too. */
+  readonly seconds: readonly { readonly machine: MachineId; readonly stopped: readonly number[] }[];
+  /** How many pairs of running machines there are, and how many would stop a shard by failing together. */
+  readonly pairs: { readonly all: number; readonly bad: number };
+}
+
+/** Returns the indexes of the shards that would no longer accept writes. */
+export function listStoppedShards(fates: readonly ShardImpact[]): readonly number[] {
+  return fates.flatMap((fate, shard) => (fate === "stuck" || fate === "silent" ? [shard] : []));
+}
+
+/**
+ * Predicts the failure that the user is previewing. Undefined for a machine that is already down or hosts no replicas.
+ */
+export function predictOutage(
+  sharded: ShardedClusterFrame,
+  cluster: ClusterConfig,
+  shops: ClientSummaries,
+  supposed: HypotheticalChange | undefined,
+): OutageForecast | undefined {
+  if (supposed?.what === "dark") {
+    const { zone } = supposed;
+    const machines = getRunningMachinesInZone(sharded, zone);
+    const fates = predictShardImpacts(sharded, cluster, shops, machines, zone);
+    return machines.length === 0 ? undefined : { machines, zone, fates, seconds: [], pairs: { all: 0, bad: 0 } };
+  }
+  const machine = supposed?.what === "dies" ? supposed.machine : undefined;
+  const up = summarizeMachines(sharded)
+    .filter(({ isUp, shards }) => isUp && shards.length > 0)
+    .map(({ id }) => id);
+  if (machine === undefined || !up.includes(machine)) return undefined;
+  const already = listStoppedShards(predictShardImpacts(sharded, cluster, shops, []));
+  const stoppedBy = (pair: readonly MachineId[]) =>
+    listStoppedShards(predictShardImpacts(sharded, cluster, shops, pair)).filter((shard) => !already.includes(shard));
+  const pairs = up.flatMap((one, at) =>
+    up.slice(at + 1).map((other) => ({ pair: [one, other], stopped: stoppedBy([one, other]) })),
+  );
+  return {
+    machines: [machine],
+    zone: undefined,
+    fates: predictShardImpacts(sharded, cluster, shops, [machine]),
+    seconds: pairs.flatMap(({ pair, stopped }) => {
+      const other = pair.find((id) => id !== machine);
+      return pair.includes(machine) && other !== undefined ? [{ machine: other, stopped }] : [];
+    }),
+    pairs: { all: pairs.length, bad: pairs.filter(({ stopped }) => stopped.length > 0).length },
+  };
+}

@@ -1,0 +1,161 @@
+/** Describes a search on the shard map: which shards it probes, and which true neighbours it finds or misses. */
+
+import { capitalize } from "../../../base/formatText.ts";
+import {
+  type ItemInShard,
+  type MergedAnswer,
+  type MissedNeighbour,
+  shardName,
+} from "../../../model/protocol/shards/shards.ts";
+import { formatList } from "../../store/format.ts";
+import { spellNumber, spellQuantity } from "../storyPhrases.ts";
+import { describeShardResponses, RESULT_FAULT_TEXT } from "./shardedSearchText.ts";
+
+/** One of the query's true nearest neighbours. */
+interface NearItem extends ItemInShard {
+  /** The fault of the item in the answer; undefined if correct. "displaced": a wrong item is in its place. */
+  readonly fault: MissedNeighbour["why"] | "outdated" | "displaced" | undefined;
+}
+
+export interface ShardMapSearch {
+  readonly answer: MergedAnswer;
+  /** The indexes of the probed shards. With similarity sharding, the nearest comes first. */
+  readonly asked: readonly number[];
+  /** False if `nprobe` has changed since the search ran. The other fields then predict what it would find now. */
+  readonly isReal: boolean;
+  /** The true nearest items, the nearest first; empty if they are unknown. */
+  readonly nearest: readonly NearItem[];
+}
+
+function has(items: readonly { readonly id: string }[], id: string): boolean {
+  return items.some((item) => item.id === id);
+}
+
+/** The true nearest items that the answer lacks because it has an outdated or deleted item in their place. */
+function displacedIn({ truth = [], missing = [], neighbours }: MergedAnswer): readonly ItemInShard[] {
+  const wrong = neighbours.filter(({ id, fault }) => fault !== undefined && !has(truth, id)).length;
+  const absent = truth.filter(({ id }) => !has(neighbours, id) && !has(missing, id));
+  return absent.slice(Math.max(0, absent.length - wrong));
+}
+
+/** The search with this answer, as if it had asked the `nprobe` nearest shards, or all if that is undefined. */
+export function analyzeShardedSearch(answer: MergedAnswer, nprobe: number | undefined): ShardMapSearch {
+  const { near, parts, truth = [], missing = [], neighbours } = answer;
+  if (answer.outcome === "skipped") return { answer, asked: [], isReal: true, nearest: [] };
+  const heard = parts.map(({ shard }) => shard);
+  const order = near?.map(({ shard }) => shard) ?? heard;
+  // A prediction needs each shard's distance from the query.
+  const isReal = near === undefined || (nprobe ?? order.length) === heard.length;
+  const asked = isReal ? order.filter((shard) => heard.includes(shard)) : order.slice(0, nprobe);
+  const displaced = displacedIn(answer);
+  const faultOf = ({ id, shard }: ItemInShard): NearItem["fault"] => {
+    if (!asked.includes(shard)) return "notAsked";
+    const why = missing.find((lacked) => lacked.id === id)?.why;
+    if (why !== undefined) return why === "notAsked" ? undefined : why;
+    if (has(displaced, id)) return "displaced";
+    return neighbours.some((found) => found.id === id && found.fault === "outdated") ? "outdated" : undefined;
+  };
+  return {
+    answer,
+    asked,
+    isReal,
+    nearest: truth.map(({ id, shard }) => ({ id, shard, fault: faultOf({ id, shard }) })),
+  };
+}
+
+/** The text after the name of an item: "is in D, which is not queried"; empty if the item is correct in the answer. */
+export function describeNeighbourFault({ fault, shard }: NearItem): string {
+  if (fault === undefined) return "";
+  if (fault === "notAsked") return `is in ${shardName(shard)}, which is not queried`;
+  if (fault === "outdated") return "is stale in the results";
+  return `is not found: ${fault === "displaced" ? "a wrong item took its place" : RESULT_FAULT_TEXT[fault]}`;
+}
+
+/** The result for an item in one or two words: "found", "missed". */
+export function describeNeighbourResult({ fault }: NearItem, { isReal }: ShardMapSearch): string {
+  if (fault === "outdated") return "stale";
+  return `${isReal ? "" : "would be "}${fault === undefined ? "found" : "missed"}`;
+}
+
+/** Words that say if the search asks the shard: "queried", "not queried", "would be queried". */
+export function describeShardProbe(shard: number, { asked, isReal, answer }: ShardMapSearch): string {
+  if (isReal && answer.parts.some((part) => part.shard === shard && part.outcome === "omitted")) return "left out";
+  const not = asked.includes(shard) ? "" : "not ";
+  return isReal ? `${not}queried` : `would ${not}be queried`;
+}
+
+/** True if every probed shard holds a true neighbour, so that zooming in on the neighbours shows all those shards. */
+export function probesOnlyRelevantShards({ asked, nearest }: ShardMapSearch): boolean {
+  return asked.every((shard) => nearest.some((item) => item.shard === shard));
+}
+
+function formatItemShards(items: readonly NearItem[]): string {
+  return formatList([...new Set(items.map(({ shard }) => shard))].sort((a, b) => a - b).map(shardName));
+}
+
+/** The state of `items`, all with the same fault, as the end of a sentence: "are in B and C". */
+function stateOf(items: readonly NearItem[]): string {
+  const isOne = items.length === 1;
+  const [were, homes] = [isOne ? "was" : "were", formatItemShards(items)];
+  switch (items[0]?.fault) {
+    case "silent":
+      return `${isOne ? "is" : "are"} in ${homes}, which did not respond`;
+    case "omitted":
+      return `${isOne ? "is" : "are"} in ${homes}, which the search left out`;
+    case "missing":
+      return `${were} not replicated yet`;
+    case "unsearchable":
+      return `${were} not searchable yet`;
+    case "skipped":
+      return `${were} missed by the index`;
+    case "outdated":
+      return isOne ? "is stale" : "are stale";
+    case "displaced":
+      return `${were} displaced by wrong items`;
+    default:
+      return `${isOne ? "is" : "are"} in ${homes}`;
+  }
+}
+
+/** The subject for all `count` nearest items: "It", "Both", "All five". */
+function allOf(count: number): string {
+  if (count === 1) return "It";
+  return count === 2 ? "Both" : `All ${spellNumber(count)}`;
+}
+
+/** A sentence about the items that are missing or outdated in the answer: "The other two are in B and C." */
+function faultSentence(away: readonly NearItem[], found: number): string {
+  const faults = [...new Set(away.map(({ fault }) => fault))];
+  if (faults.length === 1) {
+    return `${found === 0 ? allOf(away.length) : `The other ${spellNumber(away.length)}`} ${stateOf(away)}.`;
+  }
+  const states = faults.map((fault) => {
+    const items = away.filter((item) => item.fault === fault);
+    return `${spellNumber(items.length)} ${stateOf(items)}`;
+  });
+  return `${capitalize(states.join("; "))}.`;
+}
+
+/** The number of nearest items that are found: "all five", "two of five", "none of five". */
+function describeFound(found: number, wanted: number): string {
+  if (found === wanted) return wanted === 2 ? "both" : `all ${spellNumber(wanted)}`;
+  return `${found === 0 ? "none" : spellNumber(found)} of ${spellNumber(wanted)}`;
+}
+
+/** Two short sentences: the cost and the result of the search, and the shards of the items that it missed. */
+export function formatShardMapTitle(search: ShardMapSearch): readonly [string, string] {
+  const { asked, nearest, isReal, answer } = search;
+  if (answer.outcome === "skipped") return ["The client skipped this search.", "It was overloaded."];
+  const shards = capitalize(spellQuantity(asked.length, "shard"));
+  if (nearest.length === 0) return [`${shards} queried.`, `${capitalize(describeShardResponses(answer))}.`];
+  const away = nearest.filter(({ fault }) => fault !== undefined);
+  const found = nearest.length - away.length;
+  const homes = `${nearest.length === 1 ? "It is" : "The nearest are"} in ${formatItemShards(nearest)}.`;
+  const second = away.length > 0 ? faultSentence(away, found) : homes;
+  if (nearest.length === 1) {
+    const not = found === 0 ? "not " : "";
+    return [isReal ? `${shards} queried, the nearest ${not}found.` : `${shards} would ${not}find the nearest.`, second];
+  }
+  const finds = describeFound(found, nearest.length);
+  return [isReal ? `${shards} queried, ${finds} found.` : `${shards} would find ${finds}.`, second];
+}

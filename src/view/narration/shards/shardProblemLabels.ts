@@ -1,0 +1,103 @@
+/** Short status labels for shards and replicas that cannot currently do their work. */
+
+import { slotOf } from "../../../base/ids.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { findControllerObstacle } from "../../../model/protocol/shards/healing.ts";
+import { listReplicaIds } from "../../store/membership/membershipView.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import {
+  type ClusterHealth,
+  canAcknowledgeWrites,
+  countAvailableAcks,
+  findReachableReplicas,
+  isResponsive,
+} from "../clusterHealth.ts";
+import { asNextLeader } from "../writes/writeAvailability.ts";
+import {
+  acceptsClientWrites,
+  assessShardHealth,
+  type ClientSummaries,
+  canElectWritableLeader,
+  findLeaderObstacle,
+  isShardWritable,
+  isUnreachableByClients,
+  keepsLeader,
+} from "./shardAvailability.ts";
+
+export interface ShardProblems {
+  /** Why clients cannot write to the shard, such as "no leader" or "1 of 3 up". Undefined if they can. */
+  readonly why: string | undefined;
+  /** True if some replica can complete writes, whether or not a client can reach it. */
+  readonly works: boolean;
+  /** One label per replica. Undefined for a replica that is healthy or down. */
+  readonly copies: readonly (string | undefined)[];
+}
+
+const LEADER_OBSTACLE_LABELS = {
+  takeover: "taking over",
+  followers: "few followers",
+  reconnect: "reconnecting",
+  sticky: "clients stuck",
+};
+
+function labelShardProblem(health: ClusterHealth): string | undefined {
+  if (acceptsClientWrites(health, "now")) return undefined;
+  const wait = findLeaderObstacle(health);
+  if (wait !== undefined) return LEADER_OBSTACLE_LABELS[wait];
+  if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
+  const { controller, metadata } = health.facts;
+  const running = listReplicaIds(health.alive.filter(isResponsive));
+  if (metadata && running.length > 0 && !running.some((id) => metadata.connected.includes(id))) return "no metadata";
+  if (controller !== undefined && running.length > 0) {
+    if (canElectWritableLeader(health)) return keepsLeader(health) ? "follower silent" : "failover due";
+    const obstacle = findControllerObstacle(controller, running);
+    return obstacle === undefined ? "too few in sync" : obstacle === "leader" ? "out of sync" : "no controller";
+  }
+  const { alive, total } = health;
+  const most = Math.max(0, ...alive.map((copy) => countAvailableAcks(health, asNextLeader(health, copy))));
+  if (metadata === undefined && (canElectWritableLeader(health) || most === total)) return "no leader";
+  // Replicas can also be up but unable to acknowledge, for example behind a partition.
+  return `${most} of ${total}${most === alive.length ? " up" : ""}`;
+}
+
+function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): string | undefined {
+  if (!copy.alive) return undefined;
+  if (copy.conditions.paused) return "paused";
+  if (copy.conditions.refusesWrites && copy.role !== "leader") return "rejects";
+  const { controller } = health.facts;
+  if (controller !== undefined) {
+    if (copy.role === "leader" && copy.replicaId !== controller.assignment.leader) return "deposed";
+    return controller.connected.length > 0 && !controller.connected.includes(copy.replicaId) ? "isolated" : undefined;
+  }
+  if (copy.quarantined) return "no vote";
+  if (copy.role === "leader" && canAcknowledgeWrites(health, copy)) return undefined;
+  const awake = health.alive.filter(isResponsive);
+  const group = findReachableReplicas(health, copy).filter(isResponsive).length;
+  if (group < awake.length && group < health.majority) return "isolated";
+  if (isShardWritable(health) || canElectWritableLeader(health)) return undefined;
+  if (copy.conditions.lacksMetadata) return undefined;
+  return group === 1 ? "alone" : "too few";
+}
+
+/** Whether a replica with this label is healthy itself, and only lacks peers. */
+export function isSurvivorLabel(label: string): boolean {
+  return label === "alone" || label === "too few";
+}
+
+/** Returns the problems of every shard, in shard order. */
+export function diagnoseShards(
+  sharded: ShardedClusterFrame,
+  cluster: ClusterConfig,
+  shops: ClientSummaries,
+): readonly ShardProblems[] {
+  return sharded.shards.map(({ copies }, shard) => {
+    const health = assessShardHealth(sharded, shard, cluster, shops);
+    const voters = copies.map((_, slot) => health.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot));
+    return {
+      why: labelShardProblem(health),
+      works: isShardWritable(health),
+      copies: voters.map((copy) => copy && labelReplicaProblem(health, copy)),
+    };
+  });
+}

@@ -1,0 +1,47 @@
+/** Applies `failingClientStories.ts` to a sharded cluster. */
+
+import { later, ZERO } from "../../../base/units.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { machineName } from "../../../model/protocol/shards/shards.ts";
+import type { ClientExperience } from "../requests/failingClientStories.ts";
+import { putFailingClientsFirst } from "../requests/failingClientStories.ts";
+import type { Story } from "../storyTypes.ts";
+import { assessShardHealth, type ShardedStoryContext } from "./shardAvailability.ts";
+import { pickBestRecoveryButton } from "./shardedStoryButtons.ts";
+
+/** A machine that is busy for this share of the time has no capacity left to shorten its queue. */
+const SATURATED_SHARE = 0.9;
+
+/** Considers the shard `only`, or else the whole cluster. */
+export function assessShardedExperience(context: ShardedStoryContext, run: RunConfig, only?: number): ClientExperience {
+  const { sharded, cluster, facts } = context;
+  const shards = only === undefined ? sharded.shards.map((_, shard) => shard) : [only];
+  const copies = shards.flatMap((shard) => sharded.shards[shard]?.copies ?? []);
+  return {
+    run,
+    requests: ((only === undefined ? undefined : sharded.shards[only]) ?? sharded).requests,
+    now: facts.virtualNow,
+    changedAt: later(sharded.commands.at(-1)?.at ?? ZERO, sharded.lastRestart?.to ?? ZERO),
+    reactedAt: shards.map((shard) => sharded.shards[shard]?.reassignedAt ?? ZERO).reduce(later, ZERO),
+    groups: shards.map((shard) => assessShardHealth(sharded, shard, cluster, facts.clients)),
+    hosts: sharded.machines.flatMap(({ id, isUp, isPaused, busy }) => {
+      const conditions = copies.find(({ machine }) => machine === id)?.status.conditions;
+      if (conditions === undefined || !isUp || isPaused) return [];
+      return { id, name: machineName(id), conditions, isOverloaded: busy >= SATURATED_SHARE };
+    }),
+    recovery: pickBestRecoveryButton(context),
+    showQueues: undefined,
+  };
+}
+
+/** A search that some shard fails to answer still succeeds, so the cluster's own count does not reveal it. */
+export function putShardedClientsFirst(story: Story, context: ShardedStoryContext, run: RunConfig): Story {
+  const experience = assessShardedExperience(context, run);
+  const told = putFailingClientsFirst(story, experience);
+  const [searches] = context.sharded.shards
+    .map(({ requests }) => requests.searches)
+    .sort((a, b) => (b.lastFailedAt ?? 0) - (a.lastFailedAt ?? 0));
+  if (told !== story || story.explains === "writeOutage" || searches === undefined) return told;
+  const partial = putFailingClientsFirst(story, { ...experience, requests: { ...experience.requests, searches } });
+  return partial === story ? story : { ...partial, sentence: "Some searches are failing in at least one shard." };
+}

@@ -1,0 +1,53 @@
+/** What the stories of a sharded cluster say while every shard accepts writes, but not from everyone or not safely. */
+import { plural } from "../../../base/formatText.ts";
+import { shardName } from "../../../model/protocol/shards/shards.ts";
+import { pickFittingHeadline } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import {
+  describeStalledClients,
+  describeWritesAtRisk,
+  isWritingAtRisk,
+  listClientsReaching,
+} from "../writes/writeAccessText.ts";
+import { findWritableReplicas } from "../writes/writeAvailability.ts";
+import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
+import { assessShardHealth, isPartlyReachable, type ShardedStoryContext } from "./shardAvailability.ts";
+import { createShowShardButton, pickBestRecoveryButton } from "./shardedStoryButtons.ts";
+
+/** The sentence that replaces "All shards are available"; undefined if the clients would agree with that. */
+export function describeLimitedAccess({ sharded, cluster, facts }: ShardedStoryContext): string | undefined {
+  const isPartial = sharded.shards.some((_, shard) =>
+    isPartlyReachable(assessShardHealth(sharded, shard, cluster, facts.clients)),
+  );
+  return isPartial
+    ? "Some clients cannot write."
+    : describeStalledClients({ clients: facts.clients, requests: sharded.requests });
+}
+
+/** The story while an isolated leader acknowledges writes that its successor will not have, in any shard or in `only`. */
+export function narrateIsolatedLeaders(context: ShardedStoryContext, only?: number): Story | undefined {
+  const { sharded, cluster, facts } = context;
+  const risky = sharded.shards.flatMap((_, shard) => {
+    if (shard !== (only ?? shard)) return [];
+    const health = assessShardHealth(sharded, shard, cluster, facts.clients);
+    const [leader, rival] = findWritableReplicas(health, "now");
+    if (leader === undefined || rival !== undefined || !isWritingAtRisk(health, leader)) return [];
+    return { shard, writers: listClientsReaching(health, leader) };
+  });
+  const [first] = risky;
+  if (first === undefined) return undefined;
+  const alike = risky.filter(({ writers }) => writers.join() === first.writers.join());
+  const place = ` to ${alike.length === 1 ? `shard ${shardName(first.shard)}` : plural(alike.length, "shard")}`;
+  const away = describeUnavailableMachines(context);
+  return {
+    explains: "someFailures",
+    warnsOfLoss: true,
+    sentence: pickFittingHeadline(
+      describeWritesAtRisk(first.writers, facts.clients.length, place),
+      `New writes${place} are at risk.`,
+    ),
+    reason: joinReasonsIfShort(away && `${away}.`, "No replica that could take over receives these writes."),
+    question: "What happens after recovery?",
+    step: pickBestRecoveryButton(context) ?? createShowShardButton(first.shard),
+  };
+}

@@ -1,0 +1,113 @@
+/** Describes the result of a scatter-gather search across shards. */
+import { capitalize, plural } from "../../../base/formatText.ts";
+import { between } from "../../../base/units.ts";
+import type { ClusterCapacity, ShardedClusterSize } from "../../../model/protocol/shards/shardingCapacity.ts";
+import {
+  type MergedAnswer,
+  type MissedNeighbour,
+  type ProbeCoverage,
+  shardName,
+} from "../../../model/protocol/shards/shards.ts";
+import { describeDuration, formatList, formatPercent } from "../../store/format.ts";
+import { spellNumber } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+
+/**
+ * Reports write throughput and search latency for this cluster size. `worth` is undefined while they are being
+ * measured.
+ */
+export function describeShardingBenchmark(
+  { shards, machines }: ShardedClusterSize,
+  worth: ClusterCapacity | undefined,
+): string {
+  const size = `${plural(shards, "shard")} on ${plural(machines, "machine")}`;
+  if (worth === undefined) return `${size}: measuring…`;
+  const { savesPerSecond, searchTime } = worth;
+  return `${size}: ${savesPerSecond} writes per second, and a search takes ${Math.round(searchTime)} ms.`;
+}
+
+function nameShards(parts: MergedAnswer["parts"], outcome: "silent" | "omitted"): readonly string[] {
+  return parts.filter((part) => part.outcome === outcome).map(({ shard }) => shardName(shard));
+}
+
+export function omitsShards({ parts }: MergedAnswer): boolean {
+  return parts.some(({ outcome }) => outcome === "omitted");
+}
+
+/** The shards that answered, and the time: "27 ms: set by the slowest shard", "5 of 6 shards, no reply from D". */
+export function describeShardResponses({ parts, near, askedAt, endedAt, outcome }: MergedAnswer): string {
+  const [silent, omitted] = [nameShards(parts, "silent"), nameShards(parts, "omitted")];
+  const share = `${parts.length - silent.length - omitted.length} of ${parts.length} shards`;
+  const time = describeDuration(between(askedAt, endedAt));
+  if (outcome === "skipped") return "skipped: the client was overloaded";
+  if (silent.length === 0 && omitted.length > 0) return `${share}, ${formatList(omitted)} silently left out`;
+  if (silent.length === 0 && near !== undefined && parts.length < near.length)
+    return `${time}: ${parts.length} of ${near.length} shards queried`;
+  if (silent.length === 0) return parts.length === 1 ? time : `${time}: set by the slowest shard`;
+  const heard = `${share}, no reply from ${formatList(silent)}`;
+  return outcome === "none" ? `failed: no reply from ${formatList(silent)}` : heard;
+}
+
+/** Reasons why an item in an answer is wrong, or why an item is missing. */
+export const RESULT_FAULT_TEXT = {
+  outdated: "a stale version",
+  ghost: "already deleted",
+  silent: "its shard did not respond",
+  omitted: "its shard was silently left out",
+  notAsked: "its shard was not queried",
+  missing: "the replica did not have it yet",
+  unsearchable: "stored, but not yet searchable",
+  skipped: "the index missed it",
+} as const;
+
+const MISSING_REASONS: Readonly<Record<MissedNeighbour["why"], string>> = {
+  silent: " did not reply",
+  omitted: " was silently left out",
+  notAsked: " was not queried",
+  missing: "’s replica lacked the write",
+  unsearchable: " awaited a refresh",
+  skipped: "’s index is approximate",
+};
+
+/** Follows "Never received, because". */
+export function describeMissingResults({ outcome }: MergedAnswer, { shard, why }: MissedNeighbour): string {
+  return outcome === "none" ? "the search failed" : `shard ${shardName(shard)}${MISSING_REASONS[why]}`;
+}
+
+/** The headline for a search that some shards did not answer; undefined for any other search. */
+export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAnswer): Story | undefined {
+  const isUntold = outcome === "whole";
+  const silent = nameShards(parts, isUntold ? "omitted" : "silent");
+  if (silent.length === 0 || missing === undefined || truth === undefined) return undefined;
+  const fate = isUntold ? `${silent.length === 1 ? "was" : "were"} silently left out` : "did not reply";
+  const sentence = `${silent.length === 1 ? "Shard" : "Shards"} ${formatList(silent)} ${fate}.`;
+  if (outcome === "none") return { sentence, reason: "The search failed." };
+  const count = missing.length === 0 ? "None" : capitalize(spellNumber(missing.length));
+  const verb = missing.length > 1 ? "are" : "is";
+  return { sentence, reason: `${count} of the best ${spellNumber(truth.length)} ${verb} missing.` };
+}
+
+/** The quality of an answer for the customer: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */
+export function describeMergedAnswerQuality(answer: MergedAnswer): string {
+  if (answer.outcome !== "whole" || omitsShards(answer)) return describeShardResponses(answer);
+  const [wrong] = answer.neighbours.flatMap(({ fault, shard }) => (fault === undefined ? [] : [{ why: fault, shard }]));
+  const fault = wrong ?? answer.missing?.[0];
+  return fault === undefined ? "correct" : `${SHORT_FAULT_TEXT[fault.why]} in ${shardName(fault.shard)}`;
+}
+
+const SHORT_FAULT_TEXT = {
+  outdated: "a stale version",
+  ghost: "a deleted item",
+  silent: "a missing item",
+  omitted: "a missing item",
+  notAsked: "a missed item",
+  missing: "a missing item",
+  unsearchable: "a pending refresh",
+  skipped: "an index miss",
+} as const;
+
+/** The cost and quality of searches that ask only the `asked` nearest shards, measured in the last searches. */
+export function describeProbeTradeoff(asked: number, { read, recall }: ProbeCoverage): string {
+  const who = asked === 1 ? "The nearest shard has" : `The ${asked} nearest shards have`;
+  return `${who} ${formatPercent(Math.round(read * 100) / 100)} of the products and ${formatPercent(Math.round(recall * 100) / 100)} of the true neighbours.`;
+}

@@ -1,0 +1,386 @@
+/**
+ * Stories about a sharded cluster: what happened to its machines, which shards cannot accept writes, and what to try
+ * next.
+ */
+
+import { capitalize, plural } from "../../../base/formatText.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import { type ClusterKind, kindOfCluster } from "../../../model/protocol/config/config.ts";
+import { mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
+import { type MachineId, machineName, shardName } from "../../../model/protocol/shards/shards.ts";
+import { labelMember } from "../../store/controller/controllerStatusText.ts";
+import { formatList } from "../../store/format.ts";
+import { listShardCountdowns } from "../../store/shards/shardedController.ts";
+import { pickMachineToKill, withAttachedClients } from "../../store/shards/shardedSelectors.ts";
+import { isShardOverview } from "../../store/shards/shardSelection.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { classifyLosses } from "../../store/writes/lostWrites.ts";
+import { createSkipButton } from "../controller/controllerButtons.ts";
+import { withDroppingRemedy } from "../controller/droppedFollowerText.ts";
+import { describeNprobe } from "../events/commandText.ts";
+import { narratePowerOutage } from "../faults/allDownStory.ts";
+import { describeDelayedRepair } from "../leaderless/leaderlessSettingsText.ts";
+import { describeExclusion, explainAwaitedExclusion, narrateMetadataOutage } from "../leaderless/metadataStories.ts";
+import { COMPUTING_STORY, isComputingRun } from "../selectStory.ts";
+import { createCommandButton, createKillButton, createRealTimeButton, PLAY_BUTTON } from "../storyButtons.ts";
+import { pickFittingHeadline, spellNumber, spellQuantity } from "../storyPhrases.ts";
+import type { Story, StoryButton } from "../storyTypes.ts";
+import { compareModes } from "../writes/modeResultText.ts";
+import { withLateLosses } from "../writes/writeOutcomeText.ts";
+import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
+import { narrateOpenShard } from "./openShardStory.ts";
+import { narrateOutagePreview } from "./outagePreviewStory.ts";
+import { canAddMachine } from "./rebalancePlan.ts";
+import { narrateRebalance, narrateRebalancePreview } from "./rebalanceStories.ts";
+import { narrateRestartOutcome, narrateShardedRestart, withRestartProgress } from "./rollingRestartStories.ts";
+import {
+  acceptsClientWrites,
+  assessShardHealth,
+  createShardedStoryContext,
+  findLeaderObstacle,
+  isPartlyReachable,
+  isUnreachableByClients,
+  type ShardedStoryContext,
+  type ShardedStoryState,
+  type ShardReplicaFrame,
+} from "./shardAvailability.ts";
+import { putShardedClientsFirst } from "./shardedClientExperience.ts";
+import {
+  explainLeaderObstacle,
+  narrateControllerOutage,
+  narrateDeposedLeader,
+  suggestControllerRecovery,
+  withNextTimeout,
+} from "./shardedControllerStories.ts";
+import { describeLimitedAccess, narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
+import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
+import { describeUnderReplication } from "./shardRepairText.ts";
+
+const TOO_FEW = "Too few of their replicas accept writes.";
+
+/** The parts of these stories that differ between leader-based and leaderless shards. */
+interface KindSpecifics {
+  /** The machine that the first button kills; undefined when no machine runs. */
+  readonly victim: (context: ShardedStoryContext) => MachineId | undefined;
+  /** The keyboard shortcut that kills the same machine; empty if no key does that. */
+  readonly killKey: Pick<StoryButton, "key">;
+  /** A sentence ending that says which replicas of a shard accept writes. */
+  readonly savers: string;
+  /** Explains why shards that have no leader cannot accept writes. */
+  readonly noLeaderReason: string;
+}
+
+const KINDS: Readonly<Record<ClusterKind, KindSpecifics>> = {
+  led: {
+    victim: ({ facts }) => pickMachineToKill(facts),
+    killKey: { key: "k" },
+    savers: " and its own leader",
+    noLeaderReason: "They have no leader yet.",
+  },
+  leaderless: {
+    // The key K kills the machine that took the last write, and so a different one each time. The button always names
+    // the first running machine, and so has no key.
+    victim: ({ machines }) => machines.find(({ isUp, shards }) => isUp && shards.length > 0)?.id,
+    killKey: {},
+    savers: " and no leader",
+    noLeaderReason: TOO_FEW,
+  },
+};
+
+/** A button that kills a machine; undefined when no machine runs. */
+function createKillMachineButton(context: ShardedStoryContext, more: "" | " too" = ""): StoryButton | undefined {
+  const { victim, killKey } = KINDS[kindOfCluster(context.cluster)];
+  const id = victim(context);
+  return id && { ...createKillButton(id, `Kill ${machineName(id)}${more}`), ...killKey };
+}
+
+/** Explains why shards cannot accept writes although every machine is available. */
+function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): string {
+  if (stuck.every(({ health }) => findLeaderObstacle(health) !== undefined)) return "Having a leader is not enough.";
+  return stuck.every(({ health }) => health.leaders.length === 0)
+    ? KINDS[kindOfCluster(cluster)].noLeaderReason
+    : hasController(cluster)
+      ? "A write needs a leader and every replica in the in-sync set."
+      : TOO_FEW;
+}
+
+/** Names the shards that would accept writes if a client could reach them. */
+function describeUnreached({ stuck, sharded }: ShardedStoryContext): string | undefined {
+  const names = stuck.flatMap(({ shard, health }) => (isUnreachableByClients(health) ? [shardName(shard)] : []));
+  if (names.length === 0) return undefined;
+  return `${names.length === sharded.shards.length ? "No" : `In ${formatList(names)}, no`} client can reach a replica that accepts writes.`;
+}
+
+/** Describes the shards that still accept writes. Empty if there are none. */
+function describeOtherShards({ stuck, sharded, cluster, facts }: ShardedStoryContext): string {
+  const partial = sharded.shards.filter((_, shard) =>
+    isPartlyReachable(assessShardHealth(sharded, shard, cluster, facts.clients)),
+  ).length;
+  if (partial > 0) return `Only some clients can write to ${spellQuantity(partial, "other shard")}.`;
+  const others = sharded.shards.length - stuck.length;
+  return others === 0
+    ? ""
+    : `${capitalize(spellQuantity(others, "other shard is", "other shards are"))} still available.`;
+}
+
+/** The story when some shards accept no writes. A shard that only lacks a leader recovers by itself. */
+function narrateUnavailableShards(context: ShardedStoryContext): Story {
+  const { stuck, sharded, facts } = context;
+  const names = formatList(stuck.map(({ shard }) => shardName(shard)));
+  const others = sharded.shards.length - stuck.length;
+  const away = describeUnavailableMachines(context);
+  const electing = stuck.every(({ health }) => acceptsClientWrites(health, "next"));
+  const told = {
+    sentence: pickFittingHeadline(
+      others === 0
+        ? "No shard can accept writes."
+        : `${stuck.length === 1 ? "Shard" : "Shards"} ${names} cannot accept writes.`,
+      `${plural(stuck.length, "shard")} cannot accept writes.`,
+    ),
+    reason:
+      joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(context) ?? describeOtherShards(context)) ||
+      explainUnavailableShards(context),
+  };
+  const first = stuck[0]?.health;
+  const refusal = first && narrateMetadataOutage(first, facts.virtualNow, true);
+  if (refusal !== undefined)
+    return {
+      question: "How can writes resume?",
+      step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
+      ...refusal,
+    };
+  if (electing && first?.facts.metadata)
+    return {
+      ...told,
+      question: "When do writes resume?",
+      note: explainAwaitedExclusion(first, true),
+      ...(!facts.playing && { step: PLAY_BUTTON }),
+    };
+  const withController = suggestControllerRecovery(context);
+  if (withController !== undefined) return { ...told, ...withController };
+  if (electing) {
+    const [wait] = stuck.flatMap(({ shard, health }) => explainLeaderObstacle(shard, health) ?? []);
+    if (wait !== undefined)
+      return { ...told, question: "When do writes resume?", note: wait, ...(!facts.playing && { step: PLAY_BUTTON }) };
+    const question = "Who takes over?";
+    if (facts.playing) return { ...told, question, note: "The replicas are holding an election." };
+    return { ...told, question, step: PLAY_BUTTON };
+  }
+  const step = pickBestRecoveryButton(context);
+  const isBeyondRepair = sharded.missing.some(({ obstacle }) => obstacle === "majority");
+  const note = isBeyondRepair ? { note: "A shard without a majority cannot rebuild its replicas." } : {};
+  if (step !== undefined) return { ...told, question: "How can writes resume?", step, ...note };
+  return { ...told, question: "What is happening inside a shard?", step: createShowShardButton(stuck[0]?.shard ?? 0) };
+}
+
+/** The story when some machines are unavailable but every shard still accepts writes. */
+function narrateUnavailableMachines(context: ShardedStoryContext, away: string): Story {
+  const { dead, cutOff, paused, sharded, facts } = context;
+  const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
+  const isAway = ({ machine }: ShardReplicaFrame) => machine !== undefined && missing.has(machine);
+  const hit = sharded.shards.filter(({ copies }) => copies.some(isAway)).length;
+  const limited = describeLimitedAccess(context);
+  const sentence = pickFittingHeadline(
+    `${away}. ${limited ?? "All shards are available."}`,
+    limited ?? `All shards are available without ${plural(missing.size, "machine")}.`,
+  );
+  const bare = sharded.shards.flatMap(({ copies }, shard) =>
+    copies.every((copy) => isAway(copy) || copy.machine === undefined) ? [shardName(shard)] : [],
+  );
+  const spread =
+    hit === 0
+      ? "No shard has a replica there."
+      : `${capitalize(spellNumber(hit))} of ${spellNumber(sharded.shards.length)} shards ${hit === 1 ? "has" : "have"} a replica there, and others elsewhere.`;
+  const exclusion =
+    sharded.shards[0]?.metadata &&
+    describeExclusion(
+      sharded.shards.map((_, shard) => assessShardHealth(sharded, shard, context.cluster, facts.clients)),
+      true,
+    );
+  const healing = facts.config && describeUnderReplication(sharded, facts.config, [...missing]);
+  const reason =
+    bare.length > 0
+      ? `Every replica of ${formatList(bare)} is separated from the other machines.`
+      : (exclusion ?? healing ?? spread);
+  if (sharded.missing.some(({ obstacle }) => obstacle === "room") && canAddMachine(sharded)) {
+    const step = createCommandButton("Add a machine", { kind: "addMachine" });
+    return { sentence, reason, question: "Which replicas would a new machine get?", step };
+  }
+  const next = missing.size === 1 && dead.length === 1 ? createKillMachineButton(context, " too") : undefined;
+  if (next !== undefined) return { sentence, reason, question: "What if a second machine dies?", step: next };
+  return {
+    sentence,
+    reason,
+    question: "What happens after recovery?",
+    step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
+  };
+}
+
+/** Partitions the machines into two halves. Each client stays with its own machine. */
+function createSplitButton({ machines, facts, sharded }: ShardedStoryContext): StoryButton {
+  const half = machines.slice(0, Math.floor(machines.length / 2)).map(({ id }) => id);
+  const clients = facts.clients.map(({ clientId }) => clientId);
+  const rest = machines.slice(half.length).map(({ id }) => id);
+  const groups = [half, rest].map((group) => withAttachedClients(group, clients, sharded));
+  return createRealTimeButton("Partition the network", { kind: "partition", groups });
+}
+
+function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question" | "step"> {
+  const { sharded } = context;
+  if (context.facts.gameDay !== undefined)
+    return {
+      question: "Random faults are on. What if they stop?",
+      step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
+    };
+  const wasDone = (...kinds: readonly string[]) => sharded.commands.some(({ command }) => kinds.includes(command.kind));
+  const first = createKillMachineButton(context);
+  if (first !== undefined && !wasDone("crash")) return { question: "What stops if one machine dies?", step: first };
+  if (hasController(context.cluster) && !wasDone("crashController"))
+    return {
+      question: "What stops if the controller dies?",
+      step: createCommandButton("Kill the controller", { kind: "crashController" }),
+    };
+  if (sharded.machines.length > 1 && !wasDone("partition", "isolate"))
+    return { question: "What if the network splits in half?", step: createSplitButton(context) };
+  return { question: "What is inside one shard?", step: createShowShardButton(0) };
+}
+
+/** The story after acknowledged writes were lost. */
+function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
+  const losses = context.sharded.shards.map(classifyLosses);
+  const isPending = losses.some(({ pending }) => pending > 0);
+  const lost = losses.map((one) => (isPending ? one.pending : one.lost));
+  const total = lost.reduce((sum, one) => sum + one, 0);
+  const lossy = lost.flatMap((one, shard) => (one > 0 ? [shard] : []));
+  const [first] = lossy;
+  if (first === undefined) return undefined;
+  const many = plural(total, "acknowledged write");
+  const where = lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
+  const others = losses.filter((one) => one.lost + one.pending === 0).length;
+  // A successor from the in-sync set lacks writes because its leader had dropped it.
+  const mayDrop =
+    mayDropFollowers(context.cluster) && lossy.every((shard) => context.sharded.shards[shard]?.wasSuccessorInSync);
+  const verb = isPending ? "will lose" : "lost";
+  return {
+    sentence: `${where} ${verb} ${many}.`,
+    reason: withLateLosses(
+      others === 0
+        ? lossy.length === lost.length
+          ? `Every shard ${verb} writes.`
+          : "Every other shard has lost writes already."
+        : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
+      context.sharded.requests,
+      total,
+    ),
+    ...(mayDrop && withDroppingRemedy("Leaders may skip followers", context.cluster)),
+    ...compareModes(context.facts),
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(first),
+  };
+}
+
+function narrateDelayedRepair({ sharded, cluster }: ShardedStoryContext): Story | undefined {
+  const behind = sharded.shards.flatMap(({ unrepaired = [] }, shard) => (unrepaired.length > 0 ? shard : []));
+  const [first, reason] = [behind[0], describeDelayedRepair(cluster)];
+  if (first === undefined || reason === undefined) return undefined;
+  return {
+    sentence: `In ${spellQuantity(behind.length, "shard")}, a replica is missing some writes.`,
+    reason,
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(first),
+  };
+}
+
+function narrateHealthyShards(context: ShardedStoryContext): Story {
+  const { sharded, cluster } = context;
+  const [shards, machines] = [sharded.shards.length, sharded.machines.length];
+  const copies = spellQuantity(cluster.replicaCount, "replica", "replicas");
+  const savers = hasController(cluster) ? " and an appointed leader" : KINDS[kindOfCluster(cluster)].savers;
+  const leader = sharded.shards[0]?.metadata?.group.leader;
+  const detail =
+    leader === undefined
+      ? `A search queries ${describeNprobe(sharded.config.nprobe)}.`
+      : `Every write needs the schema from ${labelMember(leader, true)}, the metadata's leader.`;
+  return {
+    sentence: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
+    reason: `Each shard has ${copies}${savers}. ${detail}`,
+    ...suggestExperiment(context),
+  };
+}
+
+/** A repair delay takes minutes in slow motion. Runs with a controller can skip it, like their other timeouts. */
+function offerShorterWait({
+  sharded,
+  cluster,
+  facts: { playbackRate = 1, virtualNow },
+}: ShardedStoryContext): Pick<Story, "more"> {
+  const [next] = sharded.missing
+    .filter(({ obstacle }) => obstacle === undefined)
+    .sort((a, b) => a.givenUpAt - b.givenUpAt);
+  if (next === undefined || listShardCountdowns(sharded).length > 0) return {};
+  if (hasController(cluster) && next.givenUpAt > virtualNow)
+    return {
+      more: createSkipButton({ endsAt: next.givenUpAt }, virtualNow),
+    };
+  return playbackRate < 1 ? { more: REAL_TIME_BUTTON } : {};
+}
+
+/** The story for the overview of all shards. Undefined if the run is not sharded. */
+export function narrateShardOverview(facts: ShardedStoryState): Story | undefined {
+  const { sharded, config } = facts;
+  if (sharded === undefined || config === undefined) return undefined;
+  const context = createShardedStoryContext(facts, sharded, config.cluster);
+  return (
+    narrateOutagePreview(context) ??
+    narrateRebalancePreview(context) ??
+    withNextTimeout(
+      withOmittedShards(putShardedClientsFirst(narrateMachines(context), context, config), context),
+      context,
+    )
+  );
+}
+
+/** An omission comes first, because nothing else on the screen would give it away. */
+function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, facts }: ShardedStoryContext): Story {
+  const names = omittedFor.flatMap((clients, shard) => (clients.length > 0 ? shardName(shard) : []));
+  if (names.length === 0 || story.warnsOfLoss) return story;
+  const isForAll = omittedFor.every(({ length }) => length === 0 || length === facts.clients.length);
+  const sentence = isForAll
+    ? `Searches silently leave out ${names.length === 1 ? `shard ${names[0]}` : spellQuantity(names.length, "shard")}.`
+    : "Searches silently leave out unreachable shards.";
+  return {
+    ...story,
+    sentence,
+    reason: `Clients are not told that items are missing. ${story.sentence}`,
+  };
+}
+
+function narrateMachines(context: ShardedStoryContext): Story {
+  const { sharded } = context;
+  if (context.stuck.length > 0)
+    return withRestartProgress(
+      { explains: "writeOutage", ...narrateUnavailableShards(context), ...offerShorterWait(context) },
+      sharded.restarts,
+    );
+  if (sharded.restarts !== undefined) return narrateShardedRestart(context, sharded.restarts);
+  const urgent = narrateDeposedLeader(context) ?? narrateIsolatedLeaders(context) ?? narrateControllerOutage(context);
+  if (urgent !== undefined) return urgent;
+  const away = describeUnavailableMachines(context);
+  return away === ""
+    ? (narrateRestartOutcome(context) ??
+        narrateShardLosses(context) ??
+        narrateRebalance(context) ??
+        narrateDelayedRepair(context) ??
+        narrateHealthyShards(context))
+    : { explains: "strayRequests", ...narrateUnavailableMachines(context, away), ...offerShorterWait(context) };
+}
+
+/** Returns the story for whichever is displayed: the overview or a single shard. */
+export function selectShardedStory(state: ViewState): Story | undefined {
+  if (isComputingRun(state)) return COMPUTING_STORY;
+  const { sharded, config } = state;
+  if (sharded === undefined || config === undefined) return undefined;
+  const outage = narratePowerOutage(state);
+  if (outage !== undefined || isShardOverview(state)) return outage ?? narrateShardOverview(state);
+  return narrateOpenShard(createShardedStoryContext(state, sharded, config.cluster), config);
+}

@@ -1,0 +1,102 @@
+/** Buttons shared by the stories about a sharded cluster, including the most effective recovery action. */
+
+import { isClient, MAX_REPLICAS } from "../../../base/ids.ts";
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { machineName, shardName } from "../../../model/protocol/shards/shards.ts";
+import { summarizeController, supposeShardedController } from "../../store/shards/shardedController.ts";
+import { getShardBlockedLinks } from "../../store/shards/shardedSelectors.ts";
+import { type ClusterHealth, findReachableReplicas, isResponsive } from "../clusterHealth.ts";
+import { listControllerRepairs } from "../controller/controllerButtons.ts";
+import { createCommandButton, createHealButton } from "../storyButtons.ts";
+import type { StoryButton } from "../storyTypes.ts";
+import {
+  acceptsClientWrites,
+  assessShardHealth,
+  findLeaderObstacle,
+  isUnreachableByClients,
+  mapReplicasOnMachines,
+  type ShardedStoryContext,
+} from "./shardAvailability.ts";
+
+/** A recovery action and the cluster state that it would produce. */
+interface Remedy {
+  readonly step: StoryButton;
+  readonly after: ShardedClusterFrame;
+}
+
+const HEAL_BUTTON: StoryButton = { ...createHealButton(), key: "h" };
+
+function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly Remedy[] {
+  const healed =
+    sharded.cuts.length === 0
+      ? []
+      : [{ step: HEAL_BUTTON, after: { ...supposeShardedController(sharded, { groups: [] }), cuts: [] } }];
+  const started = dead.map(({ id }) => ({
+    step: createCommandButton(`Restart ${machineName(id)}`, { kind: "restart", replicaId: id }),
+    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], (copy) => ({
+      ...copy,
+      alive: true,
+    })),
+  }));
+  const resumed = paused.map(({ id }) => ({
+    step: createCommandButton(`Resume ${machineName(id)}`, { kind: "resume", replicaId: id }),
+    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], ({ status, ...copy }) => ({
+      ...copy,
+      status: { ...status, conditions: { ...status.conditions, paused: false } },
+    })),
+  }));
+  const controller = summarizeController(sharded);
+  const repaired = (controller ? listControllerRepairs(controller) : []).map(({ step, ...change }) => ({
+    step,
+    after: supposeShardedController(sharded, change),
+  }));
+  return [...healed, ...started, ...resumed, ...repaired];
+}
+
+/** The most running replicas that any one of them can reach, including itself. */
+function largestGroup(health: ClusterHealth): number {
+  return Math.max(
+    0,
+    ...health.alive.filter(isResponsive).map((one) => findReachableReplicas(health, one).filter(isResponsive).length),
+  );
+}
+
+/** With a controller, it matters more which replicas are back than how many. */
+function scoreRecovery(health: ClusterHealth): number {
+  const recovers =
+    (health.facts.controller ?? health.facts.metadata) !== undefined && acceptsClientWrites(health, "next");
+  return largestGroup(health) + (recovers ? MAX_REPLICAS : 0);
+}
+
+/**
+ * Picks the action that reconnects the most replicas in the unavailable shards, or in all shards if none is
+ * unavailable. If clients cannot reach a shard, always picks healing the network. A stopped controller comes next.
+ */
+export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
+  const { stuck, sharded, cluster, facts } = context;
+  if (stuck.some(({ health }) => isUnreachableByClients(health))) return HEAL_BUTTON;
+  const controller = summarizeController(sharded);
+  if (controller !== undefined && controller.status !== "up") return listControllerRepairs(controller)[0]?.step;
+  const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
+  const gain = ({ after }: Remedy) =>
+    shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(after, shard, cluster, facts.clients)), 0);
+  // Healing helps only if the partition separates replicas of an unavailable shard.
+  const separatesReplicas = (shard: number) =>
+    getShardBlockedLinks(sharded, shard).some(({ from, to }) => ![from, to].some(isClient));
+  const canHelp = ({ step }: Remedy) =>
+    step !== HEAL_BUTTON ||
+    stuck.length === 0 ||
+    controller?.fault === "noMajority" ||
+    stuck.some(({ health }) => health.alive.some(({ conditions }) => conditions.lacksMetadata)) ||
+    stuck.some(({ health }) => findLeaderObstacle(health) === "sticky") ||
+    shards.some(separatesReplicas);
+  return listRemedies(context)
+    .filter(canHelp)
+    .toSorted((a, b) => gain(b) - gain(a))[0]?.step;
+}
+
+export function createShowShardButton(shard: number): StoryButton {
+  return { label: `Look inside shard ${shardName(shard)}`, action: { kind: "showShard", shard } };
+}
+
+export const REAL_TIME_BUTTON: StoryButton = { label: "Watch at real speed", action: { kind: "play", rate: 1 } };

@@ -1,0 +1,98 @@
+/** Says what happened to the writes of each replication mode. */
+
+import { plural } from "../../../base/formatText.ts";
+import { countFailures } from "../../../model/protocol/requests/requests.ts";
+import type { ModeResult } from "../../../model/protocol/writes/modeCounts.ts";
+import { MODE_TITLES } from "../../store/clusterKind.ts";
+import { formatCount, formatList } from "../../store/format.ts";
+import { type ModeFacts, rankOtherModes, selectComparedModes } from "../../store/writes/modeResults.ts";
+import { describeFailures } from "../requests/counterText.ts";
+import type { StoryContext } from "../storyContext.ts";
+import type { Story } from "../storyTypes.ts";
+
+/** For example "Quorum mode lost nothing, but 12 writes failed." */
+function summarizeMode(result: ModeResult): string {
+  const { mode, lost, atRisk } = result;
+  const name = `${MODE_TITLES[mode]} mode`;
+  const failed = countFailures(result.failures);
+  if (lost === 0 && atRisk > 0)
+    return `${name} ${result.isRecorded ? "had" : "has"} ${plural(atRisk, "write")} at risk.`;
+  if (lost === 0) return `${name} lost nothing${failed === 0 ? "" : `, but ${plural(failed, "write")} failed`}.`;
+  return `${name} lost ${plural(lost, "write")}${failed === 0 ? "" : `, and ${formatCount(failed)} more failed`}.`;
+}
+
+/** A story's reason has room for this many modes. */
+const MAX_MODES_IN_REASON = 2;
+
+/** The current mode's result as a headline, with the other modes' results below it. Undefined without a comparison. */
+export function compareModes(facts: ModeFacts): Pick<Story, "sentence" | "reason"> | undefined {
+  const modes = selectComparedModes(facts);
+  const current = modes.at(-1);
+  if (current === undefined) return undefined;
+  const others = rankOtherModes(modes);
+  return {
+    sentence: summarizeMode(current),
+    reason: others.slice(0, MAX_MODES_IN_REASON).map(summarizeMode).join(" "),
+  };
+}
+
+/** Reports the replay that a switch has made, until the user's next command. The counters may leave it out. */
+export function describeReplay({ facts, past }: StoryContext): string | undefined {
+  const change = facts.currentBranch?.modeSwitch;
+  if (change?.replayed === undefined || facts.virtualNow < change.at) return undefined;
+  if ((past.done.at(-1)?.event.at ?? 0) > change.at) return undefined;
+  const counted =
+    selectComparedModes(facts).at(-1)?.replay === "excluded" ? " Later faults are counted separately." : "";
+  return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}${counted}`;
+}
+
+/** Sums up the experiment that a heal has ended. A restart has its own story, unless an earlier mode lost writes. */
+export function compareModesAfterRepair(context: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
+  const { facts, past } = context;
+  const last = past.done.at(-1)?.command.kind;
+  const hasEnded = last === "heal" || (last === "restart" && attributeLosses(facts, "lost") !== undefined);
+  const change = facts.currentBranch?.modeSwitch;
+  // The replay of one fault with a quorum has its own story, and the verdict compares the modes.
+  const isQuorumReplay =
+    change?.to === "quorum" && change.replayed === undefined && facts.modes?.at(-1)?.mode === "quorum";
+  if (!hasEnded || isQuorumReplay) return undefined;
+  const reason = describeReplay(context);
+  return reason === undefined ? compareModes(facts) : { sentence: "The run was replayed in the new mode.", reason };
+}
+
+/** Names the modes that acknowledged the writes with this `fate`. Undefined if all belong to the current mode. */
+export function attributeLosses({ modes = [] }: ModeFacts, fate: "lost" | "atRisk"): string | undefined {
+  const lossy = modes.filter((one) => one[fate] > 0);
+  const [first, second] = lossy;
+  if (first === undefined || first === modes.at(-1)) return undefined;
+  const subject = second === undefined && first[fate] === 1 ? "It was" : "They were";
+  return `${subject} acknowledged in ${formatList(lossy.map(({ mode }) => mode))} mode.`;
+}
+
+/** For example "asynchronous mode", if all lost writes belong to modes other than the current one. */
+export function nameEarlierLossModes({ modes = [] }: ModeFacts): string | undefined {
+  const lossy = modes.filter(({ lost, atRisk }) => lost + atRisk > 0);
+  if (lossy.length === 0 || lossy.at(-1) === modes.at(-1)) return undefined;
+  return lossy.length === 1 ? `${lossy[0]?.mode} mode` : "an earlier mode";
+}
+
+/** Every figure of a mode, for its tooltip and the list of guarantees. */
+export function describeModeResult({
+  mode,
+  acknowledged,
+  lost,
+  atRisk,
+  failures,
+  replay,
+  isRecorded,
+}: ModeResult): string {
+  return [
+    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}, and lost ${lost === 0 ? "none" : formatCount(lost)} of them.`,
+    atRisk > 0 ? `${isRecorded ? plural(atRisk, "was", "were") : plural(atRisk, "is", "are")} at risk.` : [],
+    describeFailures(failures) ?? "No write failed.",
+    replay === undefined ? [] : `The replay of the faults from before the switch to this mode is ${replay}.`,
+    isRecorded ? "These figures were recorded before the run was replayed in another mode." : [],
+  ]
+    .flat()
+    .join(" ");
+}

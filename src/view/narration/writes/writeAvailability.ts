@@ -1,0 +1,83 @@
+/** Finds the replicas of a cluster or shard that can complete writes, now or after a failover. */
+import { term } from "../../../base/ids.ts";
+import { type ClusterKind, kindOfCluster } from "../../../model/protocol/config/config.ts";
+import { listReplicaIds } from "../../store/membership/membershipView.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import {
+  type ClusterHealth,
+  canAcknowledgeWrites,
+  canVote,
+  findReachableReplicas,
+  findStoringReplicas,
+} from "../clusterHealth.ts";
+import { findWritableCoordinators } from "../leaderless/leaderlessAvailability.ts";
+
+/** None of these considers whether a client can reach the replicas. */
+interface WriteAvailability {
+  /** The replicas that can complete a write now. */
+  readonly now: (health: ClusterHealth) => readonly ReplicaSummary[];
+  /** The replicas that could complete writes after a failover, or once the in-sync set has adapted. */
+  readonly next: (health: ClusterHealth) => readonly ReplicaSummary[];
+  /** The replicas from which a restarted replica catches up. */
+  readonly sources: (health: ClusterHealth) => readonly ReplicaSummary[];
+}
+
+const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
+  led: {
+    now: (health) => findWritableLeaders(health).filter(({ takeover }) => takeover === undefined),
+    next: findNextLeaders,
+    sources: (health) => newestOf(findWritableLeaders(health)),
+  },
+  // Any running replica may hold hints for another, and a sharded frame does not say which does.
+  leaderless: {
+    now: findWritableCoordinators,
+    next: (health) => (health.facts.metadata ? findWritableCoordinators(health, health.rules) : []),
+    sources: ({ alive }) => alive,
+  },
+};
+
+function findWritableLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
+  return health.leaders.filter((leader) => canAcknowledgeWrites(health, leader));
+}
+
+function newestOf(leaders: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
+  return leaders.filter((one) => leaders.every((other) => other.term <= one.term));
+}
+
+export type When = "now" | "next";
+
+export function findWritableReplicas(health: ClusterHealth, when: When): readonly ReplicaSummary[] {
+  return WRITE_AVAILABILITY[kindOfCluster(health.config)][when](health);
+}
+
+export function findCatchUpSources(health: ClusterHealth): readonly ReplicaSummary[] {
+  return WRITE_AVAILABILITY[kindOfCluster(health.config)].sources(health);
+}
+
+/** `copy` as it would be after it had won the next election. */
+export function asNextLeader({ facts }: ClusterHealth, copy: ReplicaSummary): ReplicaSummary {
+  return { ...copy, role: "leader", term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1) };
+}
+
+function findNextLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
+  const { controller } = health.facts;
+  const connected = controller?.connectedAfterElection ?? controller?.connected;
+  const kept = health.leaders.find(
+    (one) =>
+      canVote(one) &&
+      (controller === undefined
+        ? one.takeover !== undefined && canAcknowledgeWrites(health, one)
+        : one.term === controller.assignment.term && connected?.includes(one.replicaId)),
+  );
+  // A controller never replaces a leader that it hears from, and an elected leader finishes its takeover.
+  if (kept) return health.rules.canAcknowledge(kept.replicaId, findStoringReplicas(health, kept)) ? [kept] : [];
+  return health.alive.filter(canVote).filter((one) => {
+    const voting = findReachableReplicas(health, one).filter(canVote);
+    if (controller === undefined && voting.some(({ role }) => role === "leader")) return false;
+    return health.rules.canFailOver(
+      one.replicaId,
+      listReplicaIds(voting),
+      findStoringReplicas(health, asNextLeader(health, one)),
+    );
+  });
+}

@@ -1,0 +1,38 @@
+/** Compares the measured write latency before and after the last change to the run. */
+
+import { type Micros, ZERO } from "../../../base/units.ts";
+import type { WriteSample } from "../../../model/protocol/frame.ts";
+import type { ClientSummary } from "../../store/runState.ts";
+import type { StoryContext } from "../storyContext.ts";
+
+/** Each value is the latency of an actual write, or undefined if there was none. */
+export interface LatencyComparison {
+  readonly now: Micros | undefined;
+  readonly before: Micros | undefined;
+}
+
+/** The median is taken over this many writes. Later writes are ignored, so that the text stays stable. */
+const SAMPLE_SIZE = 3;
+
+function medianLatency(saves: readonly WriteSample[]): Micros | undefined {
+  return saves.map(({ latency }) => latency).sort((a, b) => a - b)[Math.floor((saves.length - 1) / 2)];
+}
+
+/**
+ * Compares these clients' first writes after the last command or election with their last writes before that command.
+ */
+export function compareWriteLatency({ facts, past }: StoryContext, shops: readonly ClientSummary[]): LatencyComparison {
+  const changed = past.done.at(-1)?.event.at ?? ZERO;
+  const elected = past.events.findLast(({ fact }) => fact.kind === "becameLeader")?.at ?? ZERO;
+  // After rewinding, the list of writes extends beyond the playhead.
+  const shown = past.events.at(-1)?.at ?? ZERO;
+  const before: WriteSample[] = [];
+  const since: WriteSample[] = [];
+  for (const save of facts.lanes.writes) {
+    if (save.at > shown || since.length === SAMPLE_SIZE) break;
+    if (!shops.some(({ clientId }) => clientId === save.client)) continue;
+    if (save.at <= changed) before.push(save);
+    else if (save.at - save.latency >= Math.max(changed, elected)) since.push(save);
+  }
+  return { now: medianLatency(since), before: medianLatency(before.slice(-SAMPLE_SIZE)) };
+}

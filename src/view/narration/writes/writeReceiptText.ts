@@ -1,0 +1,86 @@
+/** Describes a write receipt: the request, its outcome and which replicas have stored it. */
+
+import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import { listAwaitedReplicas, type Receipt } from "../../../model/protocol/requests/receipt.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { describeDuration, formatNames } from "../../store/format.ts";
+import { filterVoters } from "../../store/membership/membershipView.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { describeWriteVersion } from "../events/eventText.ts";
+import { formatReplicaNames } from "../storyPhrases.ts";
+
+/** The displayed outcome of a write. Each has its own sign, so that colour is never the only difference. */
+export type ReceiptState = Receipt["outcome"] | "rolledBack" | "atRisk";
+
+/** The displayed outcome of a write. A rollback replaces an earlier outcome, unless some disk has the write again. */
+export function getReceiptState(
+  { requestId, outcome, rolledBack, copies }: Receipt,
+  eventsAtRisk: readonly ClusterEvent[] = [],
+): ReceiptState {
+  if (eventsAtRisk.some(({ fact }) => fact.kind === "writeLost" && fact.requestId === requestId)) return "atRisk";
+  if (outcome === "lost" || outcome === "discarded") return outcome;
+  return rolledBack.length > 0 && copies.length === 0 ? "rolledBack" : outcome;
+}
+
+const outcomeText: Record<ReceiptState, string> = {
+  pending: "pending",
+  acknowledged: "acknowledged",
+  unknown: "outcome unknown: it may have succeeded",
+  failed: "failed: nothing was written",
+  rolledBack: "rolled back",
+  atRisk: "acknowledged, but at risk",
+  lost: "acknowledged, then lost",
+  discarded: "acknowledged, then discarded by a restore",
+};
+
+/** The outcome of a write in words, such as "acknowledged after 21 ms, redirected once". */
+export function describeReceiptOutcome(receipt: Receipt, state: ReceiptState = getReceiptState(receipt)): string {
+  const { latency, redirects } = receipt;
+  if (receipt.lacksMetadata) return "refused without the metadata's leader: nothing was written";
+  const took = latency === undefined || state !== "acknowledged" ? "" : ` after ${describeDuration(latency)}`;
+  const detour = redirects === 0 ? "" : `, redirected ${redirects === 1 ? "once" : `${redirects} times`}`;
+  return `${outcomeText[state]}${took}${detour}`;
+}
+
+/** A write in words, such as "c1 writes Rain jacket". */
+export function describeReceiptRequest({ clientId, operation }: Receipt): string {
+  const what = operation.kind === "put" ? `writes ${operation.payload.name}` : `deletes ${operation.id}`;
+  return `${shownName(clientId)} ${what}`;
+}
+
+/**
+ * Says which replicas have a write and which are pending. Also reports a lost write that has reappeared, which is
+ * possible only in a leaderless cluster.
+ */
+export function describeReceiptReplication(receipt: Receipt, present: readonly ReplicaSummary[]): string {
+  const { copies, rolledBack, version, outcome } = receipt;
+  if (version === undefined) return `not on any replica's disk${receipt.lacksMetadata ? "" : " yet"}`;
+  const replicas = filterVoters(present);
+  const held = replicas.filter(({ replicaId }) => copies.includes(replicaId));
+  const without = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
+  const isBack = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
+  const parts = [`${isBack ? "back " : ""}on ${held.length} of ${replicas.length} replicas`];
+  const isGone = outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && copies.length === 0);
+  const awaited = listAwaitedReplicas(
+    receipt,
+    present.filter(({ alive }) => alive),
+  );
+  const skipped = without.filter(({ replicaId }) =>
+    held.some(({ conditions }) => conditions.excluded?.includes(replicaId)),
+  );
+  if (skipped.length > 0) parts.push(`${formatReplicaNames(skipped)} left out of quorums`);
+  const others = without.filter((one) => !awaited.includes(one.replicaId) && !skipped.includes(one));
+  if (awaited.length > 0) parts.push(`waiting for ${formatNames(awaited)}`);
+  const areDropped = others.every(({ replicaId }) =>
+    held.some(({ alive, dropped }) => alive && dropped?.includes(replicaId)),
+  );
+  if (others.length > 0 && !isGone)
+    parts.push(`${formatReplicaNames(others)} ${awaited.length > 0 || areDropped ? "not awaited" : "pending"}`);
+  if (rolledBack.length > 0) parts.push(`rolled back on ${formatNames(rolledBack)}`);
+  return parts.join(", ");
+}
+
+/** The place of a write in the log, such as "entry 42 of term 3"; empty before some replica has it. */
+export function describeReceiptEntry({ version }: Receipt): string {
+  return version === undefined ? "" : describeWriteVersion(version);
+}

@@ -1,0 +1,342 @@
+// Breaks clusters with a controller, and judges each story by the model's state and by what the run does next.
+
+import { beforeAll, describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { type Address, CONTROLLER, clientId, controllerMemberId, replicaId } from "../../../../src/base/ids.ts";
+import { between, micros, millis, seconds, ZERO } from "../../../../src/base/units.ts";
+import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
+import { type Command, createKillCommand as kill } from "../../../../src/model/protocol/commands.ts";
+import {
+  type ClusterConfig,
+  DEFAULT_CLUSTER,
+  DEFAULT_WORKLOAD,
+  defaultRun,
+} from "../../../../src/model/protocol/config/config.ts";
+import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
+import { findReelectionTime } from "../../../../src/model/protocol/controller/controllerMembers.ts";
+import { controllerStories } from "../../../../src/view/narration/lazyStories.ts";
+import { describeMembershipImpact } from "../../../../src/view/narration/membership/membershipImpact.ts";
+import type { Story, StoryButton } from "../../../../src/view/narration/selectStory.ts";
+import { findSkipTarget } from "../../../../src/view/store/controller/countdowns.ts";
+import { predictRead } from "../../../../src/view/store/search/readPrediction.ts";
+import { caseCount } from "../../../support/cases.ts";
+import { findFutureProblems, findPresentProblems, formatStory } from "../../../support/controllerClaims.ts";
+import { NarratedRun } from "../../../support/narratedRun.ts";
+import { captureRunFrame } from "../../../support/narrationChecker.ts";
+import { createPicker } from "../../../support/seededPicker.ts";
+
+type Options = Partial<ControllerConfig>;
+
+const [r1, r2] = [replicaId(1), replicaId(2)];
+const LEASE: Options = { lease: millis(400) };
+const LIKE_OPENSEARCH: Options = {
+  pingInterval: seconds(1),
+  failoverAfter: seconds(33),
+  maxLag: seconds(940),
+  detectsDisconnect: true,
+};
+const LIKE_PATRONI: Options = {
+  pingInterval: seconds(10),
+  failoverAfter: seconds(30),
+  lease: seconds(20),
+  maxLag: seconds(65),
+  maxFailoverLag: 150,
+  detectsDisconnect: true,
+};
+
+const separate = (...group: Address[]): Command => ({ kind: "partition", groups: [group] });
+const FAULTS: readonly Command[] = [
+  ...[r1, r2].flatMap((id): Command[] => [
+    kill(id),
+    ...(["crash", "pause", "isolate", "wipe", "refuseWrites", "removeReplica", "replaceReplica"] as const).map(
+      (kind) => ({ kind, replicaId: id }),
+    ),
+    { kind: "slow", replicaId: id, factor: 20 },
+    separate(id, clientId(id)),
+    separate(id, CONTROLLER),
+    { kind: "cut", from: id, to: CONTROLLER },
+    { kind: "cut", from: CONTROLLER, to: id },
+  ]),
+  { kind: "cut", from: r1, to: r2 },
+  { kind: "crashController" },
+  { kind: "pauseController" },
+  separate(CONTROLLER),
+  { kind: "transfer", replicaId: r2 },
+  { kind: "promote", replicaId: r2 },
+  { kind: "addReplica" },
+  { kind: "restartAll", lasts: millis(800), caughtUp: true, leaderLast: true, handOver: false },
+];
+const OWN = { zone: undefined };
+const OWN_MEMBER_FAULTS = [1, 2].flatMap((member): Command[] => [
+  { kind: "crashController", member },
+  { kind: "pauseController", member },
+  separate(controllerMemberId(member)),
+]);
+const MEMBER_FAULTS = [
+  ...FAULTS.filter(({ kind }) => kind !== "slow" && kind !== "removeReplica"),
+  ...OWN_MEMBER_FAULTS,
+];
+const CLUSTERS = [2, 5].flatMap((replicaCount) =>
+  (["synchronous", "quorum", "asynchronous"] as const).map((mode) => ({ replicaCount, mode })),
+);
+
+/** Ignores the button, whose label counts down. */
+const saysSame = (a: Story, b: Story | undefined): boolean =>
+  a.sentence === b?.sentence && a.reason === b.reason && a.question === b.question && a.note === b.note;
+
+function start(options: Options, cluster: Partial<ClusterConfig> = {}, seed = 1) {
+  const controller = { ...DEFAULT_CONTROLLER, ...options };
+  const narrated = new NarratedRun({
+    ...defaultRun(seed),
+    cluster: {
+      ...DEFAULT_CLUSTER,
+      replicaCount: 2,
+      mode: "synchronous",
+      writeQuorum: 2,
+      readQuorum: 1,
+      ...cluster,
+      controller,
+    },
+    workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 10 },
+  });
+  const { run } = narrated;
+  if (!(run instanceof InlineRun)) throw new Error("expected a cluster without shards");
+  narrated.storyAfter(seconds(1));
+  const give = (command: Command, span = seconds(2)): Story => {
+    narrated.give(command);
+    return narrated.storyAfter(span);
+  };
+  const press = (button: StoryButton | undefined, span = seconds(2)): Story => {
+    const { action } = present(button, "a button");
+    if (action.kind === "skip")
+      return narrated.storyAfter(between(run.at, findSkipTarget(run.state.config, action.countdown)));
+    if (action.kind === "give")
+      for (const command of action.commands) if (command.kind !== "nextMessage") narrated.give(command);
+    return narrated.storyAfter(span);
+  };
+  /** Samples the story densely at first, and until every timeout but a very long `maxLag` has ended. */
+  const watch = (): readonly string[] => {
+    const end = run.at + 1.5 * controller.failoverAfter + findReelectionTime(controller) + seconds(6);
+    const samples: { story: Story; at: typeof run.at }[] = [];
+    const problems: string[] = [];
+    for (
+      let gap = 0;
+      run.at < end;
+      gap = Math.min(Math.round(1.15 * gap) + millis(4), controller.failoverAfter / 4, seconds(2))
+    ) {
+      const story = narrated.storyAfter(micros(gap));
+      samples.push({ story, at: run.at });
+      problems.push(...findPresentProblems(story, run.state));
+    }
+    const events = narrated.eventsSince(0);
+    for (const [index, { story, at }] of samples.entries()) {
+      if (saysSame(story, samples[index - 1]?.story)) continue;
+      const changed = samples.findIndex((later) => later.at > at && !saysSame(story, later.story));
+      problems.push(
+        ...findFutureProblems({ story, at, shownUntil: samples[changed - 1]?.at ?? run.at }, events, run.state),
+      );
+    }
+    return [...new Set(problems)];
+  };
+  return { run, store: narrated.store, give, press, watch, story: () => narrated.storyAfter(ZERO) };
+}
+
+beforeAll(controllerStories.load);
+
+describe("stories with a controller", () => {
+  const singleFaults = CLUSTERS.flatMap((cluster) =>
+    [{}, LEASE].flatMap((options) => FAULTS.map((fault) => ({ cluster, options, fault }))),
+  );
+
+  it.each(singleFaults.filter((_, index) => index % caseCount(1, 13) === 0))(
+    "are true after a fault and the suggested step: %j",
+    ({ cluster, options, fault }) => {
+      const { give, press, watch, story } = start(options, cluster);
+      give(fault, ZERO);
+      expect(watch()).toEqual([]);
+      if (story().step !== undefined) press(story().step, ZERO);
+      expect(watch()).toEqual([]);
+    },
+  );
+
+  it.each(Array.from({ length: caseCount(150, 3) }, (_, index) => index + 1))(
+    "are true under combined faults, with seed %i",
+    (seed) => {
+      const pick = createPicker(seed, 30);
+      const options = {
+        ...pick({}, LEASE, { demoteAfter: seconds(2) }, { maxLag: seconds(2) }, LIKE_OPENSEARCH, LIKE_PATRONI),
+        ...pick<Options>({}, { minInSync: 2 }, { uncleanElection: true }, { uncleanElection: false }),
+      };
+      const cluster = pick(...CLUSTERS);
+      const { run, give, press, watch, story } = start(options, cluster, seed);
+      for (let round = 0; round < 4; round += 1) {
+        const { step } = story();
+        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
+        else give(pick(...FAULTS), ZERO);
+        expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
+      }
+    },
+  );
+
+  it.each(Array.from({ length: caseCount(150, 3) }, (_, index) => index + 1))(
+    "are true with members, promotion and sticky clients, with seed %i",
+    (seed) => {
+      const pick = createPicker(seed, 31);
+      const options = {
+        ...pick<Options>(
+          {},
+          LEASE,
+          LIKE_PATRONI,
+          { ...LIKE_PATRONI, failsafe: true },
+          { ...LIKE_PATRONI, inSyncChanges: "nextLoop" },
+        ),
+        ...pick<Options>({ members: "shared" }, { members: "shared", minMembers: 3 }, { members: [OWN, OWN, OWN] }),
+        ...pick<Options>({}, { promotionTime: seconds(1) }),
+        ...pick<Options>({}, { client: "sticky", silenceFrom: "missedPing" }, { minFollowers: 1 }),
+      };
+      const cluster = { ...pick(...CLUSTERS), replicaCount: pick(2, 3) };
+      const { run, give, press, watch, story } = start(options, cluster, seed);
+      for (let round = 0; round < 4; round += 1) {
+        const { step } = story();
+        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
+        else give(pick(...MEMBER_FAULTS), ZERO);
+        expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
+      }
+    },
+  );
+
+  it("explain a lost majority, and offer the machine that restores it", () => {
+    const { give, press } = start({ ...LIKE_PATRONI, members: "shared" }, { mode: "asynchronous" });
+    const stories = [give(kill(r2))];
+    for (let step = 0; step < 2; step += 1) stories.push(press(stories.at(-1)?.step, millis(200)));
+    expect(stories.map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "The controller has lost its majority. Writes continue. | 1 of 2 controller members is not a majority. r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
+        "Writes have stopped: r1's lease has run out. | Only the controller can appoint a leader. 1 of 2 controller members is not a majority. | How can writes resume? | Restart r2",
+        "r2 is back and has caught up. | Only r1 is in the in-sync set. | What if r1 is isolated? | Isolate r1 | r1's clients will be isolated with it.",
+      ]
+    `);
+  });
+
+  it("follow an election, the restarted timeout, the promotion and a sticky client", () => {
+    const options: Options = { ...LIKE_OPENSEARCH, members: "shared", promotionTime: seconds(2), client: "sticky" };
+    const { give, press } = start(options, { replicaCount: 3 });
+    const stories = [give({ kind: "crash", replicaId: r1 })];
+    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.step));
+    expect(stories.map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "Writes have stopped: the leader r1 is down. | The controller can appoint nobody until its members have elected one of them to lead it. | What happens after the election? | Skip ahead 32 s",
+        "Writes have stopped: the leader r1 is down. | The controller's election restarted r1's timeout of 33 s. | Can another replica take over? | Skip ahead 33 s",
+        "The new leader r3 does not accept writes yet. | The controller has appointed r3, but its promotion takes 2 s. | What happens when the time is up? | Skip ahead 2 s",
+        "r3 is the leader, but the clients stay with r1. | These clients are sticky: they look for a new leader only when r1 refuses them. Silence is not enough. | What makes them move? | Restart r1",
+      ]
+    `);
+  });
+
+  it.each(
+    FAULTS.flatMap((fault) => [2, 3].map((replicaCount) => ({ fault, replicaCount }))).filter(
+      (_, index) => index % caseCount(1, 13) === 0,
+    ),
+  )("are true if the leader may drop followers: %j", ({ fault, replicaCount }) => {
+    const options: Options = {
+      dropFollowerAfter: millis(400 * (replicaCount - 1)),
+      members: "shared",
+      minMembers: 3,
+      keepsTimers: true,
+    };
+    const { give, press, watch, story } = start(options, { replicaCount });
+    give(fault, ZERO);
+    expect(watch()).toEqual([]);
+    if (story().step !== undefined) press(story().step, ZERO);
+    expect(watch()).toEqual([]);
+  });
+
+  it("follow a leader that drops its follower, up to the loss and its remedy", () => {
+    const { give, press } = start({ dropFollowerAfter: millis(500) });
+    const alone = give(separate(r1, clientId(1)), seconds(5));
+    expect([alone, press(alone.step)].map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "r1 was replaced, but can still acknowledge writes. | r1 has stopped waiting for r2. That puts its writes at risk, because r2 now leads. | What becomes of those writes? | Heal the network",
+        "15 acknowledged writes were lost. | r1 had stopped waiting for r2. Raise “Minimum in sync” (Qdrant: write_consistency_factor) and add a replica. | Show me | How could that happen? | Explain the loss | Without another replica, one failure would stop all writes.",
+      ]
+    `);
+  });
+
+  it("skip the wait for a paused follower", () => {
+    const { give, press } = start(LIKE_OPENSEARCH);
+    const waiting = give({ kind: "pause", replicaId: r2 }, seconds(12));
+    expect(formatStory(waiting)).toMatchInlineSnapshot(
+      `"Writes are waiting for r2. | r2 is paused, but still in the in-sync set. The controller gives up on r2 after 33 s of silence. | Can r1 continue alone? | Skip ahead 20 s"`,
+    );
+    expect(formatStory(press(waiting.step))).toMatchInlineSnapshot(
+      `"r2 is paused. Writes continue. | Only r1 is in the in-sync set. A write is acknowledged with a single copy. | What will r2 know when it resumes? | Resume r2"`,
+    );
+  });
+
+  it("do not blame a follower for writes that never reach the leader", () => {
+    expect(start(LIKE_OPENSEARCH).give({ kind: "isolate", replicaId: r1 }).sentence).toBe(
+      "No client can reach the leader r1.",
+    );
+  });
+
+  it("follow an isolated leader through its lease, the failover and the loss", () => {
+    const { give, press } = start(LIKE_PATRONI, { mode: "asynchronous" });
+    const stories = [give(separate(r1, clientId(1)))];
+    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.step));
+    expect(stories.map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "Only c1 can write, and its writes are at risk. | r1 is cut off from the controller. r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
+        "Writes have stopped: r1's lease has run out. | The controller gives up on r1 after 30 s of silence. | Can another replica take over? | Skip ahead 10 s",
+        "The new leader r2 is missing 64 acknowledged writes. | r2 was appointed from outside the in-sync set (an unclean election). Only r1 has the missing data. | Can r1 bring them back? | Heal the network",
+        "64 acknowledged writes were lost. | r2 was appointed from outside the in-sync set (an unclean election). | Show me | What if writes waited for every replica? | Switch to synchronous",
+      ]
+    `);
+  });
+
+  it.each([
+    ["step", /^r1 is back and is the leader again/],
+    ["more", /is missing \d+ acknowledged writes.*promoted from outside the in-sync set/],
+  ] as const)("offer two ways out when only a stale replica is left: %s", (button, outcome) => {
+    const { give, press } = start({});
+    give(kill(r2));
+    give(kill(r1));
+    const stuck = give({ kind: "restart", replicaId: r2 });
+    expect(formatStory(stuck)).toContain("writes that it lacks. | Promote r2 | How can writes resume? | Restart r1");
+    expect(formatStory(press(stuck[button]))).toMatch(outcome);
+  });
+
+  it("offer to promote the replica with the longest log", () => {
+    const { give } = start({}, { replicaCount: 3 });
+    for (const id of [r2, replicaId(3), r1]) give(kill(id));
+    give({ kind: "restart", replicaId: r2 });
+    expect(give({ kind: "restart", replicaId: replicaId(3) }).more?.label).toBe("Promote r3");
+  });
+
+  it.each([
+    [1, "Restart the controller"],
+    [2, "Restart r2"],
+  ])("pick the repair that restores writes when minInSync is %i", (minInSync, label) => {
+    const { give, press } = start({ minInSync });
+    give({ kind: "crashController" });
+    const { step } = give(kill(r2));
+    expect(step?.label).toBe(label);
+    expect(press(step).sentence).toContain("Writes continue.");
+  });
+});
+
+it("predicts that a linearizable read waits for the in-sync set, and only for that set", () => {
+  const { run, give, press } = start(LIKE_OPENSEARCH, { readPolicy: "linearizable" });
+  const { step } = give({ kind: "pause", replicaId: r2 });
+  expect(predictRead(captureRunFrame(run), clientId(1)).replicaId).toBeUndefined();
+  press(step);
+  expect(predictRead(captureRunFrame(run), clientId(1)).replicaId).toBe(r1);
+});
+
+it("predicts the effect of a membership change on the in-sync set", () => {
+  const { run, store, give } = start({});
+  const predict = () =>
+    describeMembershipImpact(run.state.config.cluster, store.getState(), { joining: 1, leaving: [] });
+  expect(predict()).toBe("In-sync set: up to 3 of 3.");
+  give({ kind: "crashController" });
+  expect(predict()).toBe("Waits until a leader reaches the controller.");
+});

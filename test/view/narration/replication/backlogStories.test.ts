@@ -1,0 +1,163 @@
+// "Slow down" builds a backlog that a search can show, and "Restore normal speed" clears it, all without an election.
+
+import { describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
+import { millis, seconds } from "../../../../src/base/units.ts";
+import { datasetByName } from "../../../../src/data/dataset.ts";
+import { queryReplica } from "../../../../src/host/replicaRunner.ts";
+import { compareSearch, type SearchableRun } from "../../../../src/host/searchComparison.ts";
+import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
+import { DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
+import { DEFAULT_SHARDS } from "../../../../src/model/protocol/shards/shards.ts";
+import { createTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
+import { performStoryAction } from "../../../../src/view/controllers/storyActions.ts";
+import { controllerStories } from "../../../../src/view/narration/lazyStories.ts";
+import { narrateStorefront } from "../../../../src/view/narration/search/storefrontStories.ts";
+import { createStoryContext } from "../../../../src/view/narration/storyContext.ts";
+import type { Story } from "../../../../src/view/narration/storyTypes.ts";
+import { deriveCustomerState } from "../../../../src/view/ui/shared/hooks/useCustomer.ts";
+import { caseCount } from "../../../support/cases.ts";
+import { buildMenuConfig, MenuRun } from "../../../support/menuRun.ts";
+
+const [r1, r3, r4] = [replicaId(1), replicaId(3), replicaId(4)];
+
+const countElections = (page: MenuRun): number =>
+  page.eventsSince(seconds(1)).filter(({ fact }) => fact.kind === "electionStarted").length;
+
+async function readSearchStory({ run, store }: MenuRun): Promise<Story> {
+  if (!(run instanceof InlineRun)) throw new Error("The run has shards.");
+  const state = store.getState();
+  const { config } = run.state;
+  const stores: SearchableRun = {
+    isExact: true,
+    look: async (id, name, ...about) => queryReplica(present(run.replicas.get(id), "a replica"), name, ...about),
+  };
+  const comparison = await compareSearch(run.state, stores, present(state.question.vector, "a query"), 5);
+  const watching = deriveCustomerState(present(state.watched, "an open search"), comparison, {
+    ...state,
+    config,
+    policy: undefined,
+  });
+  return narrateStorefront(createStoryContext(state, config), watching);
+}
+
+const CASES = [1, 2, 3]
+  .flatMap((round) => [
+    { replicaCount: 5, writesPerSecond: 5, talk: 120, round },
+    { replicaCount: 3, writesPerSecond: 1, talk: 10, round },
+    { replicaCount: 3, writesPerSecond: 50, talk: 5, round },
+    { replicaCount: 9, writesPerSecond: 5, talk: 60, round },
+    { replicaCount: 4, writesPerSecond: 20, talk: 60, round },
+    { replicaCount: 7, writesPerSecond: 2, talk: 120, round },
+  ])
+  .map((one, seed) => ({ ...one, seed }))
+  .slice(0, caseCount(18, 3));
+
+describe.each(["asynchronous", "quorum", "leaderless"] as const)("in %s mode", (mode) => {
+  async function slowDown(id: ReplicaId): Promise<MenuRun> {
+    const page = new MenuRun(buildMenuConfig({ mode }));
+    await page.choose(id, "Slow down");
+    return page;
+  }
+
+  it.each(CASES)(
+    "one of $replicaCount replicas falls behind at $writesPerSecond writes a second, and recovers (seed $seed)",
+    async ({ replicaCount, writesPerSecond, talk, round, seed }) => {
+      // A leaderless queue counts items, so it needs more of them than the tiny data set has.
+      const config = buildMenuConfig({ mode, replicaCount }, { writesPerSecond }, seed);
+      const page = new MenuRun(config, undefined, datasetByName("colours"));
+      const id = replicaId(round === 2 ? 2 : replicaCount);
+      await page.choose(id, "Slow down");
+      expect(page.storyAfter(seconds(5)).sentence).toContain(`r${id} is falling behind.`);
+      expect(page.replica(id).lag).toBeGreaterThan(seconds(1.5));
+      expect(page.replica(id).queueDepth).toBeGreaterThanOrEqual(Math.min(10, 1.5 * writesPerSecond));
+      expect(page.storyAfter(seconds(talk)).sentence).toContain(`r${id} is falling behind.`);
+      await page.choose(id, "Restore normal speed");
+      expect(page.storyAfter(millis(1)).sentence).toMatch(/at normal speed and (catching|has caught) up/);
+      expect(page.storyAfter(seconds(8)).sentence).toBe(`r${id} is at normal speed and has caught up.`);
+      expect(countElections(page)).toBe(0);
+    },
+  );
+
+  it.each([r3, r4])("a search on r%i is stale until its speed is restored", async (id) => {
+    const page = await slowDown(id);
+    const stale = /^Slow r\d lacks \d+ writes/;
+    await performStoryAction(page.services, present(page.storyAfter(seconds(5)).step, "a button").action);
+    expect((await readSearchStory(page)).sentence).toMatch(stale);
+    page.storyAfter(seconds(15));
+    await page.choose(id, "Search here");
+    const { sentence, reason, step } = await readSearchStory(page);
+    expect(sentence).toMatch(stale);
+    expect(reason.includes("merges the results of three replicas")).toBe(mode === "leaderless");
+    await performStoryAction(page.services, present(step, "a button").action);
+    page.storyAfter(seconds(3));
+    expect((await readSearchStory(page)).sentence).toBe(`r${id} is at normal speed and has caught up.`);
+  });
+
+  it("no customer is said to see the results of a replica that no client reaches", async () => {
+    const page = await slowDown(r4);
+    page.storyAfter(seconds(5));
+    await page.choose(r4, "Search here");
+    page.give({ kind: "isolate", replicaId: r4 });
+    page.storyAfter(millis(100));
+    expect((await readSearchStory(page)).reason).toBe("These results are stale, but no client can reach r4.");
+  });
+});
+
+it("searches on an isolated replica, not on the one that its client has moved to", async () => {
+  const page = new MenuRun(buildMenuConfig({}));
+  await page.choose(r3, "Isolate");
+  page.storyAfter(seconds(3));
+  await page.choose(r3, "Search here");
+  expect(page.store.getState().watched?.server).toBe(r3);
+});
+
+it("keeps a query that the user typed", async () => {
+  const config = buildMenuConfig({});
+  const page = new MenuRun(config);
+  await page.choose(r3, "Slow down");
+  page.storyAfter(seconds(5));
+  page.store.getState().ask(createTextQuery(config.workload, "red"));
+  await page.choose(r3, "Search here");
+  expect(page.store.getState().question.text).toBe("red");
+});
+
+it.each([3, 5, 9])("a slowed leader of %i replicas stays in office", async (replicaCount) => {
+  const page = new MenuRun(buildMenuConfig({ replicaCount }));
+  await page.choose(r1, "Slow down");
+  expect(page.storyAfter(seconds(15)).sentence).toBe("r1 is slow, and so are writes.");
+  expect(countElections(page)).toBe(0);
+});
+
+it("synchronous writes wait for a slowed follower, and then time out", async () => {
+  const page = new MenuRun(buildMenuConfig({ mode: "synchronous" }));
+  await page.choose(r3, "Slow down");
+  expect(page.storyAfter(seconds(2)).sentence).toBe("r3 is slow, and so are writes.");
+  expect(page.storyAfter(seconds(15)).sentence).toBe("Writes are failing.");
+  await page.choose(r3, "Restore normal speed");
+  expect(page.storyAfter(seconds(3)).sentence).toBe("r3 is at normal speed and has caught up.");
+  expect(countElections(page)).toBe(0);
+});
+
+it("does not offer to overload a machine that other shards share", () => {
+  const page = new MenuRun(buildMenuConfig({ replicaCount: 3 }), DEFAULT_SHARDS);
+  const names = page
+    .menuOf(r3)
+    .flatMap((entry) => entry.choices ?? entry)
+    .map(({ name }) => name);
+  expect(names).toContain("Process");
+  expect(names).not.toContain("Slow down");
+});
+
+it("a controller keeps its leader while a follower falls behind", async () => {
+  await controllerStories.load();
+  const page = new MenuRun(buildMenuConfig({ mode: "asynchronous", controller: DEFAULT_CONTROLLER }));
+  await page.choose(r3, "Slow down");
+  page.storyAfter(seconds(5));
+  expect(page.replica(r3).lag).toBeGreaterThan(seconds(1.5));
+  await page.choose(r3, "Restore normal speed");
+  page.storyAfter(seconds(5));
+  expect(page.replica(r3).lag).toBeLessThan(seconds(1));
+  expect(page.replica(r1)).toMatchObject({ role: "leader", term: 1 });
+});
