@@ -195,7 +195,7 @@ function renderMissIndex(evidence: readonly Evidence[]): string {
 function renderHeadline(evidence: readonly Evidence[]): string {
   const predicted = evidence.filter(({ kind }) => kind === "prediction");
   const sides = groupBySide(predicted).map(([side, cells]) => `${formatCount(listPredicted(cells))} for ${side}`);
-  return `We committed the drill's predictions first, and then ran the same failures on real databases. **${formatCount(listPredicted(predicted))} predictions held:** ${formatList(sides)}.`;
+  return `After fitting the model to real databases, we committed its predictions for untried cases, and then ran those cases on real servers. **${formatCount(listPredicted(predicted))} predictions held:** ${formatList(sides)}.`;
 }
 
 /** The generated sections of each page, by its path from the repository's root. */
