@@ -9,11 +9,10 @@ import type { Placement } from "../../../../../src/model/protocol/shards/shards.
 import { shardedGauges } from "../../../../../src/model/shards/shardedGauges.ts";
 import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
-import { Diagram } from "../../../../../src/view/ui/views/Diagram.tsx";
 import { buildHashRing, layOutRing, type RingArc } from "../../../../../src/view/ui/views/ring/hashRing.ts";
 import { spreadLabels } from "../../../../../src/view/ui/views/ring/spreadLabels.ts";
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
-import { renderPart } from "../../../../support/renderPart.tsx";
+import { renderApp } from "../../../../support/renderApp.tsx";
 import { captureShardedFrame, createMonitoredShardedRun } from "../../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../../support/tinyDataset.ts";
 import "../../../../../src/view/ui/views/ring/HashRingDiagram.tsx";
@@ -83,10 +82,7 @@ it("separates labels across the top of the ring, and leaves a lone label in plac
 
 it("describes the ring in words, and shows each answer only after its question", async () => {
   mockDesktopViewport();
-  const { store } = await renderPart(<Diagram name="ring" />, {
-    frame: runChange("ring", config.seed, 1, [JOIN]).frame,
-    shows: "plain",
-  });
+  const { store } = await renderApp({ frame: runChange("ring", config.seed, 1, [JOIN]).frame, shows: "plain" });
   const answer = { reveal: ZERO, value: 4, curve: [], provided: [] };
   const plan = lesson.chapter.scenes.map(({ ask }) => ({ at: ZERO, answer: ask && answer }));
   const show = (at: number, step: LessonPhase) =>

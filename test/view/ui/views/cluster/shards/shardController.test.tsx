@@ -8,7 +8,6 @@ import ShardGrid from "../../../../../../src/view/ui/views/cluster/shards/ShardG
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
 import { renderPart } from "../../../../../support/renderPart.tsx";
 import { captureShardedFrame, runAfter, startShardsWithController } from "../../../../../support/shardedClusters.ts";
-import "../../../../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 
 beforeEach(mockDesktopViewport);
 

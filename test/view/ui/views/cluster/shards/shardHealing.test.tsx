@@ -14,7 +14,6 @@ import {
   shardedTestConfig,
 } from "../../../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../../../support/tinyDataset.ts";
-import "../../../../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 
 beforeEach(mockDesktopViewport);
 
