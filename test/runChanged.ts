@@ -2,7 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { parseCLI, startVitest } from "vitest/node";
-import { addFileReaders } from "./support/fileReaders.ts";
+import { addFileReaders, needsAllTests } from "./support/fileReaders.ts";
 
 function listFiles(...gitArguments: readonly string[]): readonly string[] {
   const names = execFileSync("git", [...gitArguments, "-z"], { encoding: "utf8" });
@@ -10,7 +10,7 @@ function listFiles(...gitArguments: readonly string[]): readonly string[] {
 }
 
 const changed = [
-  ...listFiles("diff", "HEAD", "--name-only", "--relative"),
+  ...listFiles("diff", "HEAD", "--name-only", "--no-renames", "--relative"),
   ...listFiles("ls-files", "--others", "--exclude-standard"),
 ];
 
@@ -18,12 +18,12 @@ if (changed.length === 0) {
   console.log("There are no uncommitted changes.");
 } else {
   const { filter, options } = parseCLI(["vitest", "run", ...process.argv.slice(2)]);
-  const related = [...addFileReaders(changed)];
+  const selection = needsAllTests(changed) ? {} : { related: [...addFileReaders(changed)] };
   const vitest = await startVitest("test", filter, {
     project: ["unit", "view"],
     passWithNoTests: true,
     ...options,
-    related,
+    ...selection,
   });
   await vitest.exit();
 }
