@@ -242,7 +242,10 @@ export function warnAboutUnusedOptions(
     ...check(["cluster", "rules"], file.cluster?.rules ?? {}),
     ...check(["cluster", "controller"], file.cluster?.controller ?? {}),
     ...check(["cluster", "leaderless"], file.cluster?.leaderless ?? {}),
+    ...check(["cluster", "metadata"], (config.cluster.metadata && file.cluster?.metadata) ?? {}),
+    ...check(["cluster", "searchIndex"], file.cluster?.searchIndex ?? {}),
     ...check(["workload"], file.workload ?? {}),
+    ...check(["shards"], file.shards ?? {}),
     ...(file.actions ?? []).flatMap((action, position) =>
       action.do.startsWith("set")
         ? check(["actions", position], action, parseDuration(action.at ?? action.every ?? "0s"))
