@@ -99,8 +99,8 @@ function createRepair(action: DecodedAction): FaultAction | undefined {
 function endOf(file: ActionFile) {
   if (file.for === undefined) return undefined;
   if (isReversibleSetting(file)) return { action: form.read(file), isFault: false };
-  const inverse = createRepair(form.read(file));
-  return inverse && { action: inverse, isFault: true };
+  const repair = createRepair(form.read(file));
+  return repair && { action: repair, isFault: true };
 }
 
 /** The machines that can be in each zone, given the machines that `actions` add and remove. */
