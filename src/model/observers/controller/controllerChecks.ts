@@ -15,10 +15,11 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import { listRunningReplicas } from "../../cluster/quorumHealth.ts";
 import type { Member } from "../../cluster/world.ts";
 import { isDisconnected } from "../../network/network.ts";
-import { minimumInSync, silenceLimitOf } from "../../protocol/config/effectiveConfig.ts";
+import { minimumInSync } from "../../protocol/config/effectiveConfig.ts";
 import type { ControllerConfig } from "../../protocol/controller/controller.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import type { VerdictName } from "../../protocol/guarantees/verdict.ts";
+import { findAppointmentDelay } from "../../protocol/replication/failoverTime.ts";
 import type { ObservedState } from "../../protocol/replication/replicaWork.ts";
 import type { Effect } from "../../protocol/replication/step.ts";
 import { lastLogIndex } from "../../replica/log.ts";
@@ -157,7 +158,7 @@ export class ControllerChecks {
     }
     const awaitsLag = heard.some((id) => !company.includes(id));
     const loops = inSyncChanges === undefined ? 0 : 2 * pingInterval;
-    const detection = silenceLimitOf(this.config) + pingRoundOf(this.config);
+    const detection = findAppointmentDelay(this.config) + pingRoundOf(this.config);
     const timeouts = detection + demoteAfter + loops + (awaitsLag ? maxLag : 0);
     const since = later(this.stalledSince, this.calmSince);
     if (now - since < timeouts + TIMEOUTS_IN_SPAN * this.health.longestTimeout) return undefined;

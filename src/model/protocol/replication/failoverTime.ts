@@ -11,10 +11,15 @@ import {
 import type { ControllerConfig } from "../controller/controller.ts";
 import { findReelectionTime } from "../controller/controllerMembers.ts";
 
+/** The longest that a working controller waits before it replaces a silent leader. The Liveness check allows as long. */
+export function findAppointmentDelay(controller: ControllerConfig): Micros {
+  return silenceLimitOf(controller);
+}
+
 /** Includes the controller's own election, because its leading member may fail together with the leader. */
 export function findControllerFailoverTime(controller: ControllerConfig): Micros {
   // With `keepsTimers`, the first two overlap, so the sum is only an upper bound.
-  return micros(findReelectionTime(controller) + silenceLimitOf(controller) + (controller.promotionTime ?? 0));
+  return micros(findReelectionTime(controller) + findAppointmentDelay(controller) + (controller.promotionTime ?? 0));
 }
 
 /** The longest time until another leader takes writes, apart from latency and split votes. Undefined if writes need none. */
