@@ -12,7 +12,7 @@ import { hasItem } from "./acknowledgedItems.ts";
 import { validateBackup, validateRestore } from "./backups.ts";
 import { validateBulkDelete } from "./bulkDelete.ts";
 import { validateControllerCommand } from "./controllerHost.ts";
-import { isFault, validateFault } from "./faults.ts";
+import { isReplicaCommand, validateFault } from "./faults.ts";
 import { currentClusterConfig } from "./membership.ts";
 import { validateOperatorCommand } from "./operatorRequests.ts";
 import { explainUnsupportedCommand } from "./unsupportedCommands.ts";
@@ -129,7 +129,7 @@ export function validateCommand(state: World, command: Command): Problem {
 }
 
 function validateAgainstState(state: World, command: Command): Problem {
-  if (isFault(command)) return validateFault(state, command);
+  if (isReplicaCommand(command)) return validateFault(state, command);
   if (isControllerCommand(command)) return validateControllerCommand(state, command);
   switch (command.kind) {
     case "message":

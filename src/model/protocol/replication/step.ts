@@ -48,14 +48,39 @@ export const HEALTHY: FaultConditions = {
   extraDiskSync: ZERO,
 };
 
-/** True if the conditions excuse a replica's lack of progress in any type of cluster. */
-export function isImpaired({ paused, slowFactor, refusesWrites, distance }: FaultConditions): boolean {
-  return paused || slowFactor !== 1 || refusesWrites || distance !== undefined;
+interface ConditionTraits {
+  /** It can keep writes from committing in any type of cluster, so the checkers expect no progress. */
+  readonly impairs: boolean;
+  /** It stays with a shard's replica that moves. The replica gets the other conditions from its new machine. */
+  readonly staysWithReplica: boolean;
 }
 
-/** The conditions that stay with a replica when it moves. It gets the others from its new machine. */
-export function pickOwnConditions({ refusesWrites }: FaultConditions): Partial<FaultConditions> {
-  return { refusesWrites };
+const CONDITION_TRAITS: Readonly<Record<keyof FaultConditions, ConditionTraits>> = {
+  paused: { impairs: true, staysWithReplica: false },
+  slowFactor: { impairs: true, staysWithReplica: false },
+  refusesWrites: { impairs: true, staysWithReplica: true },
+  clockOffset: { impairs: false, staysWithReplica: false },
+  clockDrift: { impairs: false, staysWithReplica: false },
+  clockSince: { impairs: false, staysWithReplica: false },
+  extraDiskSync: { impairs: false, staysWithReplica: false },
+  distance: { impairs: true, staysWithReplica: false },
+  lacksMetadata: { impairs: false, staysWithReplica: false },
+  excluded: { impairs: false, staysWithReplica: false },
+};
+
+const CONDITION_NAMES = Object.keys(CONDITION_TRAITS).filter(
+  (name): name is keyof FaultConditions => name in CONDITION_TRAITS,
+);
+const IMPAIRING_CONDITIONS = CONDITION_NAMES.filter((name) => CONDITION_TRAITS[name].impairs);
+
+export function isImpaired(conditions: FaultConditions): boolean {
+  return IMPAIRING_CONDITIONS.some((name) => conditions[name] !== HEALTHY[name]);
+}
+
+/** An absent condition stays absent, because even an undefined field can change the run hash. */
+export function pickOwnConditions(conditions: FaultConditions): Partial<FaultConditions> {
+  const own = CONDITION_NAMES.filter((name) => CONDITION_TRAITS[name].staysWithReplica && name in conditions);
+  return Object.fromEntries(own.map((name) => [name, conditions[name]]));
 }
 
 export type ReplicaInput =
