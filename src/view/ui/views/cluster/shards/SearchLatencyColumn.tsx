@@ -87,6 +87,8 @@ interface ShardLatencyBarProps extends Pick<ShardFrame, "copies"> {
   readonly answer: MergedAnswer;
   /** The duration of a full-width bar, in microseconds. */
   readonly longest: number;
+  /** Beside another search, a hedged read is the difference to look for. */
+  readonly highlightsHedge: boolean;
 }
 
 /**
@@ -117,7 +119,7 @@ function SkippedShard({
  * The bar is amber up to the last hedged read, or throughout if no replica answered. Each dot is a result from this
  * shard.
  */
-export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatencyBarProps) {
+export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedge }: ShardLatencyBarProps) {
   const arrived = useView(({ sharded }) => sharded?.arrived);
   const part = answer.parts.find((one) => one.shard === shard);
   if (part === undefined || part.outcome === "omitted")
@@ -142,7 +144,9 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>
         <span
-          className={isSilent ? "shards-took if-space warning strong" : "shards-took if-space"}
+          className={
+            isSilent || (highlightsHedge && waited > 0) ? "shards-took if-space warning strong" : "shards-took if-space"
+          }
           data-retried={later.length > 0}
         >
           <span>

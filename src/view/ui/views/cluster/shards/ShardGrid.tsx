@@ -166,7 +166,13 @@ function buildSearchColumns(
       ),
     cell: (shard) =>
       answer && (
-        <ShardLatencyBar shard={shard} copies={shards[shard]?.copies ?? []} answer={answer} longest={longest} />
+        <ShardLatencyBar
+          shard={shard}
+          copies={shards[shard]?.copies ?? []}
+          answer={answer}
+          longest={longest}
+          highlightsHedge={before !== undefined}
+        />
       ),
   });
   return before === undefined ? [column("Now", now)] : [column("Before", before), column("Now", now)];
