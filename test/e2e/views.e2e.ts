@@ -178,9 +178,12 @@ for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shar
           await expect(page.getByRole("menuitemradio", { name: /^Shard/, checked: true })).toHaveCount(1);
           await expectAccessible(page, "the list of shards", { within: "[role=menu]" });
           const former = await contentOf(page, name).elementHandle();
-          await page.getByRole("menuitemradio", { name: /^Shard B/ }).press("Enter");
-          // The view opens again for this shard and takes the focus, which would close the clock's field.
-          await page.waitForFunction((element) => element?.isConnected === false, former);
+          const shardB = page.getByRole("menuitemradio", { name: /^Shard B/ });
+          // A view starts with the most troubled shard, which may already be B.
+          const isOpen = await shardB.isChecked();
+          await shardB.press("Enter");
+          // The view opens again for another shard and takes the focus, which would close the clock's field.
+          if (!isOpen) await page.waitForFunction((element) => element?.isConnected === false, former);
           await expectView(page, name);
         }
         const instant = 5.5 - index;
