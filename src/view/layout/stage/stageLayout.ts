@@ -136,7 +136,9 @@ export function computeStageLayout(
     // A client that found no space on its own side has a disconnected link to its home instead.
     const isOnOwnSide =
       partitionGroupIndex(cast.groups, clientId) === partitionGroupIndex(cast.groups, owner.replicaId);
-    return client && isOnOwnSide ? late?.findAskedReplica(client, placed, cast.groups) : undefined;
+    const asked = client && isOnOwnSide ? late?.findAskedReplica(client, placed, cast.groups) : undefined;
+    // A link across a bend of the partition line would look blocked, so it stays with the replica beside the client.
+    return asked !== undefined && pathBetween(clientId, asked)?.wallAt === undefined ? asked : undefined;
   });
   const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled) ?? { distant: new Map(), taken: walled };
   const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
