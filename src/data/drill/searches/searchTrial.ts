@@ -1,6 +1,8 @@
 /** Probes a scripted run from its fault on, and continues the run until its searches can be judged. */
+
 import { clientIds, nameOf } from "../../../base/ids.ts";
 import { after, later, type Micros, micros, seconds } from "../../../base/units.ts";
+import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Probe } from "../../../model/protocol/search/searchRecords.ts";
 import { SearchMeter } from "../../../model/report/searchMeter.ts";
 import { MAX_AWAITED_RECOVERY, PROBE_INTERVAL } from "../drillTiming.ts";
@@ -98,6 +100,9 @@ export class SearchTrial {
     if (last === undefined || last.at < repairAt + grace || this.#countedSearches === undefined) return true;
     if (countAnswers(last).some((count, shard) => count < (this.#usualAnswers[shard] ?? 0))) return true;
     const isSettled = last.at >= settledAt;
+    // If tombstones expire while requests are in flight, even the last delete can be undone on all replicas alike.
+    if (!isSettled && leaderlessConfigOf(this.#script.config.cluster).tombstoneGrace < conditions.clientTimeout)
+      return true;
     if (doReplicasDiffer(records, last, grace)) return !isSettled || this.#meter.mayRepairItself();
     // If all replicas give the same wrong answer, none can repair another.
     return !isSettled && listWrongAnswers(records, last, grace).length > 0;
