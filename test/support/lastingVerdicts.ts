@@ -20,9 +20,9 @@ function listPromises(result: CellResult): readonly string[] {
 }
 
 /** A lag limit makes the outcome depend on the absence by design, and the cell says so. */
-function lengthenAbsence(task: FailureTask, factor: number): FailureTask {
+function lengthenAbsence(task: FailureTask): FailureTask {
   if (task.absence === undefined || chooseAbsenceWithinLag(configOfSetup(task.setup)) !== NEVER) return task;
-  return { ...task, absence: micros(factor * task.absence) };
+  return { ...task, absence: micros(LENGTH_FACTOR * task.absence) };
 }
 
 /** True if the drill's first row already shows that the cluster stops or loses writes. */
@@ -42,16 +42,10 @@ export function listBrokenPromises(column: DrillColumn): readonly string[] {
     const promises = listPromises(result);
     if (promises.length > 0 && FAILURES[cell.id].ending !== "itself") {
       const faultLength = micros(LENGTH_FACTOR * Math.max(...trials.map((trial) => trial.faultLength)));
-      const listKept = (factor: number) =>
-        listPromises(
-          summarizeCell([tasks.map((task) => runFailureTrial({ ...lengthenAbsence(task, factor), faultLength }))]),
-        );
-      const kept = listKept(LENGTH_FACTOR);
-      // A longer absence also moves the second crash, which may then hit a write in flight. The cell must have warned
-      // of that. A loss that comes from the length occurs with a still longer absence too.
-      const isUnlucky = (promise: string) =>
-        promise === "no loss" && result.risks.length > 0 && listKept(LENGTH_FACTOR + 1).includes(promise);
-      broken.push(...promises.filter((promise) => !kept.includes(promise) && !isUnlucky(promise)));
+      const kept = listPromises(
+        summarizeCell([tasks.map((task) => runFailureTrial({ ...lengthenAbsence(task), faultLength }))]),
+      );
+      broken.push(...promises.filter((promise) => !kept.includes(promise)));
     }
     return broken.map((promise) => `${cell.id}: ${promise}`);
   });

@@ -49,7 +49,8 @@ class ExplanationBuilder {
     const next = isRepeated || depth >= MAX_DEPTH ? [] : this.#reasons(step);
     const because: Reason[] = [];
     for (const reason of next) if (this.#steps < MAX_STEPS) because.push(this.explain(reason, depth + 1));
-    return { claim, at: event?.at, event: event?.id, flight: message?.id, because, isRepeated };
+    const at = event !== undefined && claim.kind === "fact" ? claim.fact.at : event?.at;
+    return { claim, at, event: event?.id, flight: message?.id, because, isRepeated };
   }
 
   #reasons({ claim, event, because }: ExplanationStep): readonly ExplanationStep[] {
@@ -69,7 +70,9 @@ function firstStep(past: ChronicleIndex, question: WhyQuestion): ExplanationStep
       const isIt = ({ sequence }: ClusterEvent) => sequence === question.sequence;
       const event = past.chronicle.events.find(({ facts }) => facts.some(isIt));
       const fact = event?.facts.find(isIt);
-      return fact === undefined ? undefined : { claim: { kind: "fact", fact }, event, message: past.received(event) };
+      // A fact that the monitor reports at a full second is filed under the last event before it.
+      const message = fact?.at === event?.at ? past.received(event) : undefined;
+      return fact === undefined ? undefined : { claim: { kind: "fact", fact }, event, message };
     }
     case "message": {
       const message = past.message(question.flight);

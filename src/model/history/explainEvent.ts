@@ -251,7 +251,7 @@ function explainLeaderlessViolation(
 function factReasons(
   past: ChronicleIndex,
   event: ChronicleEvent,
-  { source, fact }: ClusterEvent,
+  { source, fact, at }: ClusterEvent,
 ): readonly ExplanationStep[] {
   if (source === "client") return clientReasons(past, event, fact);
   if (source === "replica" && event.who !== undefined && isReplica(event.who)) {
@@ -263,7 +263,7 @@ function factReasons(
   if (fact.kind !== "verdictBroken") return [];
   if (!leads) return explainLeaderlessViolation(past, event, fact);
   // The other facts of the event are the reasons; without other facts, the event that caused this event is.
-  const others = event.facts.filter((told) => told.fact.kind !== "verdictBroken");
+  const others = event.facts.filter((told) => told.fact.kind !== "verdictBroken" && told.at === at);
   if (others.length > 0) return others.map((told): ExplanationStep => ({ claim: { kind: "fact", fact: told }, event }));
   return senderStep(past, event);
 }

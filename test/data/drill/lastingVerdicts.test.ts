@@ -30,6 +30,13 @@ describe("the drill's good verdicts", () => {
       "follower-pause: recovery without a repair",
     ]);
   });
+
+  it("do not survive it if an isolation ends before the failover", () => {
+    const settings = { "down-after-milliseconds": 5_000 };
+    const plan = planColumn({ name: "", setup: { cluster: { preset: "redis-sentinel", settings } } });
+    const cells = plan.cells.filter(({ id }) => id === "leader-isolated");
+    expect(listBrokenPromises({ ...plan, cells, faultLength: seconds(2) })).toEqual(["leader-isolated: no loss"]);
+  });
 });
 
 it("draws every setting of every database, and every option that has a range", () => {

@@ -132,11 +132,16 @@ function recordLosses(writes: DiscardedWrites, kept: RangeSet): WriteTally {
 }
 
 /** Call this after a disk has lost or replaced data. Returns the number of restored writes that this has lost. */
-export function recheckDisks(writes: DiscardedWrites, { members, now, backups }: ClusterView): WriteTally {
+export function recheckDisks(
+  writes: DiscardedWrites,
+  { orphaned }: GroundTruth,
+  { members, now, backups }: ClusterView,
+): WriteTally {
   if (backups === undefined) return NO_WRITES;
   const stored = uniteRanges(members.map(({ disk }) => listIdsInLog(writes.ids, disk, now)));
   if (backups.restores > 0) writes.recovered = intersectRanges(writes.lost, stored);
-  return recordLosses(writes, stored);
+  const inFlight = orphaned.flatMap((entry) => findEntryId(writes.ids, entry, entry.appendedAt) ?? []);
+  return recordLosses(writes, uniteRanges([stored, ...inFlight.map((id) => [{ first: id, last: id }])]));
 }
 
 /** The entries that can still become permanent. */

@@ -12,6 +12,8 @@ import { markLostPredecessors, winnerOver } from "../leaderless/leaderlessTruth.
 import { type Outbox, reportToAll } from "../viewOutbox.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { computeLosses, dropLostSettledWrites } from "./lostWrites.ts";
+import type { OrphanedEntry } from "./orphanedEntries.ts";
+import { retainOrphanedEntries } from "./writeDurability.ts";
 import { type ReceiptRecord, recordLoss, recordRestoreOutcomes } from "./writeReceipts.ts";
 import { addTallies, tallyWrites, type WriteTally } from "./writeTally.ts";
 
@@ -31,8 +33,20 @@ export function countSettledLosses(monitor: LossCounter, cluster: ClusterView): 
   const { newest, older } = dropLostSettledWrites(cluster, monitor.truth);
   countLosses(monitor, older);
   recordLostWrites(monitor, cluster, cluster.now, newest);
-  countLosses(monitor, recheckDisks(monitor.discarded, cluster));
+  countLosses(monitor, recheckDisks(monitor.discarded, monitor.truth, cluster));
   recordRestoreOutcomes(monitor.receipts, monitor.discarded);
+}
+
+/** Counts the writes whose last copy was an orphaned entry that is not among the `kept` ones. */
+export function countOrphanedLosses(
+  monitor: LossCounter,
+  cluster: ClusterView,
+  at: Micros,
+  kept: readonly OrphanedEntry[],
+): void {
+  const lost = retainOrphanedEntries(monitor.truth, kept);
+  recordLostWrites(monitor, cluster, at, lost);
+  if (lost.length > 0) countSettledLosses(monitor, cluster);
 }
 
 export function countLosses(monitor: LossCounter, lost: WriteTally): void {

@@ -1,4 +1,5 @@
 /** Records during a run the circumstances of each acknowledgement and each new leader, so that lost writes get a cause. */
+
 import { groupBy } from "../../../base/groupBy.ts";
 import type { ReplicaId, Term } from "../../../base/ids.ts";
 import { earlier, later, type Micros, micros } from "../../../base/units.ts";
@@ -16,6 +17,7 @@ import type { Observer } from "../combineObservers.ts";
 import { monitorOf } from "../monitor.ts";
 import { createSurvivalTest, hasEntry } from "../replication/logSurvival.ts";
 import { computeLosses } from "./lostWrites.ts";
+import { isOnlyInFlight } from "./writeDurability.ts";
 
 /** The loss of a later write has an unknown cause. */
 const MAX_RECORDED_WRITES = 200_000;
@@ -92,9 +94,10 @@ export class LossRecorder {
   }
 
   #listOverruled(): readonly LossGroup[] {
-    const canSurvive = createSurvivalTest(this.#state, monitorOf(this.#state).truth);
+    const { truth } = monitorOf(this.#state);
+    const canSurvive = createSurvivalTest(this.#state, truth);
     return [...this.#receipts.values()]
-      .filter(({ write }) => write.isGone || !canSurvive(write.version))
+      .filter(({ write }) => write.isGone || !(canSurvive(write.version) || isOnlyInFlight(truth, write.version)))
       .map((receipt) => ({ kind: this.#findCause(receipt), writes: 1, from: receipt.at, to: receipt.at }));
   }
 

@@ -13,7 +13,7 @@ import { itemsWritten, writesAbsentFrom } from "../leaderless/leaderlessTruth.ts
 import { createSurvivalTest, hasEntry } from "../replication/logSurvival.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { countSettledUnless, dropSettledUnless, removeSettledWrite, type VersionTest } from "./settledWrites.ts";
-import { holdersOf, isHeldBy, unsettledAt, unsettledWrites } from "./writeDurability.ts";
+import { holdersOf, isHeldBy, isOnlyInFlight, unsettledAt, unsettledWrites } from "./writeDurability.ts";
 import type { ReceiptRecord } from "./writeReceipts.ts";
 import { addTallies, NO_WRITES, tallyGroups, tallyWrites, type WriteTally } from "./writeTally.ts";
 
@@ -162,7 +162,11 @@ export function missingWrites(cluster: ClusterView, followed: LossTracking, ackn
   return (
     settled +
     unsettledWrites(truth).filter(
-      (write) => !write.lost && !doomed.has(write) && !slots.some((slot) => isHeldBy(write, slot)),
+      (write) =>
+        !write.lost &&
+        !doomed.has(write) &&
+        !isOnlyInFlight(truth, write.version) &&
+        !slots.some((slot) => isHeldBy(write, slot)),
     ).length
   );
 }

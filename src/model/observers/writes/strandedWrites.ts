@@ -52,7 +52,8 @@ export function listStrandedWrites(
     const rivals = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
     const protects = (one: Member): boolean =>
       viable.includes(one) || (running.includes(one.id) && filterReachable(cluster, one.id, rivals).length > 0);
-    return rivals.length > 0 && !members.some((one) => isHeldBy(write, slotOf(one.id)) && protects(one));
+    const holders = members.filter(({ id }) => isHeldBy(write, slotOf(id)));
+    return rivals.length > 0 && holders.length > 0 && !holders.some(protects);
   });
 }
 

@@ -1,6 +1,6 @@
 /**
  * Acknowledged writes and the replicas that hold them. A write is lost when a majority of disks has an entry of a later
- * term at its index, or no disk has it any more. Every item is checked only when a whole disk is replaced.
+ * term at its index, or no disk or message has it any more. Every item is checked only when a whole disk is replaced.
  */
 
 import { present } from "../../../base/assert.ts";
@@ -21,6 +21,7 @@ import { type Log, termAt } from "../../replica/log.ts";
 import { type GroundTruth, type ItemTruth, type LoggedWrite, putTruth } from "../groundTruth.ts";
 import type { LeaderlessTruth } from "../leaderless/leaderlessTruth.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import type { OrphanedEntry } from "./orphanedEntries.ts";
 import { addSettledWrite, removeSettledWrite } from "./settledWrites.ts";
 import { mapWriteGroups } from "./writeTally.ts";
 
@@ -56,6 +57,7 @@ export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, pe
     electsLeader: electsLeader(cluster),
     isMixed: false,
     unsettled: new Map(),
+    orphaned: [],
     settled: mapWriteGroups(() => new Map()),
     areSettledAtRisk: false,
     truth,
@@ -197,20 +199,24 @@ function setWriteState(write: AcknowledgedWrite, slot: number, copy: number): vo
     copy | (copy === WriteState.held ? EVER_HELD_FLAG : (copies[slot] ?? WriteState.absent) & EVER_HELD_FLAG);
 }
 
+function isInFlight({ orphaned }: GroundTruth, { version }: AcknowledgedWrite): boolean {
+  return orphaned.some((entry) => compareVersions(entry, version) === 0);
+}
+
 function checkForLoss(state: GroundTruth, write: AcknowledgedWrite): boolean {
   if (write.lost) return false;
   const held = countHeld(write, state.slots);
-  write.lost = held === 0 || isOverwritten(state, write);
+  write.lost = (held === 0 && !isInFlight(state, write)) || isOverwritten(state, write);
   const update = held < state.slots.length ? removeSettledWrite : addSettledWrite;
   update(state.settled[write.mode], write.version);
   if (write.isLate) update(state.settled.late, write.version);
   return write.lost;
 }
 
-/** True if every member holds the write, or none does: then only the replacement of a whole disk can change that. */
+/** True if every member holds the write, or it is gone: then only the replacement of a whole disk can change that. */
 function isSettled(state: GroundTruth, write: AcknowledgedWrite): boolean {
   const held = countHeld(write, state.slots);
-  return held === state.slots.length || held === 0;
+  return held === state.slots.length || (held === 0 && !isInFlight(state, write));
 }
 
 function trackUnsettled(state: GroundTruth, write: AcknowledgedWrite): void {
@@ -250,6 +256,14 @@ function revisit(
   const writes = state.unsettled.get(index);
   if (writes === undefined) return [];
   for (const write of writes) setWriteState(write, slot, stateInLog(state, disk, write, itemOf));
+  return checkUnsettled(state, index, writes);
+}
+
+function checkUnsettled(
+  state: GroundTruth,
+  index: LogIndex,
+  writes: readonly AcknowledgedWrite[],
+): readonly AcknowledgedWrite[] {
   const lostNow = writes.filter((write) => checkForLoss(state, write));
   const open = writes.filter((write) => !isSettled(state, write));
   if (open.length === 0) state.unsettled.delete(index);
@@ -342,6 +356,16 @@ export function afterDiskReplaced(
   return lostNow;
 }
 
+/** Forgets all orphaned entries but `kept`. Returns the writes that are now lost, because they had no other copy. */
+export function retainOrphanedEntries(
+  state: GroundTruth,
+  kept: readonly OrphanedEntry[],
+): readonly AcknowledgedWrite[] {
+  const { orphaned } = state;
+  state.orphaned = kept;
+  return orphaned.flatMap(({ logIndex }) => checkUnsettled(state, logIndex, unsettledAt(state, logIndex)));
+}
+
 /** Rechecks the writes against the new members' disks. Returns the writes that are now lost. */
 export function recheckAfterMembershipChange(
   state: GroundTruth,
@@ -366,6 +390,13 @@ export function recheckAfterMembershipChange(
 /** Acknowledged writes that some disks hold and others do not, including lost writes that a log still shows. */
 export function unsettledWrites({ unsettled }: GroundTruth): readonly AcknowledgedWrite[] {
   return [...unsettled.values()].flat();
+}
+
+/** True if the acknowledged write with this version is on no member's disk, but may still reach one. */
+export function isOnlyInFlight(state: GroundTruth, version: Version): boolean {
+  return unsettledAt(state, version.logIndex).some(
+    (write) => write.version.term === version.term && !write.lost && countHeld(write, state.slots) === 0,
+  );
 }
 
 /** The acknowledged writes at a log index that only some disks hold. */

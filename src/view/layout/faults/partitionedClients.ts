@@ -28,7 +28,7 @@ function reachableReplicas(
   return [...own.filter(({ replicaId }) => replicaId >= home), ...own.filter(({ replicaId }) => replicaId < home)];
 }
 
-/** The replica to which a client's link leads: the one that it asks, or else the first that its retries will reach. */
+/** The replica that a client asks, or else the first that its retries will reach. */
 export function findAskedReplica(client: ClientHome, fit: StageFit, groups: StageInput["groups"]): ReplicaId {
   const reachable = reachableReplicas(client, fit, groups).map(({ replicaId }) => replicaId);
   return reachable.find((id) => id === client.fallback) ?? reachable[0] ?? client.home;
