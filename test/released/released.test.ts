@@ -28,6 +28,7 @@ import call from "./call.json";
 import links from "./links.json";
 import model7 from "./model-7.json";
 import model9 from "./model-9.json";
+import model10 from "./model-10.json";
 import ownVectors from "./own-vectors.json";
 
 function contentOf(result: LinkResult): RunContent {
@@ -91,18 +92,21 @@ describe.each(model7)("a model 7 run with $has", ({ link, file, scripted, runHas
   });
 });
 
-describe.each(model9)("the model 9 run $name", ({ link, file, runHash }) => {
-  it("keeps its hash as a link, and after it is saved again", () => {
-    const content = contentOf(readLink(link));
-    expect(content.inputs.modelVersion).toBe(9);
-    expect(hashOf(content)).toBe(runHash);
-    expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
-  });
+describe.each([...model9.map((run) => ({ model: 9, ...run })), ...model10.map((run) => ({ model: 10, ...run }))])(
+  "the model $model run $name",
+  ({ model, link, file, runHash }) => {
+    it("keeps its hash as a link, and after it is saved again", () => {
+      const content = contentOf(readLink(link));
+      expect(content.inputs.modelVersion).toBe(model);
+      expect(hashOf(content)).toBe(runHash);
+      expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
+    });
 
-  it("keeps its hash as an exported file", () => {
-    expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
-  });
-});
+    it("keeps its hash as an exported file", () => {
+      expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
+    });
+  },
+);
 
 describe("scenario files", () => {
   it("with random faults", async () => {
