@@ -17,7 +17,7 @@ import { couldAcknowledgeWrite } from "./referenceAvailability.ts";
 import { ReferenceBusy } from "./referenceBusy.ts";
 import { addUpExposure, type Interval, ReferenceShard } from "./referenceExposure.ts";
 import { ReferenceLosses } from "./referenceLosses.ts";
-import { DOOMED_IN_SNAPSHOT, PARTITION_ENDS_WHILE_IDLE } from "./regressionScenarios.ts";
+import { DOOMED_IN_SNAPSHOT, LAST_COPY_IN_FLIGHT, PARTITION_ENDS_WHILE_IDLE } from "./regressionScenarios.ts";
 
 const SEEDS = Array.from({ length: caseCount(100, 5) }, (_, at) => at + 1);
 
@@ -131,6 +131,16 @@ it("reports the reference's lost writes that were acknowledged after their timeo
 it("counts doomed writes that are left only in a snapshot", () => {
   const { report, shards } = runWithReferences(DOOMED_IN_SNAPSHOT);
   expect([report.writes.lost, shards[0]?.losses.sample()]).toEqual([33, 33]);
+});
+
+it("counts a write whose last copy is in flight only if the follower does not store it", () => {
+  const countLost = (...actions: object[]) => {
+    const file = { ...LAST_COPY_IN_FLIGHT, actions: [...LAST_COPY_IN_FLIGHT.actions, ...actions] };
+    const { report, shards } = runWithReferences(file);
+    return [report.writes.lost, shards[0]?.losses.sample()];
+  };
+  expect(countLost()).toEqual([0, 0]);
+  expect(countLost({ at: "3790ms", do: "crash", replica: "r3", for: "100ms" })).toEqual([1, 1]);
 });
 
 it("counts an outage up to the end of a partition, even if the shard is idle", () => {

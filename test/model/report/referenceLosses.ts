@@ -77,6 +77,14 @@ export class ReferenceLosses {
     );
   }
 
+  /** A write that no disk has is not gone for good while a message carries it. */
+  #isInFlight({ term, logIndex }: Version): boolean {
+    return this.#state.queue
+      .inOrder()
+      .flatMap((one) => (one.kind === "message" && one.message.kind === "appendEntries" ? one.message.entries : []))
+      .some((entry) => entry.term === term && entry.index === logIndex);
+  }
+
   /** Returns the number of writes that are lost now. */
   sample(): number {
     return this.#listLost().length;
@@ -102,7 +110,8 @@ export class ReferenceLosses {
     const lost = this.#writes.filter((write) => {
       const { term, logIndex } = write.version;
       const termOn = (member: Member) => logs.get(member)?.[logIndex] ?? 0;
-      write.isLost ||= !members.some((member) => allMembersOf(group).includes(member.id) && termOn(member) === term);
+      const isStored = members.some((member) => allMembersOf(group).includes(member.id) && termOn(member) === term);
+      write.isLost ||= !isStored && !this.#isInFlight(write.version);
       write.isLost ||= eligible === undefined && this.#isMajority((member) => termOn(member) > term);
       const isOverruled = leader !== undefined && leader.status.currentTerm > term && termOn(leader) !== term;
       return write.isLost || isOverruled || !winners.some((member) => termOn(member) === term);

@@ -26,6 +26,32 @@ export const DOOMED_IN_SNAPSHOT = {
   ],
 };
 
+/** The leader is wiped while an acknowledged write is on its way to r3, which stores it at 3,791 ms. */
+export const LAST_COPY_IN_FLIGHT = {
+  format: "replicascope-scenario",
+  version: 1,
+  seed: 69,
+  cluster: { mode: "async", processingCost: "0s" },
+  workload: { writesPerSecond: 30, embedding: "letters" },
+  until: "5s",
+  actions: [
+    { at: "270ms", do: "write", id: "p-001", draft: 1 },
+    { at: "540ms", do: "delete", id: "p-001" },
+    { at: "810ms", do: "removeReplica", replica: "r2" },
+    { at: "1080ms", do: "deleteCategory", category: "Tents" },
+    { at: "1350ms", do: "backup" },
+    { at: "1620ms", do: "isolate", replica: "r1", for: "900ms" },
+    { at: "1890ms", do: "restoreBackup", replayLog: false },
+    { at: "2160ms", do: "read", id: "p-001" },
+    { at: "2430ms", do: "restart", replica: "r1" },
+    { at: "2700ms", do: "search", text: "lamp" },
+    { at: "2970ms", do: "crash", replica: "r3", for: "900ms" },
+    { at: "3240ms", do: "crash", replica: "r3", for: "900ms" },
+    { at: "3510ms", do: "restart", replica: "r3" },
+    { at: "3780ms", do: "wipe", replica: "r1" },
+  ],
+};
+
 /** One of two overlapping partitions ends while a shard is idle. */
 export const PARTITION_ENDS_WHILE_IDLE = {
   format: "replicascope-scenario",
