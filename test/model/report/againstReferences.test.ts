@@ -133,7 +133,7 @@ it("counts doomed writes that are left only in a snapshot", () => {
   expect([report.writes.lost, shards[0]?.losses.sample()]).toEqual([33, 33]);
 });
 
-it("counts a write whose last copy is in flight only if the follower does not store it", () => {
+it("counts an in-flight write as lost only if no follower stores it", () => {
   const countLost = (...actions: object[]) => {
     const file = { ...LAST_COPY_IN_FLIGHT, actions: [...LAST_COPY_IN_FLIGHT.actions, ...actions] };
     const { report, shards } = runWithReferences(file);

@@ -85,7 +85,10 @@ export class ReferenceLosses {
       .some((entry) => entry.term === term && entry.index === logIndex);
   }
 
-  /** Returns the number of writes that are lost now. */
+  /**
+   * Returns the number of writes that are lost now. Unlike the report, this includes a write that is only in flight, so
+   * compare the two only from the next full second after its message arrives.
+   */
   sample(): number {
     return this.#listLost().length;
   }

@@ -26,7 +26,7 @@ export const DOOMED_IN_SNAPSHOT = {
   ],
 };
 
-/** The leader is wiped while an acknowledged write is on its way to r3, which stores it at 3,791 ms. */
+/** The leader is wiped while a write and its acknowledgement are in flight. r3 stores the write at 3,791 ms. */
 export const LAST_COPY_IN_FLIGHT = {
   format: "replicascope-scenario",
   version: 1,
