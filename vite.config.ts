@@ -1,12 +1,12 @@
 // Build and test configuration. The Vitest projects are `unit` (Node), `view` (happy-dom) and `browser` (Chromium).
-// `--mode long` enables all their cases and adds `sweeps` and `package`. Playwright is configured in
-// test/e2e/playwright.config.ts.
+// `--mode quick` and `--mode slow` divide their files, and `--mode long` enables all their cases and adds `sweeps` and
+// `package`. Playwright is configured in test/e2e/playwright.config.ts.
 
 import { existsSync } from "node:fs";
 import react from "@vitejs/plugin-react";
 import { playwright } from "@vitest/browser-playwright";
 import type { Plugin } from "vite";
-import { defineConfig, type ViteUserConfig } from "vitest/config";
+import { defineConfig, type TestProjectConfiguration, type ViteUserConfig } from "vitest/config";
 import { buildIdPlugin } from "./src/build/buildId.ts";
 import { backdateBuildPlugin } from "./src/build/buildIfStale.ts";
 import { defineChunks } from "./src/build/codeSplitting.ts";
@@ -18,9 +18,9 @@ import { replaceModulesPlugin } from "./src/build/replaceModules.ts";
 import { RequiredMatches } from "./src/build/requiredMatches.ts";
 import { singleFilePlugins } from "./src/build/singleFile.ts";
 import { CUSTOM_MEDIA_QUERIES } from "./src/view/ui/shared/browser/breakpoints.ts";
+import { SlowestFirstSequencer } from "./test/runner/slowestFirst.ts";
 import { bundledWorker } from "./test/support/bundledWorker.ts";
 import { browserFlags, findTestBrowser } from "./test/support/findBrowser.ts";
-import { SlowestFirstSequencer } from "./test/support/slowestFirst.ts";
 import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from "./test/support/timeouts.ts";
 
 // Avoid inline workers and style elements, so that this policy never needs blob: workers or 'unsafe-inline'.
@@ -207,6 +207,28 @@ function withAllCases<Project extends { readonly test: object }>(project: Projec
   return { ...project, test: { ...project.test, env: allCases, testTimeout: longTests.testTimeout } };
 }
 
+type NodeProject = typeof unitTests | typeof viewTests;
+
+function listSlowPatterns({ test }: NodeProject): string[] {
+  return test.include.map((pattern) => pattern.replace("*.test.", "*.slow.test."));
+}
+
+function withQuickFiles(project: NodeProject): TestProjectConfiguration {
+  return { ...project, test: { ...project.test, exclude: [...project.test.exclude, ...listSlowPatterns(project)] } };
+}
+
+function withSlowFiles(project: NodeProject): TestProjectConfiguration {
+  return { ...project, test: { ...project.test, include: listSlowPatterns(project) } };
+}
+
+function listTestProjects(mode: string): TestProjectConfiguration[] {
+  if (mode === "quick") return [withQuickFiles(unitTests), withQuickFiles(viewTests)];
+  if (mode === "slow") return [withSlowFiles(unitTests), withSlowFiles(viewTests), browserTests];
+  if (mode === "long")
+    return [sweeps, packageTests, withAllCases(unitTests), withAllCases(viewTests), withAllCases(browserTests)];
+  return [unitTests, viewTests, browserTests];
+}
+
 /** The word and product tables are large, but they load lazily. */
 const CHUNK_WARNING_LIMIT_KB = 2_000;
 
@@ -315,10 +337,7 @@ const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig
     hookTimeout: TEST_TIMEOUT_MS,
     expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
     sequence: mode === "long" ? { sequencer: SlowestFirstSequencer } : {},
-    projects:
-      mode === "long"
-        ? [sweeps, packageTests, withAllCases(unitTests), withAllCases(viewTests), withAllCases(browserTests)]
-        : [unitTests, viewTests, browserTests],
+    projects: listTestProjects(mode),
     coverage: { include: ["src/**"], reporter: ["text-summary", "html"] },
   },
 });

@@ -1,29 +1,46 @@
-// Runs `npm run test:changed`: the unit and view tests that uncommitted changes affect. Arguments go to Vitest.
+// Runs `npm run test:changed -- [BASE]`: the unit and view tests that are affected by the changes since a commit, or
+// else by the uncommitted changes. Other arguments go to Vitest.
 
-import { execFileSync } from "node:child_process";
-import { parseCLI, startVitest } from "vitest/node";
-import { addFileReaders, needsAllTests } from "./support/fileReaders.ts";
+import { createVitest, parseCLI, startVitest } from "vitest/node";
+import { findChanges } from "./runner/changedFiles.ts";
+import { addFileReaders, needsAllTests } from "./runner/fileReaders.ts";
 
-function listFiles(...gitArguments: readonly string[]): readonly string[] {
-  const names = execFileSync("git", [...gitArguments, "-z"], { encoding: "utf8" });
-  return names.split("\0").filter((name) => name !== "");
+function refuse(problem: string): never {
+  console.error(problem);
+  process.exit(2);
 }
 
-const changed = [
-  ...listFiles("diff", "HEAD", "--name-only", "--no-renames", "--relative"),
-  ...listFiles("ls-files", "--others", "--exclude-standard"),
-];
+const { filter, options } = parseCLI(["vitest", "run", ...process.argv.slice(2)]);
+const changes = findChanges(filter, process.cwd());
+if ("problem" in changes) refuse(changes.problem);
+const { base, files, filters } = changes;
 
-if (changed.length === 0) {
-  console.log("There are no uncommitted changes.");
-} else {
-  const { filter, options } = parseCLI(["vitest", "run", ...process.argv.slice(2)]);
-  const selection = needsAllTests(changed) ? {} : { related: [...addFileReaders(changed)] };
-  const vitest = await startVitest("test", filter, {
+// A mistyped base would otherwise count as a filter, select no test and pass.
+if (filters.length > 0) {
+  const vitest = await createVitest("test", { project: ["unit", "view"], watch: false });
+  for (const word of filters) {
+    if ((await vitest.globTestSpecifications([word.replace(/:\d+$/, "")])).length > 0) continue;
+    refuse(
+      `"${word}" is neither the base commit nor part of a test file's path. Name the base first, as in "npm run test:changed -- main drill".`,
+    );
+  }
+  await vitest.close();
+}
+
+if (files.length > 0) {
+  console.log(`Files changed since ${base ?? "the last commit"}: ${files.length}`);
+  const selection = needsAllTests(files) ? {} : { related: [...addFileReaders(files)] };
+  const vitest = await startVitest("test", [...filters], {
     project: ["unit", "view"],
     passWithNoTests: true,
     ...options,
     ...selection,
   });
   await vitest.exit();
+} else if (base === undefined) {
+  console.log(
+    'There are no uncommitted changes. To test commits, name a base, as in "npm run test:changed -- HEAD~1".',
+  );
+} else {
+  console.log(`Nothing has changed since ${base}.`);
 }

@@ -1,4 +1,4 @@
-# Runs `npm test` in shards on clean machines, and publishes the page if the tests pass on main.
+# Runs `npm test` and then the slow suite in shards, and publishes the page if the tests pass on main.
 name: CI
 
 on:
@@ -16,13 +16,31 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  quick:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest and the newest release line that package.json names.
+        node: [20, 24]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm ci && npm test
+
+  slow:
+    needs: quick
     runs-on: ubuntu-latest
     timeout-minutes: 55
     strategy:
       fail-fast: false
       matrix:
-        # The oldest and the newest release line that package.json names.
         node: [20, 24]
         shard: [1, 2, 3, 4, 5]
     steps:
@@ -33,12 +51,12 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - name: Run the tests
+      - name: Run the slow suite
         # Shorter than the job's limit, so that the output of a hung run is uploaded too.
         timeout-minutes: 45
         # Naming the shell turns on pipefail, without which tee would hide a failure.
         shell: bash
-        run: .ci/run --shard=${{ matrix.shard }}/5 2>&1 | tee test.log
+        run: .ci/run --slow --shard=${{ matrix.shard }}/5 2>&1 | tee test.log
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
@@ -49,7 +67,7 @@ jobs:
           retention-days: 14
 
   publish:
-    needs: test
+    needs: [quick, slow]
     if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
     permissions:
       contents: read

@@ -1,7 +1,6 @@
 /** Reads the repository's files, and the small subset of Markdown that the manual uses. */
-import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
+import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -10,12 +9,17 @@ export function readRepositoryFile(path: string): string {
   return readFileSync(join(ROOT, path), "utf8");
 }
 
-/** The files that Git tracks or would add, as paths from the root. */
+const PROJECT_FOLDERS: readonly string[] = [".ci", ".github", "docs", "public", "src", "test"];
+
+/** The project's own files, as paths from the root. Git is not asked, because `npm test` must work with only Node.js. */
 export function listRepositoryFiles(): readonly string[] {
-  const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
-  return execFileSync("git", args, { cwd: ROOT, encoding: "utf8" })
-    .split("\0")
-    .filter((path) => path !== "" && existsSync(join(ROOT, path)));
+  const nested = PROJECT_FOLDERS.flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true }),
+  );
+  return [...readdirSync(ROOT, { withFileTypes: true }), ...nested]
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => relative(ROOT, join(parentPath, name)).replaceAll("\\", "/"))
+    .sort();
 }
 
 const FENCED_BLOCK = /^ *```(\w*)[^\n]*\n(.*?)^ *```$/gms;

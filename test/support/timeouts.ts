@@ -13,5 +13,8 @@ export const WALK_TIMEOUT_MS = 5 * TEST_TIMEOUT_MS;
  */
 export const WAIT_TIMEOUT_MS = Number(globalThis.process?.env.REPLICASCOPE_WAIT_MS ?? TEST_TIMEOUT_MS / 2);
 
+/** Replaces `WAIT_TIMEOUT_MS` in the quick suite, whose whole run takes about as long as one such wait. */
+export const QUICK_WAIT_TIMEOUT_MS = Number(globalThis.process?.env.REPLICASCOPE_WAIT_MS ?? 30_000);
+
 /** Options for one attempt inside a retry loop. */
 export const SINGLE_ATTEMPT = { timeout: 3_000 };

@@ -1,14 +1,15 @@
-// Runs one step of `npm test` as a child process. It is killed only after prolonged silence, so a slow machine does not
+// Runs one step of a suite as a child process. It is killed only after prolonged silence, so a slow machine does not
 // fail the step.
 
 import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
 import type { StepExit } from "./stepOutcome.ts";
 
 export interface NpmOptions {
   readonly folder: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** Receives stdout and stderr. */
-  readonly print: (text: string) => void;
+  /** Receives each line of stdout and stderr. */
+  readonly printLine: (line: string) => void;
   /** The process counts as hung after this many minutes without output. */
   readonly silentMinutes: number;
 }
@@ -21,7 +22,7 @@ export function endAllProcesses(): void {
 }
 
 export function runNpm(args: readonly string[], options: NpmOptions): Promise<StepExit> {
-  const { folder, environment, print, silentMinutes } = options;
+  const { folder, environment, printLine, silentMinutes } = options;
   const onWindows = process.platform === "win32";
   // npm sets this for its scripts. Otherwise npm is looked up on PATH.
   const itself = process.env.npm_execpath;
@@ -49,10 +50,8 @@ export function runNpm(args: readonly string[], options: NpmOptions): Promise<St
       end();
     }, silentMinutes * 60_000);
     for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding("utf8").on("data", (text: string) => {
-        silence.refresh();
-        print(text);
-      });
+      stream.on("data", () => silence.refresh());
+      createInterface({ input: stream, crlfDelay: Number.POSITIVE_INFINITY }).on("line", printLine);
     }
     running.add(end);
     const settle = (ending: StepExit) => {

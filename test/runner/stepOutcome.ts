@@ -1,5 +1,7 @@
-// Turns each step of `npm test` into pass and fail counts. A step that does not start, finish, write a report or run
+// Turns each step of a suite into pass and fail counts. A step that does not start, finish, write a report or run
 // any test counts as a failure.
+
+import { relative } from "node:path";
 
 /** How the process of a step ended. `exitCode` is null when a signal ended it. */
 export interface StepExit {
@@ -45,6 +47,25 @@ export function vitestCounts(report: unknown): TestCounts | undefined {
   return { passed, failed, skipped: pending + todo };
 }
 
+export interface FileResult {
+  /** From the project's root. */
+  readonly path: string;
+  /** From the start of the first test to the end of the last, and so without the time to import the file. */
+  readonly durationMs: number;
+  readonly hasFailed: boolean;
+}
+
+/** From the report of Vitest's json reporter. */
+export function listFileResults(report: unknown, root: string): readonly FileResult[] {
+  const files = memberOf(report, "testResults");
+  if (!Array.isArray(files)) return [];
+  return files.map((file: unknown) => ({
+    path: relative(root, String(memberOf(file, "name"))).replaceAll("\\", "/"),
+    durationMs: Number(memberOf(file, "endTime")) - Number(memberOf(file, "startTime")),
+    hasFailed: memberOf(file, "status") === "failed",
+  }));
+}
+
 /** From the report of Playwright's json reporter. A test that passed only when tried again counts as failed. */
 export function playwrightCounts(report: unknown): TestCounts | undefined {
   const stats = memberOf(report, "stats");
@@ -56,7 +77,7 @@ export function playwrightCounts(report: unknown): TestCounts | undefined {
   return { passed: expected, failed: unexpected + flaky, skipped };
 }
 
-/** The last line that `npm test` prints. CI depends on its exact format. */
+/** The last line that a suite prints. CI depends on its exact format. */
 export function formatSummaryLine({ passed, failed }: TestCounts): string {
   return `${passed} passed, ${failed} failed`;
 }

@@ -1,8 +1,8 @@
-// Selects the files for the long suite: those whose imports show that they try more cases there than in `npm test`.
+// Selects the files for the long suite: those whose imports show that they try more cases there than elsewhere.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { analyzeSource } from "./analyzeSource.ts";
+import { analyzeSource } from "../support/analyzeSource.ts";
 
 /** Maps each file to its imports. Relative imports are resolved to paths from the project root. */
 export type ImportGraph = ReadonlyMap<string, readonly string[]>;

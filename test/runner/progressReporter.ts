@@ -1,0 +1,52 @@
+// Vitest's default reporter explains failures only at the end, and its line for each file scrolls them away. This one
+// explains a failure at once, and only counts the files that pass.
+
+import {
+  DefaultReporter,
+  type SerializedError,
+  type TestCase,
+  type TestModule,
+  type TestSpecification,
+  type TestSuite,
+} from "vitest/node";
+
+/** The least time between two progress lines. They also tell test/runAll.ts that the step is not hung. */
+const PROGRESS_INTERVAL_MS = 15_000;
+
+export default class ProgressReporter extends DefaultReporter {
+  private totalFiles = 0;
+  private finishedFiles = 0;
+  private lastProgressAt = Date.now();
+
+  override onTestRunStart(specifications: readonly TestSpecification[]): void {
+    super.onTestRunStart(specifications);
+    this.totalFiles = specifications.length;
+  }
+
+  override onTestCaseResult(test: TestCase): void {
+    super.onTestCaseResult(test);
+    this.printFailure(test, test.result().errors ?? []);
+  }
+
+  override onTestSuiteResult(suite: TestSuite): void {
+    super.onTestSuiteResult(suite);
+    this.printFailure(suite, suite.errors());
+  }
+
+  protected override printTestModule(file: TestModule): void {
+    this.printFailure(file, file.errors());
+    this.finishedFiles += 1;
+    if (Date.now() - this.lastProgressAt < PROGRESS_INTERVAL_MS) return;
+    this.lastProgressAt = Date.now();
+    // Vitest announces the files of all shards.
+    const total = this.ctx.config.shard === undefined ? ` of ${this.totalFiles}` : "";
+    this.log(`Files finished: ${this.finishedFiles}${total}`);
+  }
+
+  private printFailure(part: TestCase | TestSuite | TestModule, errors: readonly SerializedError[]): void {
+    if (errors.length === 0) return;
+    const name = part.type === "module" ? part.relativeModuleId : `${part.module.relativeModuleId} > ${part.fullName}`;
+    this.error(`FAIL ${name}`);
+    for (const error of errors) this.ctx.logger.printError(error, { project: part.project });
+  }
+}

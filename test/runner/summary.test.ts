@@ -1,0 +1,43 @@
+import { resolve } from "node:path";
+import { expect, it } from "vitest";
+import { listFileResults } from "./stepOutcome.ts";
+import { formatSummary } from "./summary.ts";
+
+const testResults = [3, 1, 6, 2, 5, 4].map((seconds) => ({
+  name: resolve(`test/file${seconds}.test.ts`),
+  startTime: 500,
+  endTime: 500 + seconds * 1_000,
+  status: seconds === 1 ? "failed" : "passed",
+}));
+
+const results = [
+  { name: "types", outcome: { passed: 1, failed: 0, skipped: 0, remarks: [] }, durationMs: 9_000 },
+  {
+    name: "unit",
+    outcome: { passed: 40, failed: 2, skipped: 3, remarks: [] },
+    durationMs: 21_000,
+    files: listFileResults({ testResults }, process.cwd()),
+  },
+];
+
+const quick = formatSummary({ suite: "quick", isPartial: false }, results, 30_000);
+
+it("names the failed steps and files, and ends with the totals", () => {
+  expect(quick).toContain("\nFAIL unit     40 passed, 2 failed, 3 skipped, 21.0 s\n");
+  expect(quick).toContain("failed in Vitest:\n  test/file1.test.ts\n\n");
+  expect(quick.split("\n").at(-1)).toBe("41 passed, 2 failed");
+});
+
+it("lists the five slowest quick files, slowest first", () => {
+  expect(quick.match(/\d\.0 s {2}\S+/g)).toEqual([6, 5, 4, 3, 2].map((n) => `${n}.0 s  test/file${n}.test.ts`));
+});
+
+it("says what the quick suite left out, and how to run it", () => {
+  expect(quick).toMatch(/Left out: .*slow.*build.*browser.*\n {2}npm run test:slow /);
+});
+
+it("does not call a selection the whole suite, or its files quick", () => {
+  const summary = formatSummary({ suite: "full", isPartial: true }, results, 30_000);
+  expect(summary).toContain("Part of the full suite");
+  expect(summary).not.toMatch(/quick|Left out/);
+});
