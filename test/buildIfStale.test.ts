@@ -1,4 +1,4 @@
-// Tests the check that lets `npm start` and `npm test` skip an up-to-date build.
+// Tests the check that lets `npm start` and `test:all` skip an up-to-date build.
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,53 +1,11 @@
-// Tests the commands' exit codes, error messages, help pages and output.
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+// Tests the commands' arguments, exit codes, error messages and report.
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
-import { describe, expect, it, onTestFinished } from "vitest";
-import { clientId } from "../../src/base/ids.ts";
-import { seconds } from "../../src/base/units.ts";
+import { describe, expect, it } from "vitest";
 import { InputError } from "../../src/cli/exit.ts";
 import { readSimOptions } from "../../src/cli/simOptions.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
-import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../src/data/loadedDatasets.ts";
-import { PortHost } from "../../src/host/portHost.ts";
-import { HostedSession } from "../../src/host/session.ts";
-import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
-import { ChannelProvider } from "../host/channelProvider.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
-import { type CliResult, commandScript, runCommand } from "../support/commandLine.ts";
-import { readVectorTable, sampleJsonLines } from "../support/sampleVectorFiles.ts";
-
-const root = fileURLToPath(new URL("../..", import.meta.url));
-
-/** Computes the run hash as the app would, with imported vectors and replicas behind ports. */
-async function hashInThePage(): Promise<string> {
-  const table = await readVectorTable("items.jsonl", sampleJsonLines());
-  registerLoadedTable(table);
-  const usual = defaultRun(5);
-  const config = { ...usual, workload: { ...usual.workload, dataset: table.data } };
-  const values = getLoadedDataset(table.data).items[7]?.drafts[0]?.embedding ?? new Float32Array();
-  const command = { kind: "search", client: clientId(1), values, k: config.workload.k } as const;
-  const session = new HostedSession({ host: new PortHost(new ChannelProvider()), datasetByName });
-  await session.pause();
-  await session.open({ modelVersion: MODEL_VERSION, config, commands: [{ at: seconds(1), command }] }, seconds(2));
-  await session.runTo(seconds(4));
-  const { runHash } = await session.ask("hashNow");
-  session.close();
-  unloadAllBut([]);
-  return runHash;
-}
-
-let shortEnding: Promise<CliResult> | undefined;
-
-/** A short run whose result is shared by several tests. */
-function shortRun(): Promise<CliResult> {
-  shortEnding ??= runCommand("sim", ["two-am", "--seed", "3", "--until", "4s"]);
-  return shortEnding;
-}
+import { runCommand } from "../support/commandLine.ts";
+import { root, shortRun } from "./commandLineHelpers.ts";
 
 describe("replicascope sim", () => {
   it("runs a built-in scenario and prints the report", async () => {
@@ -58,14 +16,6 @@ describe("replicascope sim", () => {
     expect(report.runHash).toMatch(/^[0-9a-f]{16}$/);
     // The run stops before the expected violation occurs.
     expect(code).toBe(1);
-  });
-
-  it("prints a summary with --format text, with the same exit code and standard error", async () => {
-    const json = await shortRun();
-    const { code, out, err } = await runCommand("sim", ["two-am", "--seed", "3", "--until", "4s", "--format", "text"]);
-    expect({ code, err }).toEqual({ code: json.code, err: json.err });
-    expect(out).toContain(`run hash ${JSON.parse(json.out).runHash}`);
-    expect(out).toContain("FAILED (exit code 1)");
   });
 
   it.each([
@@ -86,42 +36,6 @@ describe("replicascope sim", () => {
     expect(err).toContain("two-am");
   });
 
-  it("resolves a vector file relative to the scenario and matches the app's hash", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "own-vectors-"));
-    try {
-      mkdirSync(join(folder, "data"));
-      writeFileSync(join(folder, "data", "items.jsonl"), sampleJsonLines());
-      const scenario = (dataset: object) => {
-        const workload = { dataset, writesPerSecond: 5, searchesPerSecond: 2 };
-        const actions = [{ at: "1s", do: "search", like: { id: "row-7" } }];
-        const file = { format: "replicascope-scenario", version: 1, seed: 5, workload, actions, until: "4s" };
-        writeFileSync(join(folder, "own.json"), JSON.stringify(file));
-        return runCommand("sim", [join(folder, "own.json")]);
-      };
-      const { code, out } = await scenario({ file: "data/items.jsonl" });
-      expect(code).toBe(0);
-      expect(JSON.parse(out).runHash).toBe(await hashInThePage());
-      const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
-      expect(await scenario({ ...data, file: "data/items.jsonl" })).toMatchObject({
-        code: 0,
-        out: expect.stringContaining("runHash"),
-      });
-      const refused = [
-        [{ file: "items.jsonl" }, "workload.dataset.file: items.jsonl: cannot be read"],
-        [{ file: "data/items.jsonl", vectorColumns: "nothing" }, "nothing"],
-        [{ file: "data/items.jsonl", digest: "0123456789abcdef" }, "is not the file that this run was made with"],
-        [{ file: "own.json" }, "own.json: "],
-      ] as const;
-      for (const [dataset, words] of refused.slice(0, caseCount(refused.length, 1))) {
-        const ended = await scenario(dataset);
-        expect(ended).toMatchObject({ code: 2, out: "", err: expect.stringContaining(words) });
-        expect(ended.err.trim().split("\n")).toHaveLength(1);
-      }
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
-  });
-
   it.each([
     [[], "Missing scenario"],
     [["a", "b"], 'Unexpected argument "b"'],
@@ -140,33 +54,6 @@ describe("replicascope sim", () => {
   });
 });
 
-describe("--help", () => {
-  it("of an experiment lists only its own options", async () => {
-    const { out } = await runCommand("experiment", ["election-downtime", "--help"]);
-    for (const text of ["Usage: ", "--one-way", "--writes-per-second", "1000)", "\nExample\n"])
-      expect(out).toContain(text);
-    expect(out).not.toContain("--set");
-  });
-
-  it.each([
-    ["sim", ["--seed N", "--until", "--host", "--trace", "--history", "--report", "two-am"]],
-    ["drill", ["--preset A,B", "--set", "--find-loss", "--max-lost N", "--max-outage TIME", "opensearch"]],
-    ["drill", ["--max-search-outage TIME", "--max-wrong-answers TIME", "--max-disagreement TIME"]],
-    ["check", ["--initial", "--seconds N", "(default: 60)"]],
-    ["search", ["--file", "--query-file", "--k N", "--json", "--id-column", "--vector-columns"]],
-    ["experiment", ["--trials", "--seed N", "--json", "election-downtime", "--markdown"]],
-  ])("of %s lists every option on stdout and exits with code 0", async (script, options) => {
-    const { code, out, err } = await runCommand(script, ["--help"]);
-    expect({ code, err }).toEqual({ code: 0, err: "" });
-    for (const option of [...options, "--help", "Usage: ", "\nExample\n"]) expect(out).toContain(option);
-    // Every documentation page that it mentions exists.
-    for (const [page] of out.matchAll(/docs\/[a-z-]+\.md/g)) expect(existsSync(join(root, page))).toBe(true);
-    // Help takes precedence over other arguments.
-    if (isLongSuite || script === "sim")
-      expect(await runCommand(script, ["two-am", "--no-such", "-h"])).toEqual({ code, out, err });
-  });
-});
-
 /** Collects all property names recursively. */
 function collectKeys(value: unknown): readonly string[] {
   if (Array.isArray(value)) return value.flatMap(collectKeys);
@@ -182,44 +69,5 @@ describe("the JSON report", () => {
     const names = new Set([report.verdicts, report.replicas, report.clients.byClient].flatMap(Object.keys));
     const told = new Set(text.match(/[A-Za-z][A-Za-z0-9]*/g));
     expect(collectKeys(report).filter((key) => !names.has(key) && !told.has(key))).toEqual([]);
-  });
-});
-
-/** Kills a command and all its child processes. */
-function killProcessGroup({ pid }: ChildProcess): void {
-  try {
-    if (pid !== undefined) process.kill(-pid, "SIGKILL");
-  } catch (error) {
-    expect(error).toMatchObject({ code: "ESRCH" });
-  }
-}
-
-describe("replicascope experiment", () => {
-  it("runs trials in several processes and combines the results", async () => {
-    const { code, out, err } = await runCommand("experiment", ["election-downtime", "--trials", "40", "--json"]);
-    expect(code).toBe(0);
-    expect(err).toContain("40 of 40 trials");
-    expect(JSON.parse(out)).toMatchObject({ experiment: "election-downtime", trials: 40 });
-  });
-
-  it.runIf(isLongSuite)("leaves no child processes when killed during a trial", async () => {
-    const settings = ["--set", "until=1s,1000h", "--seeds", "4"];
-    const args = [await commandScript(), "experiment", "compare", "two-am", ...settings];
-    const command = spawn(process.execPath, args, { detached: true, stdio: ["ignore", "ignore", "pipe"] });
-    onTestFinished(() => killProcessGroup(command));
-    // The four quick trials come first.
-    for await (const line of createInterface(command.stderr)) if (line.includes("4 of 8 trials")) break;
-    // The children inherit stderr, so it closes only once all of them have exited.
-    const closed = once(command, "close");
-    command.stderr.resume();
-    command.kill("SIGKILL");
-    await closed;
-    expect(command.signalCode).toBe("SIGKILL");
-  });
-
-  it("says what is wrong with a flag", async () => {
-    const { code, err } = await runCommand("experiment", ["election-downtime", "--one-way", "30ms-x"]);
-    expect(code).toBe(2);
-    expect(err).toContain("--one-way");
   });
 });

@@ -3,17 +3,12 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
-import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
 import { formatDrillSummary } from "../../src/cli/drill/drillSummary.ts";
 import { InputError } from "../../src/cli/exit.ts";
 import { type DrillFailure, type DrillSearches, run } from "../../src/cli/library.ts";
 import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
-import { runCommand } from "../support/commandLine.ts";
-import { drillSetup } from "../support/drills.ts";
+import { failures, outcome, table } from "./drillSearchesHelpers.ts";
 
-const table = await drillSetup({ cluster: { preset: "weaviate", settings: { asyncEnabled: false } } });
-const outcome = { table, searches: [], suggestions: [] };
-const { failures } = present(buildDrillReport(outcome).clusters[0], "a cluster");
 const findFailure = (id: DrillFailure["id"]): DrillFailure =>
   present(
     failures.find((one) => one.id === id),
@@ -56,18 +51,6 @@ describe("a replica that returns empty and is never refilled", () => {
       /^A machine and its disk die +Writes .*\n(?: {40}.*\n)* +Searches .*stay wrong/im,
     );
     expect(formatDrillMarkdown(table)).toMatch(/disk die \| Writes \|.*\n\| +\| Searches \| \*\*.*stay wrong/i);
-  });
-
-  it("makes the command exit with 3, after printing what the library returns", async () => {
-    const args = "--preset weaviate --set asyncEnabled=false --seeds 1 --json";
-    const limits = "--max-search-outage 0s --max-wrong-answers 10min --max-disagreement 10min --exempt leader-crash";
-    const { code, out, err } = await runCommand("drill", `${args} ${limits}`.split(" "));
-    expect(code).toBe(3);
-    expect(failures).toStrictEqual(JSON.parse(out).clusters[0].failures);
-    expect(err).toMatch(/disk-loss: searches failed for [\d.]+ s, but --max-search-outage is 0 s/);
-    expect(err).toContain("disk-loss: answers stayed wrong, but --max-wrong-answers is 600 s");
-    expect(err).toContain("disk-loss: the replicas never agreed again, but --max-disagreement is 600 s");
-    expect(err).not.toMatch(/: (none|leader-crash|leader-restart): /);
   });
 });
 

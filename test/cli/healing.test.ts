@@ -7,7 +7,7 @@ import { compileTestScenario } from "./scenarioHelpers.ts";
 
 const file = { format: "replicascope-scenario", version: 1, seed: 1 };
 
-/** The regular suite scales the scenario down to a fifth of its duration. */
+/** `test:all` scales the scenario down to a fifth of its duration. */
 const timeScale = isLongSuite ? 1 : 0.2;
 const time = (seconds: number) => `${seconds * timeScale * 1_000}ms`;
 

@@ -1,4 +1,4 @@
-// Measures semantic search quality. In the full suite, it also prints the metrics quoted in the documentation.
+// Measures semantic search quality. In the long suite, it also prints the metrics quoted in the documentation.
 import { beforeAll, describe, expect, it } from "vitest";
 import { assert, present } from "../../src/base/assert.ts";
 import { datasetForWorkload } from "../../src/data/dataset.ts";

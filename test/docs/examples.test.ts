@@ -1,28 +1,9 @@
 // The examples in the README and the manual work. A `json` block is a complete scenario, and a fragment is `jsonc`.
 import { describe, expect, it } from "vitest";
 import { isLongSuite } from "../support/cases.ts";
-import {
-  checkCommandLine,
-  checkScenarioExample,
-  findTypeErrors,
-  listCommandLines,
-  runJavaScriptExample,
-} from "./exampleChecks.ts";
-import { listCodeBlocks, listRepositoryFiles, readRepositoryFile } from "./markdown.ts";
-
-const pages = listRepositoryFiles()
-  .filter((path) => /^(README|CONTRIBUTING|docs\/.*)\.md$/.test(path))
-  .map((path) => ({ path, text: readRepositoryFile(path) }));
-
-function listExamples(languages: RegExp) {
-  return pages.flatMap(({ path, text }) => {
-    const blocks = listCodeBlocks(text);
-    const scenarioText = blocks.find(({ language }) => language === "json")?.code;
-    return blocks
-      .filter(({ language }) => languages.test(language))
-      .map(({ code }, index) => ({ name: `${path}, example ${index + 1}`, code, scenarioText }));
-  });
-}
+import { checkCommandLine, checkScenarioExample, listCommandLines, runJavaScriptExample } from "./exampleChecks.ts";
+import { listExamples, pages } from "./examplesHelpers.ts";
+import { listCodeBlocks, readRepositoryFile } from "./markdown.ts";
 
 describe("scenarios and lessons", () => {
   it.each(listExamples(/^json$/))("are valid and run: $name", ({ code }) => {
@@ -83,12 +64,5 @@ describe("programs", () => {
     await expect(runJavaScriptExample('import { run } from "replicascope";\nrun({});', undefined)).rejects.toThrow(
       "format",
     );
-  });
-
-  it("type-check, unlike a program with a misspelled field", () => {
-    const wrong = 'import type { Report } from "replicascope";\nexport type Lost = Report["wrytes"];';
-    const programs = listExamples(/^(ts|typescript)$/).map(({ code }) => code);
-    expect(programs).not.toEqual([]);
-    expect(findTypeErrors([wrong, ...programs])).toEqual([expect.stringMatching(/^example-0\.mts.*wrytes/)]);
   });
 });

@@ -17,7 +17,7 @@ import {
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
 
-/** The narrowest and shortest viewports come first, because the quick suite uses only those. */
+/** The narrowest and shortest viewports come first, because `test:all` uses only those. */
 const WINDOWS = (
   [
     [360, 640],
@@ -178,7 +178,7 @@ const STATES: readonly (readonly [string, string, (page: Page) => Promise<void>]
   ["votes", "7.500 s", (page) => expect(replica(page, "r\\d", ".*candidate").first()).toBeVisible()],
 ];
 
-/** The quick suite checks only the state that needs the most space. */
+/** `test:all` checks only the state that needs the most space. */
 const TESTED_STATES = STATES.filter(([state]) => isLongSuite || state === "cut");
 
 for (const replicas of [3, 5, 9]) {

@@ -41,7 +41,7 @@ const SHARDS = { count: 2, machines: 4, placement: "ring" };
 const WITH_LOG = ["cluster", "logs", "history", "spacetime", "map", "load", "backups", "compare", "drill"];
 const WITH_SHARDS = ["cluster", "logs", "history", "spacetime", "map", "ring", "drill"];
 
-/** `npm test` tries only the views in `everyCommit`. The views that no cluster lists there have files of their own. */
+/** `test:all` tries only the views in `everyCommit`. The views that no cluster lists there have files of their own. */
 const CLUSTERS = [
   { kind: "Raft", file: {}, views: WITH_LOG, everyCommit: ["cluster", "logs", "compare"] },
   { kind: "controller", file: { cluster: { controller: {} } }, views: WITH_LOG, tag: "@long" },

@@ -1,5 +1,5 @@
 // Runs the session contract over MessageChannels in one thread. The full contract runs only in the long suite, because
-// the regular suite already covers it with real workers.
+// `test:all` already covers it with real workers.
 
 import { describe } from "vitest";
 import { datasetByName } from "../../src/data/dataset.ts";

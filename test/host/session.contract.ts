@@ -28,7 +28,7 @@ export interface SessionFixtureOptions {
   readonly lookahead: boolean;
 }
 
-/** The regular suite alternates lookahead between runs. The long suite tries both settings. */
+/** `test:all` alternates lookahead between runs. The long suite tries both settings. */
 function settingsOf(history: ReferenceRun): readonly SessionFixtureOptions[] {
   const inTurn = { lookahead: referenceRuns.indexOf(history) % 2 === 0 };
   return [inTurn, { lookahead: !inTurn.lookahead }].slice(0, caseCount(2, 1));

@@ -1,4 +1,4 @@
-// Searches for safety violations with each rule on and off, using many more seeds than the regular suite.
+// Searches for safety violations with each rule on and off, using many more seeds than `test:all`.
 import { describe, expect, it } from "vitest";
 import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations.ts";
 import { fuzzSeeds, RULE_FUZZ_PLANS } from "../support/safetyRuleFuzzing.ts";

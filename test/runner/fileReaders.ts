@@ -8,9 +8,9 @@ export const FILE_READERS: readonly (readonly [changed: RegExp, readers: readonl
   [/^src\//, ["test/build/firstDownload.test.ts", "test/view/ui/shared/styles/styles.test.ts"]],
   [
     /^src\/(base|model|data|host|cli)\/.*\.(ts|json)$/,
-    ["test/support/commandLine.ts", "test/cli/processPool.test.ts", "test/cli/libraryTypes.test.ts"],
+    ["test/support/commandLine.ts", "test/cli/processPool.slow.test.ts", "test/cli/libraryTypes.test.ts"],
   ],
-  [/^src\/data\/lessons\//, ["test/view/ui/teaching/catalog/catalog.test.tsx"]],
+  [/^src\/data\/lessons\//, ["test/view/ui/teaching/catalog/catalog.slow.test.tsx"]],
   [/\.md$/, ["test/docs/markdown.ts", "test/cli/pageServer.test.ts"]],
   [/^docs\/reference\/report\.md$/, ["test/cli/commandLine.test.ts"]],
   [/^docs\/concepts\/membership\.md$/, ["test/cli/membership.test.ts"]],
@@ -29,8 +29,8 @@ export const FILE_READERS: readonly (readonly [changed: RegExp, readers: readonl
     ],
   ],
   [/^index\.html$/, ["test/view/ui/shared/styles/styles.test.ts"]],
-  [/^docs\/images\/real-outages\.svg$/, ["test/real/scoring/drillScore.test.ts"]],
-  [/\/killPoolProcesses\.ts$/, ["test/cli/processPool.test.ts"]],
+  [/^docs\/images\/real-outages\.svg$/, ["test/real/scoring/drillScore.slow.test.ts"]],
+  [/\/killPoolProcesses\.ts$/, ["test/cli/processPool.slow.test.ts"]],
 ];
 
 /** The configuration, the setup files and their helpers, which apply to tests that do not import them. */

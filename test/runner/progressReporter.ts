@@ -1,6 +1,7 @@
 // Vitest's default reporter explains failures only at the end, and its line for each file scrolls them away. This one
 // explains a failure at once, and only counts the files that pass.
 
+import { writeFileSync } from "node:fs";
 import {
   DefaultReporter,
   type SerializedError,
@@ -9,13 +10,14 @@ import {
   type TestSpecification,
   type TestSuite,
 } from "vitest/node";
+import type { FileResult } from "./fileResults.ts";
 
 /** The least time between two progress lines. They also tell test/runAll.ts that the step is not hung. */
 const PROGRESS_INTERVAL_MS = 15_000;
 
 export default class ProgressReporter extends DefaultReporter {
   private totalFiles = 0;
-  private finishedFiles = 0;
+  private readonly finishedFiles: FileResult[] = [];
   private lastProgressAt = Date.now();
 
   override onTestRunStart(specifications: readonly TestSpecification[]): void {
@@ -33,14 +35,25 @@ export default class ProgressReporter extends DefaultReporter {
     this.printFailure(suite, suite.errors());
   }
 
+  override onTestRunEnd(...args: Parameters<DefaultReporter["onTestRunEnd"]>): void {
+    super.onTestRunEnd(...args);
+    const report = process.env.REPLICASCOPE_FILE_REPORT;
+    if (report !== undefined) writeFileSync(report, JSON.stringify(this.finishedFiles));
+  }
+
   protected override printTestModule(file: TestModule): void {
     this.printFailure(file, file.errors());
-    this.finishedFiles += 1;
+    const { collectDuration, duration } = file.diagnostic();
+    this.finishedFiles.push({
+      path: file.relativeModuleId,
+      durationMs: collectDuration + duration,
+      hasFailed: !file.ok(),
+    });
     if (Date.now() - this.lastProgressAt < PROGRESS_INTERVAL_MS) return;
     this.lastProgressAt = Date.now();
     // Vitest announces the files of all shards.
     const total = this.ctx.config.shard === undefined ? ` of ${this.totalFiles}` : "";
-    this.log(`Files finished: ${this.finishedFiles}${total}`);
+    this.log(`Files finished: ${this.finishedFiles.length}${total}`);
   }
 
   private printFailure(part: TestCase | TestSuite | TestModule, errors: readonly SerializedError[]): void {

@@ -4,15 +4,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isBuildUpToDate } from "../../src/build/buildIfStale.ts";
+import { parseFileResults } from "./fileResults.ts";
 import { runNpm } from "./npmProcess.ts";
-import {
-  listFileResults,
-  outcomeOfCheck,
-  outcomeOfTests,
-  playwrightCounts,
-  type StepExit,
-  vitestCounts,
-} from "./stepOutcome.ts";
+import { outcomeOfCheck, outcomeOfTests, playwrightCounts, type StepExit, vitestCounts } from "./stepOutcome.ts";
 import { formatStepRow, type StepResult } from "./summary.ts";
 import { BUILD, type Step, type TestPlan } from "./testPlan.ts";
 
@@ -61,10 +55,16 @@ export async function runSteps({ suite, steps }: TestPlan, context: RunContext):
     const reporters = [`--reporter=${PROGRESS_REPORTER}`, "--reporter=json", `--outputFile.json=${reportFile}`];
     // Without a build, the tests of the command line bundle it themselves.
     const usesBuild = step.name === "unit" && (await hasBuild);
-    const environment = usesBuild ? { REPLICASCOPE_COMMAND: join(root, "dist/node/main.js") } : {};
+    const fileReport = join(reportFolder, `${step.name}-files.json`);
+    const environment = {
+      REPLICASCOPE_FILE_REPORT: fileReport,
+      ...(usesBuild && { REPLICASCOPE_COMMAND: join(root, "dist/node/main.js") }),
+    };
     const exit = await npm(step, ["exec", "--", "vitest", "run", ...reporters], environment);
-    const report = readReport(reportFile);
-    return { outcome: outcomeOfTests(exit, vitestCounts(report)), files: listFileResults(report, root) };
+    return {
+      outcome: outcomeOfTests(exit, vitestCounts(readReport(reportFile))),
+      files: parseFileResults(readReport(fileReport)),
+    };
   }
 
   async function runPlaywright(step: Step, reportFile: string): Promise<StepReport> {

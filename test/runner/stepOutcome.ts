@@ -1,8 +1,6 @@
 // Turns each step of a suite into pass and fail counts. A step that does not start, finish, write a report or run
 // any test counts as a failure.
 
-import { relative } from "node:path";
-
 /** How the process of a step ended. `exitCode` is null when a signal ended it. */
 export interface StepExit {
   readonly exitCode: number | null;
@@ -45,25 +43,6 @@ export function vitestCounts(report: unknown): TestCounts | undefined {
   const [pending, todo] = [numberIn(report, "numPendingTests"), numberIn(report, "numTodoTests")];
   if (passed === undefined || failed === undefined || pending === undefined || todo === undefined) return undefined;
   return { passed, failed, skipped: pending + todo };
-}
-
-export interface FileResult {
-  /** From the project's root. */
-  readonly path: string;
-  /** From the start of the first test to the end of the last, and so without the time to import the file. */
-  readonly durationMs: number;
-  readonly hasFailed: boolean;
-}
-
-/** From the report of Vitest's json reporter. */
-export function listFileResults(report: unknown, root: string): readonly FileResult[] {
-  const files = memberOf(report, "testResults");
-  if (!Array.isArray(files)) return [];
-  return files.map((file: unknown) => ({
-    path: relative(root, String(memberOf(file, "name"))).replaceAll("\\", "/"),
-    durationMs: Number(memberOf(file, "endTime")) - Number(memberOf(file, "startTime")),
-    hasFailed: memberOf(file, "status") === "failed",
-  }));
 }
 
 /** From the report of Playwright's json reporter. A test that passed only when tried again counts as failed. */

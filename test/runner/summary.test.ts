@@ -1,13 +1,10 @@
-import { resolve } from "node:path";
 import { expect, it } from "vitest";
-import { listFileResults } from "./stepOutcome.ts";
 import { formatSummary } from "./summary.ts";
 
-const testResults = [3, 1, 6, 2, 5, 4].map((seconds) => ({
-  name: resolve(`test/file${seconds}.test.ts`),
-  startTime: 500,
-  endTime: 500 + seconds * 1_000,
-  status: seconds === 1 ? "failed" : "passed",
+const files = [3, 1, 6, 2, 5, 4].map((seconds) => ({
+  path: `test/file${seconds}.test.ts`,
+  durationMs: seconds * 1_000,
+  hasFailed: seconds === 1,
 }));
 
 const results = [
@@ -16,7 +13,7 @@ const results = [
     name: "unit",
     outcome: { passed: 40, failed: 2, skipped: 3, remarks: [] },
     durationMs: 21_000,
-    files: listFileResults({ testResults }, process.cwd()),
+    files,
   },
 ];
 

@@ -1,6 +1,7 @@
 // Formats the end of a test run.
 
-import { type FileResult, formatSummaryLine, sumTestCounts, type TestStepOutcome } from "./stepOutcome.ts";
+import type { FileResult } from "./fileResults.ts";
+import { formatSummaryLine, sumTestCounts, type TestStepOutcome } from "./stepOutcome.ts";
 import type { TestPlan } from "./testPlan.ts";
 
 export interface StepResult {
@@ -38,7 +39,7 @@ function formatSection(heading: string, rows: readonly string[]): readonly strin
 function formatQuickSuiteNotes(files: readonly FileResult[]): readonly string[] {
   const slowest = files.toSorted((a, b) => b.durationMs - a.durationMs).slice(0, SLOWEST_FILES_SHOWN);
   const rows = slowest.map(({ path, durationMs }) => `${formatSeconds(durationMs).padStart(6)}  ${path}`);
-  return [...formatSection("The slowest quick files:", rows), "", ...LEFT_OUT_OF_QUICK_SUITE];
+  return [...formatSection("The slowest quick files, including their imports:", rows), "", ...LEFT_OUT_OF_QUICK_SUITE];
 }
 
 export function formatSummary(

@@ -1,4 +1,4 @@
-// Scales randomised tests between `npm test` and `npm run test:long`.
+// Scales randomised tests between `test:all` and `test:long`.
 
 /** True under `npm run test:long`. Browser tests have no `process`, so they read Vite's environment. */
 export const isLongSuite =

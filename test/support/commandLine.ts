@@ -25,7 +25,7 @@ async function bundle(): Promise<string> {
   return join(folder, "main.js");
 }
 
-/** The path of the bundled CLI. `npm test` supplies its own build through REPLICASCOPE_COMMAND. */
+/** The path of the bundled CLI. test/runAll.ts supplies an up-to-date build through REPLICASCOPE_COMMAND. */
 export async function commandScript(): Promise<string> {
   if (process.env.REPLICASCOPE_COMMAND !== undefined) return process.env.REPLICASCOPE_COMMAND;
   bundled ??= bundle();

@@ -330,7 +330,7 @@ export interface NarrationScenario {
   /** Pretends that scripted commands are pending until this time. */
   readonly scriptEnd?: Micros;
   /**
-   * Set if the situation under test comes late in the run. Otherwise `npm test` checks only the first 8 of 15 seconds.
+   * Set if the situation under test comes late in the run. Otherwise `test:all` checks only the first 8 of 15 seconds.
    */
   readonly isLate?: boolean;
 }

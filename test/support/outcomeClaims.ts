@@ -8,7 +8,7 @@ import { countFailures } from "../../src/model/protocol/requests/requests.ts";
 import { type ClusterOracle, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";
 
-/** The model's counts, which `modeAccount.test.ts` compares with the trace. */
+/** The model's counts, which `modeAccount.slow.test.ts` compares with the trace. */
 function countsOf({ run: { state } }: ClusterOracle, name = "") {
   const { modes } = buildCounts(state, computeLosses(state, monitorOf(state)));
   const counts = modes.find(({ mode }) => mode === name.toLowerCase());

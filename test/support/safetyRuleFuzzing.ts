@@ -20,7 +20,7 @@ import { withMonitor } from "./withMonitor.ts";
 export interface RuleFuzzPlan {
   /** The last seed to try. With the rule off, several seeds up to this one find a violation. */
   readonly seeds: number;
-  /** The first seed for `npm test`, set just before one that finds a violation. Defaults to 1. */
+  /** The first seed for `test:all`, set just before one that finds a violation. Defaults to 1. */
   readonly begins?: number;
   readonly until: Micros;
   /** By default, seeds alternate between three and five replicas. */

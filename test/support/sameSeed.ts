@@ -1,4 +1,4 @@
-// Fixes fast-check's seed so that `npm test` is reproducible, and halves its default number of runs. `npm run
+// Fixes fast-check's seed so that `test:all` is reproducible, and halves its default number of runs. `npm run
 // test:long` uses fresh seeds.
 
 import fc from "fast-check";

@@ -1,28 +1,14 @@
 // Presets search as their usual clients do, and the drill reports no damage that only the model has.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import { configOfSetup, scenarioOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { describeColumn } from "../../../src/data/drill/drillAssumptions.ts";
-import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
-import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
-import type { FailureId } from "../../../src/data/drill/failures.ts";
-import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
+import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import type { ActionFile } from "../../../src/data/scenarios/actions/actionSchema.ts";
 import { findMatchingPreset } from "../../../src/data/scenarios/databases/presetConfig.ts";
 import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
-import { planSetups } from "../../support/drills.ts";
-
-const SHARDS = [undefined, { count: 2, machines: 3 }];
-
-function plan(setup: ClusterSetup): DrillColumn {
-  return present(planSetups([setup]).columns[0], "a column");
-}
-
-function judge(id: FailureId, setup: ClusterSetup, seed = 1): FailureTrial["searches"] {
-  return runFailureTrial(present(listCellTasks(plan(setup), { id, status: "pending" }, seed)[0], "a task")).searches;
-}
+import { plan } from "./presetSearchesHelpers.ts";
 
 function countSearches(setup: ClusterSetup, actions: ActionFile[], until: string): number {
   const compiled = compileScenario({ ...scenarioOfSetup(setup), actions, until });
@@ -31,27 +17,6 @@ function countSearches(setup: ClusterSetup, actions: ActionFile[], until: string
 }
 
 describe("a frozen node", () => {
-  it("fails OpenSearch's searches until it is declared down, unless clients hedge", () => {
-    const cluster = { preset: "opensearch" } as const;
-    const { outageSeconds, recovery } = judge("leader-pause", { cluster });
-    expect(recovery).toBe("alone");
-    expect(outageSeconds).toBeGreaterThan(10);
-    expect(outageSeconds).toBeLessThan(35);
-    const workload = { hedgeAfter: "60ms", loadBalancing: "nearest" } as const;
-    expect(judge("leader-pause", { cluster, workload }).outageSeconds).toBe(0);
-  });
-
-  it.each(SHARDS)("gets no searches once it is declared down, with the shards %j", (shards) => {
-    const measure = (controller: { announcesDown?: false }): number =>
-      judge("follower-pause", {
-        cluster: { mode: "sync", controller },
-        shards,
-        workload: { hedgeAfter: "0s", searchesPerSecond: 30 },
-      }).outageSeconds;
-    expect(measure({})).toBeLessThan(1);
-    expect(measure({ announcesDown: false })).toBeGreaterThan(1.5);
-  });
-
   it("is asked again if it returns while the other replica freezes", () => {
     const setup: ClusterSetup = {
       cluster: { replicas: 2, mode: "async", controller: { announcesDown: true } },
@@ -62,22 +27,6 @@ describe("a frozen node", () => {
       { at: "7s", do: "pause", replica: "r1" },
     ];
     expect(countSearches(setup, actions, "20s") - countSearches(setup, actions, "15s")).toBe(30);
-  });
-});
-
-describe.each(SHARDS)("Cassandra with the shards %j", (shards) => {
-  it.each([
-    ["disk-loss", { bootstrap: false }],
-    ["rolling-restart", { drain: false }],
-    ["leader-crash", { maxHints: 2 }],
-    ["leader-crash", { hintWindow: "1s" }],
-  ] as const)("recovers from %s, but not with %j", (failure, leaderless) => {
-    for (const seed of [1, 2, 3]) {
-      const searches = judge(failure, { cluster: { preset: "cassandra" }, shards }, seed);
-      expect(searches).toMatchObject({ wrongSeconds: 0, agreementSeconds: 0 });
-    }
-    const without: ClusterSetup = { cluster: { preset: "cassandra", leaderless }, shards };
-    expect([1, 2, 3].map((seed) => judge(failure, without, seed).wrongSeconds)).toContain(null);
   });
 });
 

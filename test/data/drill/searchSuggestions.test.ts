@@ -9,9 +9,8 @@ import { compareCells, findResult, isBadCell } from "../../../src/data/drill/sug
 import { tryChange } from "../../../src/data/drill/suggestions/findSuggestions.ts";
 import { listChanges } from "../../../src/data/drill/suggestions/listChanges.ts";
 import { describePrice } from "../../../src/data/drill/suggestions/suggestionText.ts";
-import { rememberingRunner, suggest } from "../../support/suggestions.ts";
-
-const NO_REPAIR: ClusterSetup = { cluster: { preset: "weaviate", settings: { asyncEnabled: false } } };
+import { rememberingRunner } from "../../support/suggestions.ts";
+import { NO_REPAIR } from "./searchSuggestionsHelpers.ts";
 
 function runCell(setup: ClusterSetup, failure: FailureId): Promise<DrillColumn> {
   const plan = planColumn({ name: "Ours", setup });
@@ -19,61 +18,12 @@ function runCell(setup: ClusterSetup, failure: FailureId): Promise<DrillColumn> 
 }
 
 describe("Weaviate without repair", () => {
-  it.each(["leader-crash", "leader-isolated", "disk-loss", "leader-restart"] as const)(
-    "is told to turn it on, and not to refuse writes, for %s",
-    async (failure) => {
-      const { search, texts } = await suggest(NO_REPAIR, failure);
-      expect(texts[0]).toMatchObject({ set: "asyncEnabled=true", gain: expect.stringMatching(/^Wrong answers end/) });
-      expect(search.tried).toContainEqual({ title: "Set consistency_level to ALL", verdict: "noGain" });
-    },
-  );
-
   it("gets suggestions for a cell that harms only searches", async () => {
     const cluster = { ...NO_REPAIR.cluster, metadata: { enabled: false } };
     const column = await runCell({ cluster }, "leader-isolated");
     expect(findResult(column, "leader-isolated")).toMatchObject({ hasOutage: false, risks: [] });
     expect(isBadCell(column, "leader-isolated")).toBe(true);
   });
-});
-
-it("suggests another readPreference for MongoDB, with stale answers as its price", async () => {
-  const { texts } = await suggest({ cluster: { preset: "mongodb" } }, "leader-crash");
-  expect(texts).toContainEqual({
-    set: "readPreference=nearest",
-    gain: expect.stringMatching(/^No search fails\. Writes still stop/),
-    price: expect.stringMatching(/stale answers.* are wrong for [\d.]+ s if the leader is isolated/),
-  });
-});
-
-it("leaves hedging to the application", async () => {
-  const { texts } = await suggest({ cluster: { preset: "qdrant" } }, "follower-pause");
-  expect(texts).toContainEqual({
-    set: "workload.hedgeAfter=100ms",
-    gain: expect.stringMatching(/^No search fails\./),
-    price: expect.stringContaining("Your application has to"),
-  });
-});
-
-it("does not keep a replica searchable by refusing the writes that it would miss", async () => {
-  const { search } = await suggest({ cluster: { preset: "qdrant" } }, "follower-then-leader");
-  expect(search.tried).toContainEqual({ title: "Raise write_consistency_factor to 2", verdict: "noGain" });
-});
-
-it("sends searches to a confirmed leader if an isolated replica gives wrong answers", async () => {
-  const { texts } = await suggest({}, "leader-isolated");
-  expect(texts).toContainEqual({
-    set: "cluster.readPolicy=linearizable",
-    gain: expect.stringMatching(/^Answers stay correct\./),
-    price: expect.stringContaining("load of all searches"),
-  });
-});
-
-it("offers a value that is only approximated if there is no exact one, and says so", async () => {
-  const { texts } = await suggest(
-    { cluster: { preset: "redis-sentinel", settings: { "down-after-milliseconds": 5_000 } } },
-    "leader-crash",
-  );
-  expect(texts.find(({ set }) => set === "role=slave")?.price).toContain("the simulation lets any replica answer");
 });
 
 it("judges a longer refresh interval with the original grace", async () => {

@@ -24,7 +24,7 @@ import { chaosCommands } from "../../support/chaos.ts";
 const DATASET = isLongSuite ? "products" : "colours";
 const dataset = datasetByName(DATASET);
 const SPACING = caseCount(700, 500);
-/** Times below are fractions of this duration, which is shorter in the quick test suite. */
+/** Times below are fractions of this duration, which is shorter in `test:all`. */
 const END = seconds(caseCount(40, 12));
 const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous"];
 

@@ -9,7 +9,7 @@ import { tinyDataset } from "../../support/tinyDataset.ts";
 
 const seeds = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
-/** Clients cause most of a run's events, so the quick test suite lowers their request rate. */
+/** Clients cause most of a run's events, so `test:all` lowers their request rate. */
 function sweptConfig(seed: number): RunConfig {
   const config = randomMembershipConfig(seed);
   const perSecond = caseCount(20, 6);

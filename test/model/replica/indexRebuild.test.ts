@@ -1,10 +1,8 @@
-// Tests `searchIndex.insertTime`: when a rebuild starts and ends, what searches do meanwhile, and determinism.
-
+// Tests `searchIndex.insertTime`: when a rebuild starts and ends, and what searches do meanwhile.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
-import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
@@ -14,31 +12,13 @@ import { queueDelayAt } from "../../../src/model/shards/machineLoad.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { compileInputs, compileRun } from "../../support/compileInputs.ts";
 import { recordClusterEvents } from "../../support/recordEvents.ts";
-import {
-  hashAfterReopening,
-  openPausedSession,
-  roundTripDocument,
-  sessionToRunContent,
-} from "../../support/runRoundTrip.ts";
-import { readScenario } from "../../support/scenarioText.ts";
+import { openPausedSession } from "../../support/runRoundTrip.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
+import { IDLE, read, scenario, WEAK } from "./indexRebuildHelpers.ts";
 
 const r2 = replicaId(2);
-const WEAK = { m: 4, efConstruction: 16, ef: 5 };
-const IDLE = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
 const RESTART = { at: "1s", do: "crash", replica: "r2", for: "1s" };
 const WIPE = { at: "1s", do: "wipe", replica: "r2" };
-
-function scenario(actions: readonly object[], cluster: object = { leader: "r1" }, rest: object = {}) {
-  const costs = { scanTime: "200ms", visitTime: "200us", searchIndex: { ...WEAK, insertTime: "10ms" } };
-  return { seed: 8, cluster: { ...costs, ...cluster }, workload: IDLE, actions, ...rest };
-}
-
-function read(options: object) {
-  const result = readScenario(JSON.stringify({ format: "replicascope-scenario", version: 1, until: "9s", ...options }));
-  if (!result.ok) throw new Error(result.problem);
-  return result.value;
-}
 
 function runUntil(options: object, until: Micros) {
   const { config, commands } = compileRun(options);
@@ -208,36 +188,6 @@ describe("a replica that rebuilds its index", () => {
     const options = scenario(actions, { leader: "r1" }, { workload: { ...IDLE, writesPerSecond: 10 } });
     const acknowledged = runUntil(options, seconds(4)).timesOf("writeAcknowledged");
     expect(acknowledged.filter((at) => at > seconds(3)).length).toBeGreaterThan(3);
-  });
-});
-
-describe.each([
-  ["Raft", { leader: "r1", refreshInterval: "300ms" }, {}],
-  ["no leader", { mode: "leaderless", leaderless: { antiEntropyInterval: "200ms" } }, {}],
-  ["shards", {}, { shards: { count: 3, machines: 4, healAfter: "500ms" } }],
-])("a run with rebuilds and %s", (_, cluster, rest) => {
-  const target = (number: number) => ("shards" in rest ? { machine: `m${number}` } : { replica: `r${number}` });
-  const actions = [
-    { at: "500ms", do: "wipe", ...target(2) },
-    { at: "1s", do: "crash", ...target(3), for: "1500ms" },
-    { at: "1200ms", do: "pause", ...target(2), for: "200ms" },
-    { at: "3s", do: "setSearchIndex", ...WEAK, insertTime: "3ms" },
-  ];
-  const workload = { writesPerSecond: 10, searchesPerSecond: 30 };
-  const options = scenario(actions, { ...cluster, scanTime: "40ms" }, { ...rest, workload, until: "5s" });
-
-  it("has the same hash in one thread, in workers, after seeking and in a saved file", async () => {
-    const hash = runScenario(read(options)).report.runHash;
-    expect((await runScenarioOverChannels(read(options))).report.runHash).toBe(hash);
-    const session = await openPausedSession(compileInputs(options), seconds(0));
-    onTestFinished(() => session.close());
-    await session.runTo(seconds(5));
-    await session.seek(millis(2_700));
-    expect((await session.pull()).replicas.some(({ status }) => status.indexRebuild !== undefined)).toBe(true);
-    await session.runTo(seconds(5));
-    const content = await sessionToRunContent(session);
-    expect(content.place.hash).toBe(hash);
-    expect(await hashAfterReopening(roundTripDocument(content))).toBe(hash);
   });
 });
 

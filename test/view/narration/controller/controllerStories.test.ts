@@ -1,210 +1,19 @@
 // Breaks clusters with a controller, and judges each story by the model's state and by what the run does next.
 
 import { beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
-import { type Address, CONTROLLER, clientId, controllerMemberId, replicaId } from "../../../../src/base/ids.ts";
-import { between, micros, millis, seconds, ZERO } from "../../../../src/base/units.ts";
-import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
-import { type Command, createKillCommand as kill } from "../../../../src/model/protocol/commands.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  DEFAULT_WORKLOAD,
-  defaultRun,
-} from "../../../../src/model/protocol/config/config.ts";
-import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
-import { findReelectionTime } from "../../../../src/model/protocol/controller/controllerMembers.ts";
+import { clientId, replicaId } from "../../../../src/base/ids.ts";
+import { millis, seconds } from "../../../../src/base/units.ts";
+import { createKillCommand as kill } from "../../../../src/model/protocol/commands.ts";
 import { controllerStories } from "../../../../src/view/narration/lazyStories.ts";
 import { describeMembershipImpact } from "../../../../src/view/narration/membership/membershipImpact.ts";
-import type { Story, StoryButton } from "../../../../src/view/narration/selectStory.ts";
-import { findSkipTarget } from "../../../../src/view/store/controller/countdowns.ts";
 import { predictRead } from "../../../../src/view/store/search/readPrediction.ts";
-import { caseCount } from "../../../support/cases.ts";
-import { findFutureProblems, findPresentProblems, formatStory } from "../../../support/controllerClaims.ts";
-import { NarratedRun } from "../../../support/narratedRun.ts";
+import { formatStory } from "../../../support/controllerClaims.ts";
 import { captureRunFrame } from "../../../support/narrationChecker.ts";
-import { createPicker } from "../../../support/seededPicker.ts";
-
-type Options = Partial<ControllerConfig>;
-
-const [r1, r2] = [replicaId(1), replicaId(2)];
-const LEASE: Options = { lease: millis(400) };
-const LIKE_OPENSEARCH: Options = {
-  pingInterval: seconds(1),
-  failoverAfter: seconds(33),
-  maxLag: seconds(940),
-  detectsDisconnect: true,
-};
-const LIKE_PATRONI: Options = {
-  pingInterval: seconds(10),
-  failoverAfter: seconds(30),
-  lease: seconds(20),
-  maxLag: seconds(65),
-  maxFailoverLag: 150,
-  detectsDisconnect: true,
-};
-
-const separate = (...group: Address[]): Command => ({ kind: "partition", groups: [group] });
-const FAULTS: readonly Command[] = [
-  ...[r1, r2].flatMap((id): Command[] => [
-    kill(id),
-    ...(["crash", "pause", "isolate", "wipe", "refuseWrites", "removeReplica", "replaceReplica"] as const).map(
-      (kind) => ({ kind, replicaId: id }),
-    ),
-    { kind: "slow", replicaId: id, factor: 20 },
-    separate(id, clientId(id)),
-    separate(id, CONTROLLER),
-    { kind: "cut", from: id, to: CONTROLLER },
-    { kind: "cut", from: CONTROLLER, to: id },
-  ]),
-  { kind: "cut", from: r1, to: r2 },
-  { kind: "crashController" },
-  { kind: "pauseController" },
-  separate(CONTROLLER),
-  { kind: "transfer", replicaId: r2 },
-  { kind: "promote", replicaId: r2 },
-  { kind: "addReplica" },
-  { kind: "restartAll", lasts: millis(800), caughtUp: true, leaderLast: true, handOver: false },
-];
-const OWN = { zone: undefined };
-const OWN_MEMBER_FAULTS = [1, 2].flatMap((member): Command[] => [
-  { kind: "crashController", member },
-  { kind: "pauseController", member },
-  separate(controllerMemberId(member)),
-]);
-const MEMBER_FAULTS = [
-  ...FAULTS.filter(({ kind }) => kind !== "slow" && kind !== "removeReplica"),
-  ...OWN_MEMBER_FAULTS,
-];
-const CLUSTERS = [2, 5].flatMap((replicaCount) =>
-  (["synchronous", "quorum", "asynchronous"] as const).map((mode) => ({ replicaCount, mode })),
-);
-
-/** Ignores the button, whose label counts down. */
-const saysSame = (a: Story, b: Story | undefined): boolean =>
-  a.sentence === b?.sentence && a.reason === b.reason && a.question === b.question && a.note === b.note;
-
-function start(options: Options, cluster: Partial<ClusterConfig> = {}, seed = 1) {
-  const controller = { ...DEFAULT_CONTROLLER, ...options };
-  const narrated = new NarratedRun({
-    ...defaultRun(seed),
-    cluster: {
-      ...DEFAULT_CLUSTER,
-      replicaCount: 2,
-      mode: "synchronous",
-      writeQuorum: 2,
-      readQuorum: 1,
-      ...cluster,
-      controller,
-    },
-    workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 10 },
-  });
-  const { run } = narrated;
-  if (!(run instanceof InlineRun)) throw new Error("expected a cluster without shards");
-  narrated.storyAfter(seconds(1));
-  const give = (command: Command, span = seconds(2)): Story => {
-    narrated.give(command);
-    return narrated.storyAfter(span);
-  };
-  const press = (button: StoryButton | undefined, span = seconds(2)): Story => {
-    const { action } = present(button, "a button");
-    if (action.kind === "skip")
-      return narrated.storyAfter(between(run.at, findSkipTarget(run.state.config, action.countdown)));
-    if (action.kind === "give")
-      for (const command of action.commands) if (command.kind !== "nextMessage") narrated.give(command);
-    return narrated.storyAfter(span);
-  };
-  /** Samples the story densely at first, and until every timeout but a very long `maxLag` has ended. */
-  const watch = (): readonly string[] => {
-    const end = run.at + 1.5 * controller.failoverAfter + findReelectionTime(controller) + seconds(6);
-    const samples: { story: Story; at: typeof run.at }[] = [];
-    const problems: string[] = [];
-    for (
-      let gap = 0;
-      run.at < end;
-      gap = Math.min(Math.round(1.15 * gap) + millis(4), controller.failoverAfter / 4, seconds(2))
-    ) {
-      const story = narrated.storyAfter(micros(gap));
-      samples.push({ story, at: run.at });
-      problems.push(...findPresentProblems(story, run.state));
-    }
-    const events = narrated.eventsSince(0);
-    for (const [index, { story, at }] of samples.entries()) {
-      if (saysSame(story, samples[index - 1]?.story)) continue;
-      const changed = samples.findIndex((later) => later.at > at && !saysSame(story, later.story));
-      problems.push(
-        ...findFutureProblems({ story, at, shownUntil: samples[changed - 1]?.at ?? run.at }, events, run.state),
-      );
-    }
-    return [...new Set(problems)];
-  };
-  return { run, store: narrated.store, give, press, watch, story: () => narrated.storyAfter(ZERO) };
-}
+import { LIKE_OPENSEARCH, LIKE_PATRONI, type Options, r1, r2, separate, start } from "./controllerStoriesHelpers.ts";
 
 beforeAll(controllerStories.load);
 
 describe("stories with a controller", () => {
-  const singleFaults = CLUSTERS.flatMap((cluster) =>
-    [{}, LEASE].flatMap((options) => FAULTS.map((fault) => ({ cluster, options, fault }))),
-  );
-
-  it.each(singleFaults.filter((_, index) => index % caseCount(1, 13) === 0))(
-    "are true after a fault and the suggested step: %j",
-    ({ cluster, options, fault }) => {
-      const { give, press, watch, story } = start(options, cluster);
-      give(fault, ZERO);
-      expect(watch()).toEqual([]);
-      if (story().step !== undefined) press(story().step, ZERO);
-      expect(watch()).toEqual([]);
-    },
-  );
-
-  it.each(Array.from({ length: caseCount(150, 3) }, (_, index) => index + 1))(
-    "are true under combined faults, with seed %i",
-    (seed) => {
-      const pick = createPicker(seed, 30);
-      const options = {
-        ...pick({}, LEASE, { demoteAfter: seconds(2) }, { maxLag: seconds(2) }, LIKE_OPENSEARCH, LIKE_PATRONI),
-        ...pick<Options>({}, { minInSync: 2 }, { uncleanElection: true }, { uncleanElection: false }),
-      };
-      const cluster = pick(...CLUSTERS);
-      const { run, give, press, watch, story } = start(options, cluster, seed);
-      for (let round = 0; round < 4; round += 1) {
-        const { step } = story();
-        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
-        else give(pick(...FAULTS), ZERO);
-        expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
-      }
-    },
-  );
-
-  it.each(Array.from({ length: caseCount(150, 3) }, (_, index) => index + 1))(
-    "are true with members, promotion and sticky clients, with seed %i",
-    (seed) => {
-      const pick = createPicker(seed, 31);
-      const options = {
-        ...pick<Options>(
-          {},
-          LEASE,
-          LIKE_PATRONI,
-          { ...LIKE_PATRONI, failsafe: true },
-          { ...LIKE_PATRONI, inSyncChanges: "nextLoop" },
-        ),
-        ...pick<Options>({ members: "shared" }, { members: "shared", minMembers: 3 }, { members: [OWN, OWN, OWN] }),
-        ...pick<Options>({}, { promotionTime: seconds(1) }),
-        ...pick<Options>({}, { client: "sticky", silenceFrom: "missedPing" }, { minFollowers: 1 }),
-      };
-      const cluster = { ...pick(...CLUSTERS), replicaCount: pick(2, 3) };
-      const { run, give, press, watch, story } = start(options, cluster, seed);
-      for (let round = 0; round < 4; round += 1) {
-        const { step } = story();
-        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
-        else give(pick(...MEMBER_FAULTS), ZERO);
-        expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
-      }
-    },
-  );
-
   it("explain a lost majority, and offer the machine that restores it", () => {
     const { give, press } = start({ ...LIKE_PATRONI, members: "shared" }, { mode: "asynchronous" });
     const stories = [give(kill(r2))];
@@ -231,24 +40,6 @@ describe("stories with a controller", () => {
         "r3 is the leader, but the clients stay with r1. | These clients are sticky: they look for a new leader only when r1 refuses them. Silence is not enough. | What makes them move? | Restart r1",
       ]
     `);
-  });
-
-  it.each(
-    FAULTS.flatMap((fault) => [2, 3].map((replicaCount) => ({ fault, replicaCount }))).filter(
-      (_, index) => index % caseCount(1, 13) === 0,
-    ),
-  )("are true if the leader may drop followers: %j", ({ fault, replicaCount }) => {
-    const options: Options = {
-      dropFollowerAfter: millis(400 * (replicaCount - 1)),
-      members: "shared",
-      minMembers: 3,
-      keepsTimers: true,
-    };
-    const { give, press, watch, story } = start(options, { replicaCount });
-    give(fault, ZERO);
-    expect(watch()).toEqual([]);
-    if (story().step !== undefined) press(story().step, ZERO);
-    expect(watch()).toEqual([]);
   });
 
   it("follow a leader that drops its follower, up to the loss and its remedy", () => {

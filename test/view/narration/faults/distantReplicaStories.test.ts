@@ -52,7 +52,7 @@ function readingOf(
   };
 }
 
-/** The quick suite runs the first three, which cover all situations. */
+/** `test:all` runs the first three, which cover all situations. */
 const READS: readonly SeededNarrationScenario[] = [
   [readingOf(3, "quorum"), 2],
   [readingOf(5, "quorum"), 1],

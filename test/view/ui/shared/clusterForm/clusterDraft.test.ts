@@ -1,17 +1,11 @@
-// The cluster form's logic: a draft gives a setup that runs, or a problem on a field.
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import { PRESETS } from "../../../../../src/data/databases/presets.ts";
-import { checkSetup, configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
+import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
 import { hasSameSettings } from "../../../../../src/data/scenarios/config/setupOfConfig.ts";
 import { FIRST_SEED, firstPageRun } from "../../../../../src/model/protocol/config/config.ts";
 import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
-import { MODE_DISPLAY_ORDER } from "../../../../../src/view/narration/replication/replicationModeText.ts";
-import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
-import { type Purpose, sizeOf } from "../../../../../src/view/ui/shared/clusterForm/changeSize.ts";
 import {
   type ClusterDraft,
   draftOfSetup,
@@ -19,88 +13,7 @@ import {
   withText,
 } from "../../../../../src/view/ui/shared/clusterForm/clusterDraft.ts";
 import { type ResolvedDraft, resolveDraft } from "../../../../../src/view/ui/shared/clusterForm/resolveDraft.ts";
-import { createHeadlessPage } from "../../../../support/headlessPage.ts";
-
-const REGIONS: ClusterSetup = {
-  cluster: {
-    replicas: 3,
-    controller: { region: "east", minInSync: 2 },
-    regions: [
-      { name: "east", replicas: ["r1", "r2"] },
-      { name: "west", replicas: ["r3"] },
-    ],
-  },
-  network: { regions: [{ between: ["east", "west"], roundTrip: "70ms" }] },
-};
-
-const TUNED: ClusterSetup = {
-  cluster: {
-    replicas: 5,
-    leader: "r5",
-    readPolicy: "quorum",
-    readQuorum: 4,
-    queueOrder: "readsLast",
-    searchIndex: { replicas: ["r4"] },
-  },
-  network: { latency: { exponential: { mean: "5ms" } }, links: [{ from: "r1", to: "r5", loss: 0.1 }] },
-  workload: { dataset: "colours", writesPerSecond: 7, retries: 2 },
-};
-
-const SHARDED: ClusterSetup = {
-  cluster: { preset: "opensearch", controller: { region: "east" } },
-  shards: {
-    count: 4,
-    machines: 3,
-    by: "nearness",
-    nprobe: 3,
-    maxReplicasPerMachine: 3,
-    zones: { east: ["m1", "m3"], west: ["m2"] },
-  },
-  network: { regions: [{ between: ["east", "west"], roundTrip: "4ms" }] },
-};
-
-const INITIALS: readonly ClusterSetup[] = [
-  {},
-  REGIONS,
-  TUNED,
-  SHARDED,
-  { cluster: { preset: "patroni", replicas: 4, controller: { members: ["r4", "r1", "separate"], firstMember: "r4" } } },
-  {
-    cluster: { controller: { members: ["m6", "a", "c"], firstMember: "m6" } },
-    shards: { count: 2, machines: 6, zones: 3 },
-  },
-  { shards: { count: 1, machines: 4 } },
-  { cluster: { preset: "patroni", mode: "leaderless" } },
-  { cluster: { preset: "etcd", rules: { preVote: false } } },
-  {
-    cluster: {
-      mode: "leaderless",
-      replicas: 4,
-      writeQuorum: 2,
-      readQuorum: 2,
-      leaderless: { quorumOf: "region" },
-      regions: [
-        { name: "São Paulo (1)", replicas: ["r1", "r2"] },
-        { name: "b", replicas: ["r3", "r4"] },
-      ],
-    },
-  },
-  { cluster: { preset: "pgvector", settings: { ttl: 20, synchronous_mode: "on", synchronous_mode_strict: true } } },
-  { cluster: { preset: "patroni", controller: { lease: "0s" } } },
-  { cluster: { preset: "patroni", controller: { failoverAfter: "5s", pingInterval: "1s", lease: "3.5s" } } },
-  { cluster: { preset: "mongodb", settings: { w: 3, serverSelectionTimeoutMS: 30_000 } } },
-  { cluster: { preset: "cassandra", settings: { replication: { a: 3, b: 3 }, consistency: "LOCAL_QUORUM" } } },
-  ...PRESETS.map(({ name }) => ({ cluster: { preset: name } })),
-];
-
-function edit(
-  initial: ClusterSetup,
-  typed: FieldTexts,
-  choice: Partial<ClusterDraft> = {},
-  purpose: Purpose = "stage",
-): ResolvedDraft {
-  return resolveDraft({ initial, purpose }, { ...draftOfSetup(initial), ...choice, typed });
-}
+import { edit, INITIALS, REGIONS, SHARDED, TUNED } from "./clusterDraftHelpers.ts";
 
 describe("a draft", () => {
   it("describes OpenSearch with three shards in two zones by a choice and two numbers", () => {
@@ -108,15 +21,6 @@ describe("a draft", () => {
       cluster: { preset: "opensearch", replicas: 2 },
       shards: { count: 3, machines: 4, zones: 2 },
     });
-  });
-
-  it.each(PRESETS)("writes nothing but the name and the replica count for $title", ({ name, cluster }) => {
-    for (const initial of [{}, { cluster: { preset: "patroni-sync" } }, { cluster: { preset: "mongodb" } }] as const) {
-      const { setup, dropped } = edit(initial, { replicas: "5" }, { system: name });
-      expect(setup).toEqual({ cluster: { preset: name, replicas: 5 } });
-      expect(dropped).toEqual([]);
-    }
-    expect(edit({}, {}, { system: name }).texts.replicas).toBe(String(cluster.replicas));
   });
 
   it("shows a preset's restart time only for the drill, where the usual default can replace it", () => {
@@ -290,102 +194,6 @@ describe("a run's description", () => {
   it("is valid even if a saved run's controller contradicts itself", () => {
     const config = configOfSetup({ cluster: { controller: { pingInterval: "2s", minInSync: 5, region: "gone" } } });
     expect(configOfSetup(describeConfig(config)).cluster.controller?.pingInterval).toBe(millis(250));
-  });
-});
-
-const count = fc.oneof(
-  { weight: 12, arbitrary: fc.integer({ min: 1, max: 4 }).map(String) },
-  fc.constantFrom("", "0", "9", "13", "51", "x", "-1"),
-);
-const time = fc.constantFrom(
-  "5 s",
-  "12 s",
-  "20 ms",
-  "100ms",
-  "1 s",
-  "40 s",
-  "1 min",
-  "200-400 ms",
-  "",
-  "0 s",
-  "7",
-  "999 h",
-);
-const drafts = fc.record({
-  system: fc.constantFrom(...PRESETS.map(({ name }) => name), ...MODE_DISPLAY_ORDER),
-  failover: fc.constantFrom("election", "controller"),
-  sizes: fc.record(
-    { shards: count, replicas: count, zones: count, machines: count, writeQuorum: count },
-    { requiredKeys: [] },
-  ),
-  times: fc.dictionary(
-    fc.constantFrom(
-      "pingInterval",
-      "failoverAfter",
-      "lease",
-      "electionTimeout",
-      "heartbeatInterval",
-      "clientTimeout",
-      "latency",
-      "healAfter",
-      "restartTime",
-      ...["ttl", "loop_wait", "w", "refresh_interval", "election-timeout", "down-after-milliseconds"].map(
-        (name) => `settings.${name}`,
-      ),
-    ),
-    time,
-    { maxKeys: 1 },
-  ),
-  placement: fc.constantFrom("", "separate", "shared", "spread", "zone:b", "listed"),
-  keepsSystem: fc.boolean(),
-  initial: fc.constantFrom(...INITIALS),
-  purpose: fc.constantFrom("stage", "drill"),
-});
-
-type Sample = typeof drafts extends fc.Arbitrary<infer Value> ? Value : never;
-
-function resolveSample({
-  initial,
-  sizes,
-  times,
-  placement,
-  keepsSystem,
-  system,
-  failover,
-  purpose,
-}: Sample): ResolvedDraft {
-  return edit(initial, { ...sizes, ...times, placement }, keepsSystem ? {} : { system, failover }, purpose);
-}
-
-describe("any draft", () => {
-  it("gives a valid setup with the numbers that the form shows, or a problem on a visible field", () => {
-    const property = fc.property(drafts, (sample) => {
-      const { setup, problems, texts } = resolveSample(sample);
-      expect(Object.keys(texts)).toEqual(expect.arrayContaining(Object.keys(problems)));
-      expect(setup === undefined).toBe(Object.keys(problems).length > 0);
-      if (setup === undefined) return;
-      expect(checkSetup(setup).ok).toBe(true);
-      expect(sizeOf(configOfSetup(setup))).toEqual({
-        shards: Number(texts.shards) || 1,
-        replicas: Number(texts.replicas),
-        zones: Number(texts.zones) || 1,
-        machines: texts.machines && Number(texts.machines),
-      });
-      expect(edit(setup, {}, {}, sample.purpose)).toMatchObject({ setup, dropped: [] });
-    });
-    fc.assert(property, { seed: 1, numRuns: 200 });
-  });
-
-  it("runs if it has no problem", async () => {
-    const { session } = await createHeadlessPage();
-    const setups = fc
-      .sample(drafts, { seed: 2, numRuns: 30 })
-      .flatMap((sample) => resolveSample({ ...sample, purpose: "stage" }).setup ?? []);
-    expect(setups.length).toBeGreaterThan(5);
-    for (const setup of setups) {
-      expect(await session.open(createRunInputs(configOfSetup(setup)), seconds(1))).toBe(true);
-      expect((await session.inputs()).at).toBe(seconds(1));
-    }
   });
 });
 

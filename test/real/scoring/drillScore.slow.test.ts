@@ -25,7 +25,7 @@ import { summarizeReal } from "./writeFigures.ts";
 
 const knownMisses = KNOWN_MISSES.flatMap(listExplainedIds);
 
-/** `npm test` scores each database with its defaults, and all recordings of etcd, which are quick to simulate. */
+/** `test:all` scores each database with its defaults, and all recordings of etcd, which are quick to simulate. */
 const RECORDINGS = listRecordingNames().filter((name) => isLongSuite || /^etcd|-defaults$/.test(name));
 const FULLY_SCORED_PRESETS = PRESETS.filter(({ name }) => isLongSuite || name === "etcd");
 

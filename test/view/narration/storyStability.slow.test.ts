@@ -49,7 +49,7 @@ function collectStories(mode: ReplicationMode, commands: readonly Command[]): Re
 }
 
 describe.each(SETUPS)("when %s", (what, commands) => {
-  // The quick suite tests each setup in one mode, in rotation.
+  // `test:all` tests each setup in one mode, in rotation.
   const turn = SETUPS.findIndex(([name]) => name === what) % MODES.length;
 
   it.each(MODES.filter((_, at) => isLongSuite || at === turn))("the story stays the same: %s", (mode) => {

@@ -50,7 +50,7 @@ const RETRY_BUDGET = { do: "setRetries", retries: 1, retryBudget: 0.1 };
 
 type Ways = Readonly<Record<string, readonly object[]>>;
 
-/** Alternative solutions and failing attempts for each puzzle. The quick suite tries only the first of each. */
+/** Alternative solutions and failing attempts for each puzzle. `test:all` tries only the first of each. */
 const TRIED: Readonly<Record<string, { readonly solve: Ways; readonly fail: Ways }>> = {
   "two-leaders": {
     solve: {
