@@ -5,6 +5,8 @@ import { createVitest, parseCLI, startVitest } from "vitest/node";
 import { findChanges } from "./runner/changedFiles.ts";
 import { addFileReaders, needsAllTests } from "./runner/fileReaders.ts";
 
+const BASE_ADVICE = 'To test commits, name a base first, as in "npm run test:changed -- HEAD~1".';
+
 function refuse(problem: string): never {
   console.error(problem);
   process.exit(2);
@@ -20,15 +22,14 @@ if (filters.length > 0) {
   const vitest = await createVitest("test", { project: ["unit", "view"], watch: false });
   for (const word of filters) {
     if ((await vitest.globTestSpecifications([word.replace(/:\d+$/, "")])).length > 0) continue;
-    refuse(
-      `"${word}" is neither the base commit nor part of a test file's path. Name the base first, as in "npm run test:changed -- main drill".`,
-    );
+    refuse(`"${word}" is neither the base commit nor part of a test file's path. ${BASE_ADVICE}`);
   }
   await vitest.close();
 }
 
 if (files.length > 0) {
   console.log(`Files changed since ${base ?? "the last commit"}: ${files.length}`);
+  if (filters.length > 0) console.log(`Only tests whose path contains: ${filters.join(" or ")}`);
   const selection = needsAllTests(files) ? {} : { related: [...addFileReaders(files)] };
   const vitest = await startVitest("test", [...filters], {
     project: ["unit", "view"],
@@ -37,10 +38,10 @@ if (files.length > 0) {
     ...selection,
   });
   await vitest.exit();
-} else if (base === undefined) {
-  console.log(
-    'There are no uncommitted changes. To test commits, name a base, as in "npm run test:changed -- HEAD~1".',
-  );
-} else {
+} else if (base !== undefined) {
   console.log(`Nothing has changed since ${base}.`);
+} else if (filters.length > 0) {
+  refuse(`"${filters[0]}" names no commit, and there are no uncommitted changes. ${BASE_ADVICE}`);
+} else {
+  console.log(`There are no uncommitted changes. ${BASE_ADVICE}`);
 }

@@ -9,11 +9,18 @@ export function readRepositoryFile(path: string): string {
   return readFileSync(join(ROOT, path), "utf8");
 }
 
-const PROJECT_FOLDERS: readonly string[] = [".ci", ".github", "docs", "public", "src", "test"];
+/** Leaves out the folders in .gitignore, and the hidden folders of editors and other tools. */
+function listProjectFolders(): readonly string[] {
+  const ignored = readRepositoryFile(".gitignore").split(/\/?\r?\n/);
+  const visible = readdirSync(ROOT, { withFileTypes: true }).filter(
+    (entry) => entry.isDirectory() && !entry.name.startsWith("."),
+  );
+  return [".ci", ".github", ...visible.map(({ name }) => name).filter((name) => !ignored.includes(name))];
+}
 
 /** The project's own files, as paths from the root. Git is not asked, because `npm test` must work with only Node.js. */
 export function listRepositoryFiles(): readonly string[] {
-  const nested = PROJECT_FOLDERS.flatMap((folder) =>
+  const nested = listProjectFolders().flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true }),
   );
   return [...readdirSync(ROOT, { withFileTypes: true }), ...nested]

@@ -49,3 +49,7 @@ it("refuses a base with an unrelated history", () => {
   commit("Start again");
   expect(findChanges(["main"], root)).toEqual({ problem: expect.stringContaining('"main" has no commit in common') });
 });
+
+it("refuses a folder that is not a clone", () => {
+  expect(findChanges([], createScratchFolder({}))).toEqual({ problem: expect.stringContaining("not a clone") });
+});

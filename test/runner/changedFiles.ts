@@ -19,6 +19,11 @@ export function findChanges(words: readonly string[], root: string): Changes | {
       .split("\0")
       .filter((name) => name !== "");
 
+  if (tryGit("rev-parse", "HEAD").status !== 0)
+    return {
+      problem: 'Git is missing, or this folder is not a clone, so the changes are unknown. Run "npm test" instead.',
+    };
+
   const [first] = words;
   const isCommit = first !== undefined && tryGit("rev-parse", "--verify", `${first}^{commit}`).status === 0;
   const base = isCommit ? first : undefined;

@@ -10,7 +10,7 @@ export const FILE_READERS: readonly (readonly [changed: RegExp, readers: readonl
     /^src\/(base|model|data|host|cli)\/.*\.(ts|json)$/,
     ["test/support/commandLine.ts", "test/cli/processPool.slow.test.ts", "test/cli/libraryTypes.test.ts"],
   ],
-  [/^src\/data\/lessons\//, ["test/view/ui/teaching/catalog/catalog.slow.test.tsx"]],
+  [/^src\/data\/lessons\//, ["test/view/ui/teaching/catalog/catalog.test.tsx"]],
   [/\.md$/, ["test/docs/markdown.ts", "test/cli/pageServer.test.ts"]],
   [/^docs\/reference\/report\.md$/, ["test/cli/commandLine.test.ts"]],
   [/^docs\/concepts\/membership\.md$/, ["test/cli/membership.test.ts"]],

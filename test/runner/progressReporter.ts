@@ -1,5 +1,5 @@
 // Vitest's default reporter explains failures only at the end, and its line for each file scrolls them away. This one
-// explains a failure at once, and only counts the files that pass.
+// explains a failure at once, and in the quick suite it only counts the files that pass.
 
 import { writeFileSync } from "node:fs";
 import {
@@ -49,11 +49,14 @@ export default class ProgressReporter extends DefaultReporter {
       durationMs: collectDuration + duration,
       hasFailed: !file.ok(),
     });
+    if (this.ctx.vite.config.mode === "quick") this.printProgress();
+    else super.printTestModule(file);
+  }
+
+  private printProgress(): void {
     if (Date.now() - this.lastProgressAt < PROGRESS_INTERVAL_MS) return;
     this.lastProgressAt = Date.now();
-    // Vitest announces the files of all shards.
-    const total = this.ctx.config.shard === undefined ? ` of ${this.totalFiles}` : "";
-    this.log(`Files finished: ${this.finishedFiles.length}${total}`);
+    this.log(`Files finished: ${this.finishedFiles.length} of ${this.totalFiles}`);
   }
 
   private printFailure(part: TestCase | TestSuite | TestModule, errors: readonly SerializedError[]): void {

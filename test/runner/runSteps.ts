@@ -53,8 +53,9 @@ export async function runSteps({ suite, steps }: TestPlan, context: RunContext):
 
   async function runVitest(step: Step, reportFile: string): Promise<StepReport> {
     const reporters = [`--reporter=${PROGRESS_REPORTER}`, "--reporter=json", `--outputFile.json=${reportFile}`];
-    // Without a build, the tests of the command line bundle it themselves.
-    const usesBuild = step.name === "unit" && (await hasBuild);
+    // Without a build, the tests of the command line bundle it themselves. The long suite always does, because
+    // someone may rebuild during its hours.
+    const usesBuild = step.name === "unit" && suite !== "long" && (await hasBuild);
     const fileReport = join(reportFolder, `${step.name}-files.json`);
     const environment = {
       REPLICASCOPE_FILE_REPORT: fileReport,

@@ -55,7 +55,7 @@ export function formatSummary(
     `=== ${isPartial ? "Part of the" : "The"} ${suite} suite, ${formatSeconds(durationMs)}`,
     ...results.map(formatStepRow),
     ...formatSection("Files that failed in Vitest:", failedPaths),
-    ...(suite === "quick" ? formatQuickSuiteNotes(files) : []),
+    ...(suite === "quick" && !isPartial ? formatQuickSuiteNotes(files) : []),
     "",
     ...(sum.skipped > 0 ? [`(${sum.skipped} skipped)`] : []),
     formatSummaryLine(sum),

@@ -30,6 +30,10 @@ describe("a selection", () => {
     expect(await listSteps(word)).toEqual(await listSteps("--all", word));
   });
 
+  it("comes from the quick suite with --quick", async () => {
+    expect(await listSteps("--quick", "view")).toEqual((await listSteps()).filter(({ name }) => name === "view"));
+  });
+
   it("builds before the end-to-end tests", async () => {
     expect(await listNames("e2e", "lint")).toEqual(["lint", "build", "e2e"]);
   });
@@ -48,6 +52,7 @@ it.each([
   ["--slow types", 'There is no step "types".'],
   ["--slow --all", "--slow and --all name different suites."],
   ["--shard=6/5", "names no shard"],
+  ["--quick --shard=1/2", "The quick suite has no shards."],
   ["--long --shard=1/2", "The long suite has no shards."],
 ])("refuses %s", async (args, problem) => {
   await expect(listSteps(...args.split(" "))).rejects.toThrow(problem);

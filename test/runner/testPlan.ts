@@ -8,6 +8,7 @@ import { parseTestShard, type TestShard } from "./testShard.ts";
 export type Suite = "quick" | "slow" | "full" | "long";
 
 const SUITE_FLAGS: ReadonlyMap<string, Suite> = new Map([
+  ["--quick", "quick"],
   ["--slow", "slow"],
   ["--all", "full"],
   ["--long", "long"],
@@ -88,6 +89,11 @@ async function listLongSteps(root: string): Promise<readonly Step[]> {
   ];
 }
 
+async function listSteps(suite: Suite, shard: TestShard, root: string): Promise<readonly Step[]> {
+  if (suite === "quick") return listQuickSteps();
+  return suite === "long" ? await listLongSteps(root) : listShardSteps(suite, shard);
+}
+
 export function needsBrowser({ name }: Step): boolean {
   return ["browser", "e2e", "package"].includes(name);
 }
@@ -100,15 +106,14 @@ export async function planTests(
   const suiteFlags = [...new Set(args.filter((word) => SUITE_FLAGS.has(word)))];
   if (suiteFlags.length > 1) return { problem: `${suiteFlags.join(" and ")} name different suites. Choose one.` };
   const suite = SUITE_FLAGS.get(suiteFlags[0] ?? "") ?? (args.length === 0 ? "quick" : "full");
-  if (suite === "quick") return { suite, isPartial: false, steps: listQuickSteps() };
 
   const shardFlag = args.find((word) => word.startsWith("--shard"));
   const shard = parseTestShard(shardFlag);
   if ("problem" in shard) return shard;
-  if (suite === "long" && shardFlag !== undefined)
-    return { problem: "The long suite has no shards. Name some of its steps instead." };
+  if ((suite === "quick" || suite === "long") && shardFlag !== undefined)
+    return { problem: `The ${suite} suite has no shards. Name some of its steps instead.` };
 
-  const steps = suite === "long" ? await listLongSteps(root) : listShardSteps(suite, shard);
+  const steps = await listSteps(suite, shard, root);
   const asked = args.filter((word) => !SUITE_FLAGS.has(word) && word !== shardFlag);
   if (asked.length === 0) return { suite, isPartial: shardFlag !== undefined, steps };
 
