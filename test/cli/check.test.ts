@@ -1,3 +1,4 @@
+// Tests the `check` command on handwritten and random histories, in the native and Jepsen formats.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../src/base/ids.ts";

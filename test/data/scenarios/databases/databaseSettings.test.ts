@@ -1,3 +1,4 @@
+// A database's own settings expand into ordinary options, and are read back from them.
 import { describe, expect, it } from "vitest";
 import { listSettings } from "../../../../src/data/databases/equivalentSettings.ts";
 import { PRESETS, type PresetName, presetNamed } from "../../../../src/data/databases/presets.ts";

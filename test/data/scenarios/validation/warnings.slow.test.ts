@@ -1,3 +1,4 @@
+// Misleading scenarios produce warnings, and others do not.
 import { describe, expect, it } from "vitest";
 import { RULE_NAMES } from "../../../../src/data/scenarios/parsing/modelNames.ts";
 import { DEFAULT_RULES, type Rules } from "../../../../src/model/protocol/config/config.ts";

@@ -1,59 +1,12 @@
-// Checks the OpenMetrics export against the specification and against Prometheus itself.
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+// Checks the OpenMetrics export against the specification.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { micros, millis, seconds } from "../../../../src/base/units.ts";
-import { createEmptyRunState, type RunState } from "../../../../src/view/store/runState.ts";
-import { collectMetrics, type Metric } from "../../../../src/view/store/timeline/metricsExport.ts";
-import { computeStartTimestamp, formatOpenMetrics } from "../../../../src/view/store/timeline/openMetrics.ts";
-import { aFrame, aLeadership, r1, r2 } from "../../../support/frames.ts";
+import { micros } from "../../../../src/base/units.ts";
+import type { Metric } from "../../../../src/view/store/timeline/metricsExport.ts";
+import { formatOpenMetrics } from "../../../../src/view/store/timeline/openMetrics.ts";
+import { NOW, type Sample, samplesOf, text } from "./openMetricsHelpers.ts";
 
-/** An hour of samples, two of them in one millisecond. */
-const SAMPLES = 360;
-const facts: RunState = {
-  ...createEmptyRunState(),
-  counters: { ...aFrame().counters, acknowledgedWritesLost: 3 },
-  requests: aFrame().requests,
-  virtualNow: seconds(3_600),
-  lanes: {
-    samples: [
-      ...Array.from({ length: SAMPLES }, (_, at) => ({
-        at: seconds(at * 10),
-        lag: [0, at * 1_000, Number.NaN],
-        queueDepth: [0, at, 0],
-      })),
-      { at: micros(seconds(3_590) + 100), lag: [0, 7_000_000, Number.NaN], queueDepth: [0, 1, 0] },
-    ],
-    recalls: [{ at: seconds(5), recall: [1, 0.875, Number.NaN] }],
-    writes: [],
-    leaderships: [aLeadership(r1, 2, millis(200)), aLeadership(r2, 3, seconds(1_800))],
-    marks: [],
-  },
-};
-const stretches = [0, 1].map((at) => ({
-  ...{ at: seconds(5 + at), p50: millis(26), p99: millis(80 + at), availability: 0.75 },
-}));
-
-/** Thursday, 17 December 2026, 12:00 UTC. */
-const NOW = Date.UTC(2026, 11, 17, 12);
-const text = formatOpenMetrics(collectMetrics(facts, stretches), computeStartTimestamp(NOW, seconds(3_600)));
 const lines = text.trimEnd().split("\n");
-
-type Sample = readonly [series: string, value: number, stamp: number];
-
-function samplesOf(file: string): readonly Sample[] {
-  return file
-    .trimEnd()
-    .split("\n")
-    .filter((line) => !line.startsWith("#"))
-    .map((line) => {
-      const [series = "", value, stamp] = line.split(" ");
-      return [series, Number(value), Number(stamp)];
-    });
-}
 
 /** The specification requires each metric's samples to be contiguous, with increasing timestamps. */
 function findOrderViolations(told: readonly Sample[]): readonly string[] {
@@ -129,36 +82,5 @@ describe("series as OpenMetrics", () => {
     expect(lines).toContain("# UNIT replication_lag_seconds seconds");
     const types = lines.filter((line) => line.startsWith("# TYPE ")).map((line) => line.split(" ")[2]);
     expect(new Set(types).size).toBe(types.length);
-  });
-});
-
-function versionOfPromtool(): string | undefined {
-  try {
-    return execFileSync("promtool", ["--version"], { encoding: "utf8", stdio: "pipe" });
-  } catch {
-    return undefined;
-  }
-}
-
-describe("Prometheus", () => {
-  it("imports every sample", ({ skip }) => {
-    if (versionOfPromtool() === undefined) skip("promtool is not installed (Debian: apt-get install prometheus)");
-    const folder = mkdtempSync(join(tmpdir(), "open-metrics-"));
-    const promtool = (...args: readonly string[]) =>
-      execFileSync("promtool", ["tsdb", ...args], { cwd: folder, encoding: "utf8", stdio: "pipe" });
-    try {
-      writeFileSync(join(folder, "run.prom"), text);
-      promtool("create-blocks-from", "openmetrics", "run.prom", "data");
-      // `dump` expects a data folder with a write-ahead log.
-      mkdirSync(join(folder, "data", "wal"));
-      const kept = promtool("dump", "data").trimEnd().split("\n");
-      expect(kept).toHaveLength(samplesOf(text).length);
-      expect(kept).toContain(`{__name__="search_recall_at_k", replica="r2"} 0.875 ${NOW - 3_595_000}`);
-      // Confirm that promtool validates its input: a file without EOF is rejected.
-      writeFileSync(join(folder, "cut.prom"), text.replace("# EOF\n", ""));
-      expect(() => promtool("create-blocks-from", "openmetrics", "cut.prom", "other")).toThrow(/EOF/);
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
   });
 });

@@ -1,3 +1,4 @@
+// The cluster form's logic: a draft gives a setup that runs, or a problem on a field.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";

@@ -1,3 +1,4 @@
+// Tests the command palette and the glossary.
 import { describe, expect, it } from "vitest";
 import { ACTIONS } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { buildActionItems, buildViewItems } from "../../../../../src/view/ui/shell/palette/actionItems.ts";

@@ -1,84 +1,19 @@
 // Tests puzzles on a headless page: move limits, outcomes, links and reloads.
 
-import { expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
-import { replicaId } from "../../../../../src/base/ids.ts";
+import { expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import { readLink } from "../../../../../src/data/link/link.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
-import { contentFromLink } from "../../../../../src/data/link/sharing.ts";
-import { findPuzzleFile, puzzleNames } from "../../../../../src/data/puzzles/puzzles.ts";
 import { type Command, createKillCommand } from "../../../../../src/model/protocol/commands.ts";
 import { dispatchCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
-import { setReplicationMode } from "../../../../../src/view/controllers/replicationMode.ts";
-import { endScript, startLesson, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
-import { isLoadedPuzzle } from "../../../../../src/view/ui/files/scenarios/loadedPuzzle.ts";
-import { parseScenarioRun } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
+import { undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
-import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
 import { captureOpenRun, openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
-import { parseUrlQuery } from "../../../../../src/view/ui/shell/share/urlQuery.ts";
 import { attachLessonProgress } from "../../../../../src/view/ui/teaching/lessons/savedProgress.ts";
-import {
-  type PuzzleAttempt,
-  takeBackMove,
-  watchPuzzleAttempts,
-} from "../../../../../src/view/ui/teaching/puzzle/attempts.ts";
-import { explainPuzzleFailure } from "../../../../../src/view/ui/teaching/puzzle/explainFailure.ts";
-import {
-  buildPuzzleLink,
-  deserializePuzzle,
-  loadBuiltInPuzzle,
-} from "../../../../../src/view/ui/teaching/puzzle/puzzleLoading.ts";
-import { formatGoalMetric, getPuzzleStage } from "../../../../../src/view/ui/teaching/puzzle/puzzleText.ts";
+import { takeBackMove } from "../../../../../src/view/ui/teaching/puzzle/attempts.ts";
 import { caseCount } from "../../../../support/cases.ts";
-import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
-
-const [r1, r2] = [replicaId(1), replicaId(2)];
-const puzzle = (name: string) => present(loadBuiltInPuzzle(name), "a puzzle");
-
-/** Follows the puzzle that is open on `page`, as its panel does. */
-function followed(page: HeadlessPage) {
-  const { lesson } = page.store.getState();
-  if (!isLoadedPuzzle(lesson)) throw new Error("No puzzle is open.");
-  let tried: PuzzleAttempt = { moves: [] };
-  onTestFinished(watchPuzzleAttempts(page, lesson, (next) => (tried = next)));
-  const stands = (stage: string, moves: number) =>
-    vi.waitFor(() => {
-      expect([getPuzzleStage(lesson.puzzle, tried, page.store.getState()), tried.outcome?.moves]).toEqual([
-        stage,
-        moves,
-      ]);
-    });
-  const notice = () => page.store.getState().notice?.text;
-  return {
-    ...page,
-    page,
-    lesson,
-    stands,
-    notice,
-    why: () => explainPuzzleFailure(lesson.puzzle, tried, page.store.getState()),
-  };
-}
-
-async function opened(name: string) {
-  const page = await createHeadlessPage();
-  await page.session.play();
-  await startLesson(page, puzzle(name));
-  const open = followed(page);
-  await open.stands("waiting", 0);
-  return open;
-}
-
-it.each(puzzleNames)("%s opens without its solution, by name and as a file", (name) => {
-  const { inputs, at } = puzzle(name);
-  expect(inputs.commands.filter((timed) => timed.at === at || timed.script !== true)).toEqual([]);
-  expect(parseScenarioRun(JSON.stringify(findPuzzleFile(name)), "mine.json")).toMatchObject({
-    inputs,
-    puzzle: puzzle(name).puzzle,
-  });
-});
+import { createHeadlessPage } from "../../../../support/headlessPage.ts";
+import { followed, opened, r1, r2 } from "./attemptsHelpers.ts";
 
 it("waits for a move, rejects a second, and stops at the end to be judged, even after undo", async () => {
   const { page, session, stands, notice, why } = await opened("two-leaders");
@@ -98,23 +33,6 @@ it("waits for a move, rejects a second, and stops at the end to be judged, even 
   await session.seek(seconds(60));
   await stands("solved", 1);
   expect((await session.pull()).virtualNow).toBe(seconds(8));
-});
-
-it("starts paused when its file is dropped on a playing run", async () => {
-  const page = await createHeadlessPage();
-  await page.session.play();
-  await openFile(page, new File([JSON.stringify(findPuzzleFile("one-cut"))], "mine.json"));
-  await followed(page).stands("waiting", 0);
-  expect(await page.session.pull()).toMatchObject({ virtualNow: seconds(2), playing: false, cuts: [] });
-});
-
-it("explains that the wrong replica answered the search", async () => {
-  const { page, session, stands, why } = await opened("find-the-shoe");
-  await dispatchCommand(page, { kind: "setPolicy", readPolicy: "leader", stalenessBound: seconds(1) });
-  await stands("waiting", 1);
-  await session.seek(seconds(60));
-  await stands("missed", 1);
-  expect(why()).toBe("r1 answered the search instead of r3.");
 });
 
 const atOnce = { kind: "setMode", mode: "asynchronous" } as const;
@@ -157,23 +75,6 @@ it("does not compare the modes, which would show a solution", async () => {
   expect([page.store.getState().dialog, notice()]).toEqual([undefined, "That could give away the puzzle’s solution."]);
 });
 
-it("rejects moves before the start or at the end, and changes that need a new run", async () => {
-  const { page, session, lesson, notice } = await opened("save-the-order");
-  await session.seek(seconds(1));
-  await dispatchCommand(page, createKillCommand(r1));
-  expect(notice()).toMatch(/^The puzzle begins at 2\.000 s/);
-  await session.seek(seconds(3));
-  for (const change of [() => setReplicationMode(page, "leaderless"), () => endScript(page)]) {
-    page.store.getState().dismissNotice();
-    await change();
-    expect(notice()).toBe("That would start a new run, which is not allowed in a puzzle.");
-  }
-  await session.seek(seconds(8));
-  await dispatchCommand(page, createKillCommand(r2));
-  expect(notice()).toMatch(/^Time is up/);
-  expect((await session.inputs()).inputs).toEqual(lesson.inputs);
-});
-
 it("keeps its moves through a reload, where one can still be undone", async () => {
   const { page, session, lesson } = await opened("lose-ten");
   await dispatchCommand(page, { kind: "setMode", mode: "asynchronous" });
@@ -191,64 +92,6 @@ it("keeps its moves through a reload, where one can still be undone", async () =
   await takeBackMove(next, again.lesson, 1);
   await again.stands("waiting", 1);
   expect((await next.session.pull()).virtualNow).toBe(seconds(3));
-});
-
-it("recognises a built-in puzzle that an earlier release saved, but not one with another seed", () => {
-  const own = puzzle("save-the-order");
-  const { config } = own.inputs;
-  const addressWith = (change: object) =>
-    buildPuzzleLink({ ...own, inputs: { ...own.inputs, config: { ...config, ...change } } });
-  const cluster = {
-    ...config.cluster,
-    recovery: undefined,
-    rollingRestart: undefined,
-    restartQuorum: undefined,
-    wipedLeader: undefined,
-  };
-  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
-  expect(addressWith({ cluster, workload })).toBe(buildPuzzleLink(own));
-  expect(addressWith({ seed: config.seed + 1 })).not.toBe(buildPuzzleLink(own));
-});
-
-it("shares an unsolved puzzle by name, or in full if it came from a file", () => {
-  const own = puzzle("save-the-order");
-  expect(buildPuzzleLink(own, 1)).toBe("?scenario=save-the-order&solved=1");
-  expect(parseUrlQuery(buildPuzzleLink(own, 1))).toEqual({
-    kind: "builtIn",
-    lesson: { ...own, puzzle: { ...own.puzzle, friend: 1 } },
-  });
-  expect(parseUrlQuery("?scenario=save-the-order&solved=7")).toEqual({ kind: "builtIn", lesson: own });
-  const read = readLink(buildPuzzleLink({ ...own, name: "mine.json" }, 1).slice(1));
-  if (!read.ok) throw new Error(read.problem);
-  const sent = deserializePuzzle(contentFromLink(read.content));
-  expect(sent).toMatchObject({ at: own.at, inputs: own.inputs, puzzle: { ...own.puzzle, friend: 1 } });
-});
-
-it("never shows a time that misses its limit as one that meets it", () => {
-  const { puzzle: rules } = puzzle("two-leaders");
-  const shown = (reading: number) => formatGoalMetric(rules, present(rules.goal[0], "a requirement"), reading);
-  expect(shown(2.98)).toMatchObject({ value: "2.9 s", wanted: "at least 3 s", isMet: false });
-  expect(shown(3)).toMatchObject({ value: "3 s", isMet: true, share: 1 });
-});
-
-it.each([{ goal: [] }, { until: seconds(0) }])("refuses a link whose puzzle has %j", (change) => {
-  const own = puzzle("two-leaders");
-  const read = readLink(
-    buildPuzzleLink({ ...own, name: "mine.json", puzzle: { ...own.puzzle, ...change } }, 1).slice(1),
-  );
-  expect(read).toMatchObject({ ok: false, fault: "damaged" });
-});
-
-it("refuses more capacity in the retry storm", async () => {
-  const { page } = await opened("end-the-storm");
-  for (const command of [
-    { kind: "addReplica" },
-    { kind: "setSearchIndex", index: undefined },
-    { kind: "setCosts", processingCost: seconds(0), diskSync: seconds(0) },
-  ] as const) {
-    expect(await dispatchCommand(page, command)).toBe(false);
-    expect(page.store.getState().notice?.text).toContain("You cannot add replicas or make searches cheaper");
-  }
 });
 
 const READ_ANYWHERE: Command = { kind: "setPolicy", readPolicy: "any", stalenessBound: seconds(1) };

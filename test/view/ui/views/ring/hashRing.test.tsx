@@ -1,14 +1,15 @@
 // The ring diagram agrees with real runs, and keeps a lesson's answers hidden until they are due.
-import { act, screen } from "@testing-library/react";
+import { act, render, screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
-import type { Placement } from "../../../../../src/model/protocol/shards/shards.ts";
+import { type Placement, shardName } from "../../../../../src/model/protocol/shards/shards.ts";
 import { shardedGauges } from "../../../../../src/model/shards/shardedGauges.ts";
 import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { HostTable } from "../../../../../src/view/ui/views/ring/HostTable.tsx";
 import { buildHashRing, layOutRing, type RingArc } from "../../../../../src/view/ui/views/ring/hashRing.ts";
 import { spreadLabels } from "../../../../../src/view/ui/views/ring/spreadLabels.ts";
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
@@ -66,6 +67,22 @@ describe.each([
     ]);
     expect(gauge?.read()).toBe(real.arrived.length);
   });
+});
+
+it("lists the shards that moved to a new machine in the column of their placement", () => {
+  const onRing = runChange("ring", config.seed, 1, [JOIN]);
+  const byModulo = runChange("modulo", config.seed, 1, [JOIN]);
+  const expected = [onRing, byModulo].map(({ arrived }) =>
+    arrived
+      .filter(({ to }) => to === replicaId(5))
+      .toSorted((a, b) => a.shard - b.shard)
+      .map(({ shard }) => `${shardName(shard)} (moved), `)
+      .join(""),
+  );
+  expect(expected[0]).not.toBe(expected[1]);
+  render(<HostTable ring={onRing.ring} hasModulo />);
+  const cells = within(screen.getByRole("row", { name: /^m5/ })).getAllByRole("cell");
+  expect(cells.map(({ textContent }) => textContent)).toEqual(expected);
 });
 
 it("lays out the same virtual nodes as a real run that has them", () => {
