@@ -378,6 +378,15 @@ describe("when the vector field is ambiguous, the reader", () => {
     expect(await problem([{ id: 1, tagIds: [4, 5] }])).toMatchObject({ columns: ["tagIds"] });
   });
 
+  it("names the record whose list of nested rows is empty", async () => {
+    const records = [
+      { id: "a", chunks: [{ embedding: a }] },
+      { id: "b", chunks: [] },
+      { id: "c", chunks: [{ embedding: b }] },
+    ];
+    expect(await readValue(records)).toMatchObject({ notes: ["1 row without a vector is left out: row 2."] });
+  });
+
   it("says what it guessed and what it omitted", async () => {
     const rows = [
       { key: "a", minilm: a },

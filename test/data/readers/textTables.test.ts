@@ -220,6 +220,10 @@ describe("encodings", () => {
     expect(await read(latin, { encoding: "windows-1252" })).toMatchObject(right);
   });
 
+  it("follow the byte order mark, even if the user names another", async () => {
+    expect(await read(utf16(true, true), { encoding: "windows-1252" })).toMatchObject({ ids: ["é", "b"], rows });
+  });
+
   it("are asked for where the file does not tell", async () => {
     expect(await read(utf16(true, false))).toMatch(/UTF-16 without a byte order mark: choose the encoding/);
     expect(await read(latin)).toMatch(/^Row 1, which begins at byte 0, is not UTF-8 text/);

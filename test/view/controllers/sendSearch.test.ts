@@ -1,0 +1,23 @@
+import { expect, it, vi } from "vitest";
+import { seconds } from "../../../src/base/units.ts";
+import { datasetByName } from "../../../src/data/dataset.ts";
+import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { sendSearch } from "../../../src/view/controllers/sendSearch.ts";
+import { createRunInputs } from "../../../src/view/store/runInputs.ts";
+import { createHeadlessPage } from "../../support/headlessPage.ts";
+import { shardedTestConfig } from "../../support/shardedClusters.ts";
+
+it.each([
+  ["leaves a run without shards paused", defaultRun(7), 0],
+  ["resumes a paused run with shards", shardedTestConfig(7), 1],
+])("sends the search, and %s", async (_, config, resumptions) => {
+  const page = await createHeadlessPage();
+  const { session, store } = page;
+  await session.open(createRunInputs(config), seconds(1));
+  await vi.waitFor(() => expect(store.getState()).toMatchObject({ config: { seed: 7 }, playing: false }));
+  const play = vi.spyOn(session, "play");
+  const vector = new Float32Array(datasetByName(config.workload.dataset).dimension).fill(1);
+  await sendSearch(page, { ...store.getState().question, vector });
+  expect((await session.inputs()).inputs.commands).toMatchObject([{ command: { kind: "search" } }]);
+  expect(play).toHaveBeenCalledTimes(resumptions);
+});
