@@ -19,6 +19,7 @@ import { RequiredMatches } from "./src/build/requiredMatches.ts";
 import { singleFilePlugins } from "./src/build/singleFile.ts";
 import { CUSTOM_MEDIA_QUERIES } from "./src/view/ui/shared/browser/breakpoints.ts";
 import { SlowestFirstSequencer } from "./test/runner/slowestFirst.ts";
+import { shouldFailRun } from "./test/runner/unhandledErrors.ts";
 import { bundledWorker } from "./test/support/bundledWorker.ts";
 import { browserFlags, findTestBrowser } from "./test/support/findBrowser.ts";
 import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from "./test/support/timeouts.ts";
@@ -333,6 +334,7 @@ const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig
   preview: { allowedHosts: true },
   test: {
     allowOnly: false,
+    onUnhandledError: shouldFailRun,
     testTimeout: TEST_TIMEOUT_MS,
     hookTimeout: TEST_TIMEOUT_MS,
     expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
