@@ -10,6 +10,7 @@ import { withUserCommand } from "../model/history/script.ts";
 import type { UserCommand } from "../model/protocol/commands.ts";
 import { isImportedDataset } from "../model/protocol/dataset.ts";
 import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
+import type { StepDirection } from "../model/protocol/following/followedItem.ts";
 import type { Frame } from "../model/protocol/frame.ts";
 import type {
   CommandOutcome,
@@ -170,10 +171,10 @@ class WorkerSession implements PageSession {
     return await this.#callQuietly((loop) => loop.session.inputs());
   }
 
-  async pull(): Promise<Frame> {
+  async pull(followedId?: string): Promise<Frame> {
     try {
       const { frames } = this.#thread;
-      const frame = frames.whole(await this.#callQuietly((loop) => loop.pull(frames.known)));
+      const frame = frames.whole(await this.#callQuietly((loop) => loop.pull(frames.known, followedId)));
       internEmbeddings(this.#table, frame.events);
       if (frame.preview !== undefined) return frame;
       this.#lastFrame = frame;
@@ -246,6 +247,11 @@ class WorkerSession implements PageSession {
   stepBack(): Promise<void> {
     this.#playing = false;
     return this.#callIfAlive((loop) => loop.session.stepBack());
+  }
+
+  async stepItem(id: string, direction: StepDirection): Promise<SeekResult> {
+    this.#playing = false;
+    return this.#isBroken() ? "given up" : await this.#call((loop) => loop.session.stepItem(id, direction));
   }
 
   runTo(at: Micros): Promise<void> {

@@ -31,7 +31,7 @@ export interface SimulationApi {
   /** `table` holds the user's imported vectors, if the run needs them and this worker does not have them yet. */
   open(inputs: RunInputs, to: SeekDestination, table?: LoadedTable): Promise<boolean>;
   /** Returns the current frame as a delta. `known` is the number of the last frame received, or 0. */
-  pull(known: number): Promise<FrameDelta>;
+  pull(known: number, followedId?: string): Promise<FrameDelta>;
   /** Called when a replica's worker raised an `error` event, with the worker's number. */
   workerBroke(worker: number, reason: string): Promise<void>;
   /** Number of calls to replicas without an answer yet; for tests. */
@@ -90,7 +90,7 @@ export function serveSimulation({ supply, service, ready, lookahead, runsBefore 
   const api: SimulationApi = {
     session,
     open: (inputs, to, table) => data.during(inputs.config.workload, table, () => session.open(inputs, to)),
-    pull: async (known) => frames.news(await session.pull(), known),
+    pull: async (known, followedId) => frames.news(await session.pull(followedId), known),
     workerBroke: async (worker, reason) => {
       for (const each of hosts) each.workerBroke(worker, reason);
     },

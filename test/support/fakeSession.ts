@@ -157,6 +157,11 @@ export class FakeSession implements ClusterSession, SessionActivity {
     return Promise.resolve(true);
   }
 
+  stepItem(): Promise<SeekResult> {
+    this.show({ playing: false });
+    return Promise.resolve(this.finding);
+  }
+
   seekNext(what: SeekableEvent, until: Micros): Promise<SeekResult> {
     this.soughtNext.push({ what, until });
     this.show({ playing: false });

@@ -7,6 +7,7 @@ import type { RandomFaultPlan, TimedCommand } from "./commands.ts";
 import type { RunConfig } from "./config/config.ts";
 import type { ControllerFrame } from "./controller/controller.ts";
 import type { ClusterEvent } from "./events/events.ts";
+import type { FollowedItem } from "./following/followedItem.ts";
 import type { Verdict } from "./guarantees/verdict.ts";
 import type { Version } from "./item.ts";
 import type { PartitionConflict } from "./leaderless/conflict.ts";
@@ -378,6 +379,9 @@ export interface Frame {
   readonly stranded?: StrandedWrites | undefined;
   /** Number of answers to clients by their quality; undefined if no observer measures it. */
   readonly customers: SearchQualityCounts | undefined;
+  /** The item that the frame was requested for. It is absent, and `isTracing` is true, until its past is computed. */
+  readonly followed?: FollowedItem | undefined;
+  readonly isTracing?: boolean;
   readonly receipts: readonly Receipt[];
   /** Searches that the user asked for, the newest first. */
   readonly searches: readonly UserSearch[];

@@ -194,6 +194,7 @@ export function extractFrameState(before: RunState & ShardSelection, whole: Fram
     gameDay: keepIfEqual(before.gameDay, frame.gameDay),
     embedding: keepIfEqual(before.embedding, frame.embedding),
     conflict: keepIfEqual(before.conflict, frame.conflict),
+    followed: keepIfEqual(before.followed, frame.followed),
     receipts: keepIfEqual(before.receipts, frame.receipts),
     searches: keepIfEqual(before.searches, frame.searches),
     failure: keepIfEqual(before.failure, frame.failure),
@@ -267,7 +268,7 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
     ...closeUnavailableViews(before, frame, shard),
     shard,
-    ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),
+    ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, chosenItem: undefined } : {}),
   };
 }
 

@@ -9,6 +9,7 @@ import { type Micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config/config.ts";
 import type { ControllerFrame } from "../../model/protocol/controller/controller.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
+import type { FollowedItem } from "../../model/protocol/following/followedItem.ts";
 import type {
   Counters,
   DisconnectedLink,
@@ -228,6 +229,7 @@ export interface RunState {
   /** The change to a second embedding model, as soon as some client uses it. */
   readonly embedding: EmbeddingFrame | undefined;
   /** An item that was written on both sides of the last partition. */
+  readonly followed: FollowedItem | undefined;
   readonly conflict: PartitionConflict | undefined;
   readonly receipts: readonly Receipt[];
   readonly searches: readonly UserSearch[];
@@ -290,6 +292,7 @@ export function createEmptyRunState(): RunState {
     cuts: [],
     gameDay: undefined,
     embedding: undefined,
+    followed: undefined,
     conflict: undefined,
     receipts: [],
     searches: [],

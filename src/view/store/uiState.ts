@@ -259,8 +259,12 @@ export interface UiState extends OpenViews {
   readonly pointedItem: string | undefined;
   /** The product that the product page shows, in the state in which it was chosen. Undefined: the first product. */
   readonly shopItem: Item | undefined;
-  /** The item whose history the user has chosen to see. */
-  readonly historyItem: string | undefined;
+  /** The item of the Write panel and the History view. */
+  readonly chosenItem: string | undefined;
+  /** True while the stage shows the copies and messages of the chosen item. */
+  readonly isFollowing: boolean;
+  /** The run hash at which Next step last found no step. */
+  readonly stepsEndAt: string | undefined;
   /** The item that the write panel is changing. */
   readonly writeTarget: string | undefined;
   readonly watched: StorefrontState | undefined;
@@ -349,7 +353,9 @@ export const INITIAL_UI_STATE: UiState = {
   onlyDifferences: false,
   pointedItem: undefined,
   shopItem: undefined,
-  historyItem: undefined,
+  chosenItem: undefined,
+  isFollowing: false,
+  stepsEndAt: undefined,
   writeTarget: undefined,
   watched: undefined,
   searchFocus: 0,

@@ -72,7 +72,7 @@ export const NO_SELECTION = {
   comparison: undefined,
   watched: undefined,
   showsRanks: false,
-  historyItem: undefined,
+  chosenItem: undefined,
 };
 
 export type ShardOpening = Partial<typeof NO_SELECTION & { readonly shard: number }>;

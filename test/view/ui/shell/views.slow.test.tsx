@@ -79,7 +79,7 @@ const event = { kind: "event", at: seconds(1), event: 7 } as const;
 
 it.each<Partial<ViewState>>([
   { picture: "stage", selection: { kind: "replica", replicaId: r2 } },
-  { picture: "history", historyItem: "p-082" },
+  { picture: "history", chosenItem: "p-082" },
   { picture: "spacetime", spacetimeSelection: event, why: event },
   { picture: "map", mapReplica: r2 },
   { picture: "map", mapPair: [r2, r1] },

@@ -18,6 +18,7 @@ import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ClusterSession, SessionActivity } from "../../../../model/protocol/session.ts";
 import { controllerStories } from "../../../narration/lazyStories.ts";
 import { createFrameApplier } from "../../../store/applyFrame.ts";
+import { selectFollowedId } from "../../../store/following/followedItem.ts";
 import { FrameCollector } from "../../../store/frameCollector.ts";
 import type { FrameSource } from "../../../store/frameSource.ts";
 import type { ViewStore } from "../../../store/viewStore.ts";
@@ -119,7 +120,7 @@ interface FrameLoopOptions {
 export async function pullFrame(session: Pick<ClusterSession, "pull" | "showShard">, store: ViewStore): Promise<Frame> {
   const { shard, sharded } = store.getState();
   if (shard !== undefined && shard !== sharded?.shown) await session.showShard(shard);
-  return await session.pull();
+  return await session.pull(selectFollowedId(store.getState()));
 }
 
 /** True for a command issued by the user, rather than by a script, random faults or an expiring fault. */
@@ -144,8 +145,8 @@ function didSeek(before: Frame, now: Frame): boolean {
 }
 
 /** True if the session will change the frame without being asked to. */
-function isInProgress({ playing, opening, indexing, failure }: Frame): boolean {
-  return playing || opening !== undefined || (indexing !== undefined && failure === undefined);
+function isInProgress({ playing, opening, indexing, failure, isTracing = false }: Frame): boolean {
+  return playing || isTracing || opening !== undefined || (indexing !== undefined && failure === undefined);
 }
 
 /** Pulls one frame per screen refresh for as long as anything may change. Returns a function that stops the loop. */

@@ -64,7 +64,7 @@ export function captureSelection(state: ViewState): SavedSelection | undefined {
     spacetime: spacetimeSelection,
     why: captureWhy(state),
     compare: captureChoices(state),
-    ...(picture === "history" && { item: state.historyItem }),
+    ...(picture === "history" && { item: state.chosenItem }),
     ...(picture === "map" && {
       replica: state.mapReplica,
       pair: state.mapPair && [...state.mapPair],
@@ -94,7 +94,7 @@ export async function restoreSelection(
     spacetimeSelection: spacetime && { ...spacetime, at: micros(spacetime.at) },
     why: why && { ...why, at: micros(why.at) },
     compareChoices: restoreChoices(saved, state),
-    ...(picture === "history" && { historyItem: saved.item }),
+    ...(picture === "history" && { chosenItem: saved.item }),
     ...(picture === "map"
       ? { mapReplica: replicaId, mapPair }
       : { selection: replicaId && { kind: "replica", replicaId } }),

@@ -92,14 +92,14 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
       chapter: undefined,
       within: { lesson, left: progress },
     };
-    store.setState({ lesson: free, course: undefined, hidesLesson: false, historyItem: undefined });
+    store.setState({ lesson: free, course: undefined, hidesLesson: false, chosenItem: undefined });
     store.getState().leaveNotice();
     // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
     const { inputs, at: now } = await session.inputs();
     const [first, ...more] = compileButtonPress(actions, inputs, now);
     // A closing suggestion can be about another product than the last scene.
     const request = [first, ...more].find((command) => command?.kind === "write" || command?.kind === "read");
-    if (request !== undefined) store.setState({ historyItem: request.kind === "read" ? request.id : request.draft.id });
+    if (request !== undefined) store.setState({ chosenItem: request.kind === "read" ? request.id : request.draft.id });
     if (first !== undefined && (await dispatchCommand(services, first, { more }))) await session.play();
   });
 }

@@ -51,7 +51,7 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
   const loss = lostAt === undefined ? "" : `An acknowledged write was lost at ${formatClock(lostAt)}.`;
   const send = (command: UserCommand): void => {
     // The product may so far only have stood in for one with a history.
-    services.store.setState({ historyItem: id });
+    services.store.setState({ chosenItem: id });
     void dispatchCommand(services, command);
   };
   return (
@@ -60,7 +60,7 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
         label={listed.length < items.length ? "Product (search to find others)" : "Product"}
         value={id}
         choices={item === undefined ? [id, ...choices] : choices}
-        onChoose={(historyItem) => services.store.setState({ historyItem })}
+        onChoose={(chosenItem) => services.store.setState({ chosenItem })}
       />
       <SelectField label="Client" value={shownName(client)} choices={clients.map(shownName)} onChoose={setClientName} />
       <Button onClick={() => send({ kind: "read", client, id })}>Read it</Button>

@@ -21,7 +21,7 @@ function selectLessonItem(state: ViewState): string | undefined {
   return items.slice(lesson?.at).find(Boolean) ?? items.findLast(Boolean);
 }
 
-const selectChosenItem = (state: ViewState): string | undefined => state.historyItem ?? selectLessonItem(state);
+const selectChosenItem = (state: ViewState): string | undefined => state.chosenItem ?? selectLessonItem(state);
 
 /** For each item that has lost an acknowledged write before the playhead, the time of its last loss. */
 export function findLossTimes(state: Pick<ViewState, "feed" | "travelled">): ReadonlyMap<string, Micros> {
@@ -65,7 +65,7 @@ export function useHistoryItem(): HistoryItem {
         const state = store.getState();
         if (selectChosenItem(state) !== undefined || (state.shard ?? 0) !== shard) return;
         const lost = findLossTimes(state);
-        store.setState({ historyItem: (answer.find(({ id }) => lost.has(id)) ?? findWrittenItem(answer))?.id });
+        store.setState({ chosenItem: (answer.find(({ id }) => lost.has(id)) ?? findWrittenItem(answer))?.id });
       },
       onProblem: (error) => setProblem(errorMessage(error)),
     });

@@ -135,7 +135,7 @@ describe("the diagrams in free play", () => {
     expect(screen.queryByText(/Drag its dot/)).toBeNull();
     await session.runTo(millis(1_140));
     await screen.findByRole("slider", { name: /^c2 reads €289.00 from r3,/ });
-    expect(store.getState().historyItem).toBe(TENT);
+    expect(store.getState().chosenItem).toBe(TENT);
     const cluster = screen.getByRole("group", { name: "Compact cluster" });
     await waitFor(() => expect(cluster).toHaveTextContent(/r1.*€245.90r2.*€245.90r3.*€289.00$/));
   });

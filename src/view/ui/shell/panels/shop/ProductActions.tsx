@@ -33,7 +33,7 @@ export function ProductActions({ item, comparison, replicaId }: ProductActionsPr
     ask(createSimilarItemsQuery(item));
     setPanel("search");
   };
-  const showHistory = (): void => store.setState({ historyItem: item.id, sheetOpen: false, ...withViews(["history"]) });
+  const showHistory = (): void => store.setState({ chosenItem: item.id, sheetOpen: false, ...withViews(["history"]) });
   return (
     <div className="buttons">
       <Button onClick={findSimilar}>Find similar</Button>

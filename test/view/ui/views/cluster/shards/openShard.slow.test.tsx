@@ -63,9 +63,9 @@ it.each([
 ])("opens %s for a view, and closes the view with the shard", async (_, file, shard, sentence) => {
   const { store } = await open(file, 6);
   // The product was chosen before the run had shards, and may belong to another shard.
-  store.setState({ historyItem: "p-001" });
+  store.setState({ chosenItem: "p-001" });
   store.getState().showPicture("logs");
-  expect(store.getState().historyItem).toBeUndefined();
+  expect(store.getState().chosenItem).toBeUndefined();
   await vi.waitFor(() =>
     expect(store.getState()).toMatchObject({ shard, sharded: { shown: shard }, allShards: undefined }),
   );

@@ -1,0 +1,172 @@
+/** One item that the user follows through the cluster: its copies, its messages and the clients' operations on it. */
+import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { Command } from "../commands.ts";
+import type { Item, ItemPayload } from "../item.ts";
+import type { ClientAnswer } from "../network/messages.ts";
+import type { RequestId } from "../replication/log.ts";
+
+/** The item's initial content, or the result of one write. */
+export interface ItemVersion {
+  /** Counts from 1, in the order in which the writes were sent. */
+  readonly number: number;
+  /** Undefined for a delete. */
+  readonly payload: ItemPayload | undefined;
+  /** True if an earlier version had the same price, so that the price alone does not identify this one. */
+  readonly repeatsPrice: boolean;
+}
+
+/** What one replica holds of the item. */
+export interface HeldCopy {
+  /**
+   * What a read returns, newest first: nothing if the item is absent, and several versions for siblings. For a stopped
+   * replica, this is the newest version on its disk.
+   */
+  readonly applied: readonly ItemVersion[];
+  /** The writes that are in the log but not applied, oldest first. */
+  readonly logged: readonly ItemVersion[];
+  /** The writes that the replica keeps for others. */
+  readonly hints: readonly { readonly to: ReplicaId; readonly version: ItemVersion }[];
+  readonly isStopped: boolean;
+}
+
+export interface ReplicaCopy extends HeldCopy {
+  readonly replicaId: ReplicaId;
+  /** True if a newer write has been acknowledged and can survive. A version in a conflict is not stale. */
+  readonly isStale: boolean;
+}
+
+export type MessageRole =
+  | "write" // A client's request.
+  | "read" // A client's request, or a coordinator's question.
+  | "answer"
+  | "copy"
+  | "stored"
+  | "commit"
+  | "rollback" // Entries that replace the write in the receiver's log.
+  | "snapshot"
+  | "hint"
+  | "repair"
+  | "antiEntropy"
+  | Exclude<ClientAnswer["kind"], "answered">;
+
+/** A message that concerns the item. */
+export interface ItemMessage {
+  /** The id of the message in `Frame.flights`. */
+  readonly flight: number;
+  readonly from: Address;
+  readonly to: Address;
+  readonly role: MessageRole;
+  /** What the message carries or refers to, newest first. Empty for a read, and for an answer that found nothing. */
+  readonly versions: readonly ItemVersion[];
+  /** The request, for a message to or from a client. */
+  readonly requestId?: RequestId;
+  /** Why the message cannot arrive, as far as that was certain when it left. */
+  readonly obstacle?: "cut" | "down" | "dropped" | undefined;
+}
+
+interface ClientOperation {
+  readonly requestId: RequestId;
+  readonly clientId: ClientId;
+  readonly askedAt: Micros;
+  /** True for the workload's operations, and false for those of the user or a script. */
+  readonly isBackground: boolean;
+  /** The replica that the client asked last, or that answered it. */
+  readonly replicaId: ReplicaId | undefined;
+}
+
+export interface ItemRead extends ClientOperation {
+  readonly kind: "read";
+  /** A client skips an operation if it has too many open. */
+  readonly outcome: "pending" | "answered" | "unanswered" | "skipped";
+  /** The answer, newest first; empty if nothing was found. */
+  readonly versions: readonly ItemVersion[];
+  /** A write that was acknowledged before the read began, and is newer than the answer. */
+  readonly missed: { readonly version: ItemVersion; readonly isOwn: boolean } | undefined;
+}
+
+export interface SentWrite extends ClientOperation {
+  readonly kind: "write";
+  readonly version: ItemVersion;
+  /** What the client knows. */
+  readonly outcome: "pending" | "acknowledged" | "unknown" | "failed" | "skipped";
+}
+
+/** What has become of a write. The first three are not final. */
+export type WriteFate =
+  | "waiting"
+  | "spreading" // Acknowledged, but not applied on all replicas.
+  | "atRisk" // Acknowledged, but due to be rolled back.
+  | "everywhere"
+  | "replaced"
+  | "refused"
+  | "unknown"
+  | "rolledBack" // Never acknowledged, and removed from every disk.
+  | "lost"
+  | "discarded"; // By a restore.
+
+export interface ItemWrite extends SentWrite {
+  readonly fate: WriteFate;
+  /** The replicas whose label shows the write. */
+  readonly holders: readonly ReplicaId[];
+  readonly replacedBy: ItemVersion | undefined;
+  /** True if the author of `replacedBy` had not seen this write. Leaderless clusters only. */
+  readonly wasConcurrent: boolean;
+}
+
+export type FollowedOperation = ItemRead | ItemWrite;
+
+interface MessageStep {
+  readonly received: ItemMessage | undefined;
+  readonly sent: readonly ItemMessage[];
+}
+
+export interface ClientStep extends MessageStep {
+  readonly kind: "client";
+  /** The operation after the step. */
+  readonly operation: ItemRead | SentWrite;
+}
+
+export interface ReplicaStep extends MessageStep {
+  readonly kind: "replica";
+  readonly replicaId: ReplicaId;
+  readonly before: HeldCopy;
+  readonly after: HeldCopy;
+  /** The writes that this step removed from the log. */
+  readonly rolledBack: readonly ItemVersion[];
+  readonly isLeader: boolean;
+  readonly becameLeader: boolean;
+  /** True if the message has to wait, because the replica is paused or busy. */
+  readonly isQueued: boolean;
+}
+
+/** One event that concerns the item. A fault does so while a write is unfinished. */
+export type ItemStep = ClientStep | ReplicaStep | { readonly kind: "fault"; readonly command: Command };
+
+export interface FollowedItem {
+  readonly id: string;
+  /** The shard that holds the item. The other fields describe that shard, which may not be the frame's. */
+  readonly shard: number;
+  /** The content that was sent last, even if the item was deleted since; undefined if it has never existed. */
+  readonly latest: Pick<Item, "payload" | "embedding"> | undefined;
+  /** The prices in cents that the item has had. */
+  readonly prices: readonly number[];
+  /** One for each replica that has not left the cluster. */
+  readonly copies: readonly ReplicaCopy[];
+  /** The versions on any disk that were written without knowing each other, newest first; empty without a conflict. */
+  readonly conflict: readonly ItemVersion[];
+  /** The messages in flight, and some that were lost. */
+  readonly messages: readonly ItemMessage[];
+  /** The latest operations, oldest first. Background operations are listed only from the user's first one on. */
+  readonly operations: readonly FollowedOperation[];
+  /** The latest step. */
+  readonly step: ItemStep | undefined;
+  /** True if nothing at all has happened since `step`. */
+  readonly isAtStep: boolean;
+  /** True if a fault that was no step has happened since `step`. */
+  readonly hasLaterFault: boolean;
+  /** The number of steps so far. */
+  readonly stepCount: number;
+}
+
+export type StepDirection = "next" | "back";

@@ -1,0 +1,50 @@
+/** The short labels of an item's versions and messages. */
+import type { ItemMessage, ItemVersion, MessageRole } from "../../../model/protocol/following/followedItem.ts";
+import { formatPrice } from "../../store/format.ts";
+
+/** "€149", "€149 v3" if the price alone is ambiguous, "v3" for an item without a price, or "deleted". */
+export function formatVersion({ number, payload, repeatsPrice }: ItemVersion): string {
+  if (payload === undefined) return "deleted";
+  if (payload.kind !== "product") return `v${number}`;
+  const price = formatPrice(payload.priceCents).replace(/\.00$/, "");
+  return repeatsPrice ? `${price} v${number}` : price;
+}
+
+/** A version as the subject or object of a sentence. */
+export function nameVersion(version: ItemVersion): string {
+  return version.payload === undefined ? "the delete" : formatVersion(version);
+}
+
+/** What a read returned: "€149", "€149 and €99", "3 siblings" or "nothing". */
+export function formatAnswer(versions: readonly ItemVersion[]): string {
+  const found = versions.filter(({ payload }) => payload !== undefined);
+  if (found.length > 2) return `${found.length} siblings`;
+  return found.map(formatVersion).join(" and ") || "nothing";
+}
+
+const MESSAGE_LABELS: Readonly<Record<Exclude<MessageRole, "answer">, (value: string) => string>> = {
+  write: (value) => value,
+  copy: (value) => value,
+  read: () => "read",
+  stored: () => "✓ stored",
+  commit: (value) => `commit ${value}`,
+  rollback: () => "new entries",
+  snapshot: (value) => `snapshot ${value}`,
+  hint: (value) => `hint ${value}`,
+  repair: (value) => `repair ${value}`,
+  antiEntropy: (value) => `anti-entropy ${value}`,
+  acknowledged: () => "✓ acknowledged",
+  undecided: () => "no quorum",
+  notLeader: () => "redirect",
+  logFull: () => "refused",
+  tooFewFollowers: () => "refused",
+  noMetadataLeader: () => "refused",
+  refused: () => "refused",
+};
+
+export function formatMessageLabel({ role, versions }: ItemMessage): string {
+  if (role === "answer") return formatAnswer(versions);
+  const [newest] = versions;
+  const value = newest && (newest.payload === undefined ? "delete" : formatVersion(newest));
+  return MESSAGE_LABELS[role](value ?? "").trim();
+}
