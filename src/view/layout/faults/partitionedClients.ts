@@ -53,7 +53,11 @@ export function placeClientsForPartition(
     const hosts = reachableReplicas(client, fit, groups);
     if (shop === undefined || hosts.includes(shop.owner)) continue;
     const others = { ...fit, shops: shops.filter((other) => other !== shop) };
-    const there = hosts.map((host) => placeClient(shop.clientId, host, others)).find((place) => place !== undefined);
+    // Standing on the right side matters more than the reserved space for a followed item's caption.
+    const choices = fit.sizes.copy ? [fit.sizes, { ...fit.sizes, clientLabel: undefined }] : [fit.sizes];
+    const there = choices
+      .flatMap((sizes) => hosts.map((host) => placeClient(shop.clientId, host, { ...others, sizes })))
+      .find((place) => place !== undefined);
     shops = shops.map((other) => (other === shop ? (there ?? shop) : other));
   }
   return shops;

@@ -48,7 +48,12 @@ function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[
   );
   return forms.flatMap((form) =>
     [...new Set(scales)].map((smaller) =>
-      stageSizes(scope, { ...form, backlogLines: 0 }, smaller, ring.showsIndex && !isSpent),
+      stageSizes(
+        scope,
+        { ...form, backlogLines: 0, copy: isSpent ? undefined : ring.copy },
+        smaller,
+        ring.showsIndex && !isSpent,
+      ),
     ),
   );
 }

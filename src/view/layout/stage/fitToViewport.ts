@@ -27,7 +27,6 @@ import { placeOnRing, placePairInRow } from "./ring.ts";
 import type { ControllerBox, StageMembers } from "./stageInput.ts";
 import {
   CARD_LINE_HEIGHT,
-  CLIENT_LABEL_SIZE,
   LARGE_TEXT_SIZE,
   STAGE_SCOPES,
   type StageSize,
@@ -149,9 +148,8 @@ function innerFields(
   seating: ClientArrangement,
   mayShift: boolean,
 ): readonly Box[] {
-  const { reach, card, cardGap, pill, detail, isTerse, hasClientWords } = sizes;
-  const shop =
-    reach + Math.max(clientLinkLength(sizes) + pill.width, hasClientWords ? CLIENT_LABEL_SIZE.width + cardGap : 0);
+  const { reach, card, cardGap, pill, detail, isTerse, clientLabel } = sizes;
+  const shop = reach + Math.max(clientLinkLength(sizes) + pill.width, clientLabel ? clientLabel.width + cardGap : 0);
   const beside = reach + cardGap + card.width;
   const stacked = reach + cardGap + card.height;
   const wide = [Math.max(shop, beside), shop];

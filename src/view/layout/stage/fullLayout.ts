@@ -16,6 +16,7 @@ import { placeRegions } from "../network/regionOutlines.ts";
 import { fitStretchedRing, withDraggedReplica } from "../network/stretchedRing.ts";
 import type { StageFit } from "./fitToViewport.ts";
 import { withLossNote } from "./replicaAnnotations.ts";
+import { withSpareClientLabels } from "./spareClientLabels.ts";
 import { membersKey, nonVotersKey, type StageInput } from "./stageInput.ts";
 import { computeStageLayout, type LazyLayoutSteps, type StageLayout } from "./stageLayout.ts";
 import { MIN_DIGIT_WIDTH, type StageSize } from "./stageSizes.ts";
@@ -36,7 +37,7 @@ export function computeFullLayout(size: StageSize, cast: StageInput): StageLayou
   const layout = inSync === undefined ? members : withInSyncOutline(withCountdowns(members, countdowns), inSync);
   const { sizes } = layout;
   const cellDigits = sizes.cellDigits || (readsLogs === true && sizes.cellWidth >= MIN_DIGIT_WIDTH);
-  return withLossNote({ ...layout, sizes: { ...sizes, cellDigits } }, loser);
+  return withSpareClientLabels(withLossNote({ ...layout, sizes: { ...sizes, cellDigits } }, loser));
 }
 
 function layOutMembers(size: StageSize, cast: StageInput): StageLayout {

@@ -25,7 +25,7 @@ import {
   segmentIntersectsBox,
   segmentsCross,
 } from "../geometry.ts";
-import { CLIENT_LABEL_SIZE, LOG_CELLS, type StageSize, type StageSizes } from "./stageSizes.ts";
+import { LOG_CELLS, type StageSize, type StageSizes } from "./stageSizes.ts";
 
 /** The centre of a replica's glyph. */
 export interface ReplicaPosition extends Point {
@@ -265,7 +265,7 @@ export function placeClient(
       // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
       const top = Math.abs(heading.y) < 0.5 ? Math.ceil(field.y + STATUS_ICON_HEIGHT + sizes.pill.height / 2) : y;
       const pill = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);
-      const client = { clientId, owner, pill, label: sizes.hasClientWords ? clientLabelBox(pill, owner) : undefined };
+      const client = { clientId, owner, pill, label: clientLabelBox(pill, owner, arrangement) };
       if (pill.y < field.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
       if (card === undefined || !segmentIntersectsBox(clientLinkSegment(client), inflateBox(card, SAME_REPLICA_GAP)))
         return client;
@@ -276,11 +276,13 @@ export function placeClient(
   return sizes.isTerse ? underCard : undefined;
 }
 
-/** The label extends towards the replica, above or below the client, whichever side the link leaves free. */
-function clientLabelBox(pill: Box, owner: Point): Box {
-  const { width, height } = CLIENT_LABEL_SIZE;
+/** The label is above or below the client, whichever side the link leaves free. A wide one extends towards the replica. */
+function clientLabelBox(pill: Box, owner: Point, { sizes, field }: StageArrangement): Box | undefined {
+  if (sizes.clientLabel === undefined) return undefined;
+  const { width, height } = sizes.clientLabel;
   const centre = centreOf(pill);
-  const x = centre.x < owner.x ? pill.x : pill.x + pill.width - width;
+  const inwards = centre.x < owner.x ? pill.x : pill.x + pill.width - width;
+  const x = sizes.copy ? clampBetween(field.x, centre.x - width / 2, field.x + field.width - width - 1) : inwards;
   return {
     x,
     y: centre.y < owner.y - 1 ? pill.y - STATUS_ICON_HEIGHT - height : pill.y + pill.height + 2,

@@ -39,7 +39,7 @@ export const SMALL_CLUSTER_SIZE = 5;
 export function listLayoutCandidates(members: StageMembers): readonly LayoutCandidate[] {
   const isLarge = members.ring.length > SMALL_CLUSTER_SIZE;
   // In a large cluster, taller cards would leave too little space for the replicas.
-  const forms = STAGE_SCOPES[members.scope ?? "all"].forms
+  const forms = (members.forms ?? STAGE_SCOPES[members.scope ?? "all"].forms)
     .filter((form) => !(isLarge && hasBacklogSpace(form)))
     // Fewer replicas leave space for cards of the usual width.
     .filter((form) => !form.isNarrow || members.ring.length === SMALL_CLUSTER_SIZE);

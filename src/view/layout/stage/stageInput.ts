@@ -10,7 +10,7 @@ import { votersOf } from "../../../model/protocol/membership/membership.ts";
 import type { RegionRoundTrip } from "../../../model/protocol/network/roundTrips.ts";
 import { partitionGroupIndex } from "../faults/partitionGroups.ts";
 import type { Box, Point } from "../geometry.ts";
-import type { StageScope, StageSize } from "./stageSizes.ts";
+import type { DisplayVariant, StageScope, StageSize } from "./stageSizes.ts";
 
 /** A client and the replica it is drawn next to when there is no partition. */
 export interface ClientHome {
@@ -51,6 +51,8 @@ export interface StageMembers {
   readonly controller?: ControllerBox;
   /** Level of detail. Defaults to "all". */
   readonly scope?: StageScope;
+  /** Replaces the scope's display variants while an item is followed. */
+  readonly forms?: readonly DisplayVariant[] | undefined;
   /** True if the cards need space for the index indicator. */
   readonly showsIndex?: boolean;
 }
@@ -150,7 +152,7 @@ export function membersKey({ width, height }: StageSize, members: StageMembers):
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
   const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
   const far = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
-  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${far} ${JSON.stringify(members.controller)}`;
+  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${far} ${JSON.stringify([members.controller, members.forms])}`;
 }
 
 /** A key that changes exactly when the non-voters must be placed again. */

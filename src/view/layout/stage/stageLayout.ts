@@ -60,6 +60,8 @@ export interface ClientLayout {
   readonly pill: Box;
   /** Box for the text about the client's last request. Undefined if that text only appears on demand. */
   readonly label: Box | undefined;
+  /** Free space for a short caption, if there is no `label`. */
+  readonly spareLabel?: Box | undefined;
   /** The edge of the client's box at which the label starts, so that it extends towards the replica. */
   readonly align: "start" | "end";
   /** Width of the margin that also reacts to touch. */

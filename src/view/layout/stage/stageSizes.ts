@@ -21,6 +21,13 @@ export type StageScope = "all" | "plain" | "presented";
 /** The content of a replica's card. `short`: name, log. `mini`: name, small log. `plain`: log, queue and lag. */
 export type CardDetail = "full" | "short" | "mini" | "plain";
 
+/** The part of a card that shows the replica's version of the followed item. */
+export interface CopySpace extends StageSize {
+  readonly textSize: number;
+  /** True if two versions stand above each other, rather than side by side. */
+  readonly isCompact: boolean;
+}
+
 /** One way to draw replicas and clients, with more or less text. */
 export interface DisplayVariant {
   readonly detail: CardDetail;
@@ -36,8 +43,12 @@ export interface DisplayVariant {
   readonly backlogLines: 0 | 1 | 2;
   /** Font size of a plain card. */
   readonly textSize: number;
-  /** Whether a client's last request is always shown, rather than only on hover or focus. */
-  readonly hasClientWords: boolean;
+  /** The space reserved for the caption about a client's last request. */
+  readonly clientLabel?: StageSize | undefined;
+  /** Defined while an item is followed. */
+  readonly copy?: CopySpace | undefined;
+  /** True if the followed item's label replaces the log. */
+  readonly hidesLog?: boolean;
   /**
    * Score multiplier. The most detailed variant wins until its scale falls below this fraction of this variant's scale.
    */
@@ -49,21 +60,20 @@ export interface DisplayVariant {
 export const SMALL_TEXT_SIZE = 13;
 export const LARGE_TEXT_SIZE = 17;
 
-const WORDS = {
+export const WORDS = {
   shows: "words",
   isTerse: false,
   isNarrow: false,
   hasNote: false,
   backlogLines: 0,
   textSize: SMALL_TEXT_SIZE,
-  hasClientWords: false,
   least: 0.5,
 } as const;
 const TERSE = { ...WORDS, isTerse: true, least: 0.24 } as const;
 
 /** Ordered from most to least detailed. */
 const DETAILED_VARIANTS: readonly DisplayVariant[] = [
-  { ...WORDS, detail: "full", hasNote: true, hasClientWords: true, least: 0.85, worth: 1 },
+  { ...WORDS, detail: "full", hasNote: true, clientLabel: { width: 184, height: 40 }, least: 0.85, worth: 1 },
   { ...WORDS, detail: "full", hasNote: true, worth: 0.88 },
   { ...WORDS, detail: "full", worth: 0.78 },
   { ...WORDS, detail: "short", hasNote: true, worth: 0.55 },
@@ -141,9 +151,6 @@ export const LOG_LABEL_WIDTH = 26;
 
 export const CARD_LINE_HEIGHT = 22;
 
-/** Fits two lines of text about a client's last request. */
-export const CLIENT_LABEL_SIZE: StageSize = { width: 184, height: 40 };
-
 /** Cells of a log: their width at a scale of 1, its bounds, and the factor for their height. */
 const CELLS: Readonly<Record<CardDetail, readonly [usual: number, least: number, most: number, tall: number]>> = {
   full: [17, 14, 20, 1.2],
@@ -171,7 +178,7 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
   const widened = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));
   const cellWidth = Math.round(clampBetween(least, Math.max(usual * scale, widened), most));
   const cellHeight = Math.round(cellWidth * tall);
-  const card = cardSize(form, cellWidth, cellHeight);
+  const card = withCopySpace(cardSize(form, cellWidth, cellHeight), form, cellHeight);
   const air = clampBetween(9, 15 * scale, 20);
   return {
     ...form,
@@ -217,6 +224,14 @@ function cardSize(
   return {
     width: Math.max(log + LOG_LABEL_WIDTH, 190),
     height: cellHeight + 38 + (hasNote ? 2 : 1) * CARD_LINE_HEIGHT,
+  };
+}
+
+function withCopySpace(card: StageSize, { copy, hidesLog }: DisplayVariant, cellHeight: number): StageSize {
+  if (copy === undefined) return card;
+  return {
+    width: Math.max(card.width, copy.width),
+    height: card.height + copy.height - (hidesLog ? cellHeight + 2 : 0),
   };
 }
 

@@ -3,7 +3,7 @@
 import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClientFrame, OperationFrame } from "../../../../model/protocol/frame.ts";
 import type { ClientLayout } from "../../../layout/stage/stageLayout.ts";
-import { CLIENT_NAME_WIDTHS, type StageSizes } from "../../../layout/stage/stageSizes.ts";
+import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import { describeDuration } from "../../../store/format.ts";
@@ -27,16 +27,19 @@ const STATUS_ICONS = {
   empty: "M-3 3L3-3",
   unknown: "M-2.2-1.6A2.3 2.3 0 1 1 .8 .6Q0 1 0 1.9M0 4.2v.1",
   redirected: "M-4 3V-1.5H4M1.4-4L4-1.5L1.4 1",
+  warning: "M0-4V.6M0 4v.1",
   failed: "M-3.5 0H3.5",
 } as const;
 
 interface Outcome {
   readonly words: string;
+  /** The words that matter even if the layout has reserved no space for a caption. */
+  readonly brief?: string;
   readonly sign: keyof typeof STATUS_ICONS;
 }
 
 /** The text and the sign that the stage shows for a client. */
-interface ClientSummary extends Outcome {
+export interface ClientSummary extends Outcome {
   readonly what: string;
 }
 
@@ -71,7 +74,7 @@ function describeMissedWrite({ last, missed }: ClientFrame): Outcome | undefined
   const isAnswer = last?.outcome === "answered" || last?.outcome === "empty";
   if (missed === undefined || !isAnswer) return undefined;
   const found = missed.deleted ? "missed its delete" : "missed its write";
-  return { words: `${found} from ${describeDuration(missed.age)} ago`, sign: "empty" };
+  return { words: `${found} from ${describeDuration(missed.age)} ago`, brief: found, sign: "warning" };
 }
 
 function outcome(
@@ -129,9 +132,10 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   const signPath = appendSvg(sign, "path", "", { "stroke-width": 1.8 });
   let isPlaced = false;
   let isPlain = false;
+  let isBrief = false;
   let wordedAt = Number.NEGATIVE_INFINITY;
 
-  const place = ({ pill, label, align, touch }: ClientLayout, sizes: StageSizes) => {
+  const place = ({ pill, label, spareLabel, align, touch }: ClientLayout, sizes: StageSizes) => {
     isPlaced = true;
     // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
     // its home.
@@ -141,13 +145,17 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     isPlain = sizes.detail === "plain";
     const hasFullName = pill.width >= CLIENT_NAME_WIDTHS.small;
     const isSmall = pill.height < MIN_HEIGHTS.name || (hasFullName && pill.width < CLIENT_NAME_WIDTHS.normal);
+    isBrief = label === undefined && sizes.copy === undefined;
+    wordedAt = Number.NEGATIVE_INFINITY;
+    const box = label ?? spareLabel;
     writeAttributes(element, {
-      // If the text does not fit next to the client, show it on hover.
-      "data-words": label === undefined ? "asked" : "always",
+      "data-words": isBrief || box === undefined ? "asked" : sizes.copy ? "followed" : "always",
+      "data-above": box && box.y < pill.y ? "" : undefined,
       "data-align": align,
       "data-small": isSmall ? "" : undefined,
     });
-    writeBox(words, { x: label && label.x - pill.x, y: label && label.y - pill.y, width: label?.width });
+    writeBox(words, box ? { ...box, x: box.x - pill.x, y: box.y - pill.y } : {});
+    writeStyle(words, "font-size", label && sizes.textSize > SMALL_TEXT_SIZE ? "var(--text-2)" : "");
     setVisible(name, pill.height >= MIN_HEIGHTS.smallName);
     setVisible(open, !isPlain && pill.height >= MIN_HEIGHTS.open);
     writeText(name, hasFullName ? formatClientName(clientId) : shownName(clientId));
@@ -160,13 +168,15 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     if (!isUnhurried && realNow - wordedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= wordedAt) return;
     wordedAt = realNow;
     const count = `${client.open} active`;
-    const request = story.what === "" ? [] : [`${story.what}: ${story.words}`];
+    const request = story.what === "" ? [] : [[story.what, story.words].filter(Boolean).join(": ")];
     // The name begins with the visible text.
     const facts = open.hidden ? [...request, count] : [count, ...request];
     writeText(open, count);
     writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
-    writeText(what, story.what);
-    writeText(outcome, story.words);
+    writeText(what, isBrief ? "" : story.what);
+    writeText(outcome, isBrief ? (story.brief ?? "") : story.words);
+    setVisible(words, isBrief ? story.brief !== undefined : story.what !== "");
+    writeAttribute(element, "data-sign", story.sign);
     // A tick only means that a reply arrived, but beside stale results it would read as "correct".
     setVisible(sign, story.sign !== "none" && !(isPlain && story.sign === "good"));
     writeAttribute(signPath, "d", STATUS_ICONS[story.sign]);

@@ -6,7 +6,7 @@
 
 import { type Address, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
-import type { Box, Point } from "../../../layout/geometry.ts";
+import { type Box, contains, type Point } from "../../../layout/geometry.ts";
 import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/network/linkLabels.ts";
 import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/network/linkState.ts";
 import { isInFlight, locateMessage } from "../../../layout/network/messagePositions.ts";
@@ -37,6 +37,7 @@ import type { createControllerFigure } from "./controllerFigure.ts";
 import type { ControllerAlias } from "./controllerText.ts";
 import { appendHtml, appendSvg, writeAttribute } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
+import type { FollowingFeature, FollowingLayer } from "./followingFeature.ts";
 import { createLinkFigure } from "./linkFigure.ts";
 import { listMachineFaults } from "./machineFaults.ts";
 import { MessageCanvas } from "./messageCanvas.ts";
@@ -69,6 +70,8 @@ export interface StageUiState {
   readonly pull?: ReplicaDrag | undefined;
   /** What the index indicators must not reveal. */
   readonly withheld?: Withheld;
+  /** Defined while the stage shows a followed item. */
+  readonly following?: FollowingFeature | undefined;
 }
 
 /** The roving tab stop of each group: a replica id, a link key and a client id. */
@@ -95,6 +98,8 @@ const MAX_SLOW_RATE = 0.12;
 export class ClusterFigure {
   readonly #surface: HTMLElement;
   readonly #svg: SVGSVGElement;
+  readonly #nodes: HTMLElement;
+  readonly #canvas: HTMLCanvasElement;
   readonly #regions: ReturnType<typeof createRegionFigure> | undefined;
   readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
   readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
@@ -110,6 +115,9 @@ export class ClusterFigure {
   /** Id of the message that has a ring. */
   #chosen: number | undefined;
   #projector: { readonly key: string; readonly growth: number } | undefined;
+  #followed: FollowingLayer | undefined;
+  /** The boxes of the labelled messages, by message id. */
+  #messageLabels: ReadonlyMap<number, Box> | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   readonly #labelledLinks = new Set<string>();
@@ -129,6 +137,8 @@ export class ClusterFigure {
     const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
     this.#surface = surface;
     this.#svg = svg;
+    this.#nodes = nodes;
+    this.#canvas = canvas;
     this.#regions = changing?.createRegionFigure(svg, labels);
     this.#controller = changing?.createControllerFigure(svg, labels, nodes);
     this.#wait = changing?.createQuorumArcFigure(svg);
@@ -174,7 +184,9 @@ export class ClusterFigure {
     let least = reach;
     for (const flight of frame.flights) {
       const path = isInFlight(flight, frame.virtualNow) ? layout.pathBetween(flight.from, flight.to) : undefined;
-      if (path === undefined) continue;
+      const label = this.#messageLabels?.get(flight.id);
+      if (label && contains(label, at)) return (flight.lostAt ?? Infinity) > frame.virtualNow ? flight : undefined;
+      if (path === undefined || label) continue;
       const place = locateMessage(path, flight, frame.virtualNow);
       const distance = Math.hypot(place.x - at.x, place.y - at.y);
       if (distance <= least) [nearest, least] = [flight, distance];
@@ -193,6 +205,7 @@ export class ClusterFigure {
     this.#drawLinks(frame, underWay, layout, interest, tooQuick);
     this.#drawClients(frame, interest, view.realNow, isUnhurried);
     this.#drawReplicas(frame, layout, interest, view, isUnhurried);
+    this.#followed?.drawCopies(frame);
     this.#movement?.start();
     const selected = interest.selection?.kind === "message" ? interest.selection.flight : undefined;
     this.#chosen = interest.message ?? selected;
@@ -210,7 +223,10 @@ export class ClusterFigure {
 
   #drawMessages(frame: Frame, layout: StageLayout, view: StageView): void {
     const tooQuick = frame.playing && this.#traffic.tooQuick;
-    this.#flights.draw(frame, layout, { ...view, tooQuick, hues: stageHues(frame), chosen: this.#chosen });
+    const labels = this.#followed?.drawMessages(frame, this.#linkLabels, this.#chosen, tooQuick);
+    this.#messageLabels = labels;
+    const rest = labels?.size ? { ...frame, flights: frame.flights.filter(({ id }) => !labels.has(id)) } : frame;
+    this.#flights.draw(rest, layout, { ...view, tooQuick, hues: stageHues(frame), chosen: this.#chosen });
   }
 
   /** CSS pixels for each stage unit. Only a presented stage grows more than the rest of the page. */
@@ -234,7 +250,7 @@ export class ClusterFigure {
   #buildInput(
     frame: Frame,
     size: StageSize,
-    { scope, trace, readsLogs, pull, reserved, hidesClients }: StageUiState,
+    { scope, trace, readsLogs, pull, reserved, hidesClients, following }: StageUiState,
   ): StageInput {
     const faulty = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
@@ -247,6 +263,7 @@ export class ClusterFigure {
       ...members,
       ...controller,
       ...told,
+      forms: following?.listVariants(scope, frame.written === undefined),
       feeder: members.outside?.length ? findLiveLeader(frame) : undefined,
     };
   }
@@ -267,6 +284,9 @@ export class ClusterFigure {
     writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
     this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout.sizes));
+    this.#followed?.remove();
+    this.#followed = interest.following?.createLayer(this.#svg, this.#nodes, layout);
+    writeAttribute(this.#canvas, "data-dimmed", this.#followed && "");
     this.#regions?.draw(layout.regions);
     this.#wall?.draw(layout.wall);
     this.#healed?.draw(layout.healed);
@@ -327,13 +347,20 @@ export class ClusterFigure {
     }
   }
 
-  #drawClients(frame: Frame, { selection, focusStops }: StageUiState, realNow: number, isUnhurried: boolean): void {
+  #drawClients(
+    frame: Frame,
+    { selection, focusStops, following }: StageUiState,
+    realNow: number,
+    isUnhurried: boolean,
+  ): void {
     const selected = selection?.kind === "client" ? selection.clientId : 0;
     for (const client of frame.clients) {
       const { clientId } = client;
       this.#clients.of(clientId)?.draw({
         client,
-        story: summariseClient(client, redirectorOf(frame.flights, clientId), frame.config.workload.clientTimeout),
+        story:
+          following?.summariseClient(frame, clientId) ??
+          summariseClient(client, redirectorOf(frame.flights, clientId), frame.config.workload.clientTimeout),
         isSelected: clientId === selected,
         isFocusStop: clientId === focusStops.client,
         realNow,
@@ -345,7 +372,7 @@ export class ClusterFigure {
   #drawReplicas(
     frame: Frame,
     layout: StageLayout,
-    { selection, hovered, focusStops, trace, withheld }: StageUiState,
+    { selection, hovered, focusStops, trace, withheld, following }: StageUiState,
     { isStill, realNow }: StageView,
     isUnhurried: boolean,
   ): void {
@@ -355,6 +382,7 @@ export class ClusterFigure {
       isOpen: replicaId === selected || hovered === replicaId,
       isFocusStop: replicaId === focusStops.replica,
       gone: trace?.gone?.from === replicaId ? trace.gone.count : 0,
+      copyText: following?.describeReplica(frame, replicaId),
       glides: isUnhurried && !isStill,
       realNow,
       isUnhurried,

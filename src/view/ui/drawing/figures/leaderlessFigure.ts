@@ -52,7 +52,9 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
       // A disc that is too small for the word leaves the count to the card.
       const stale = isBehind && !story.isDown && !glyphTextMetrics(sizes.disc).hasWord ? story.lacks : 0;
       const hasLower = isFull || (detail === "short" && isOpen);
-      if (detail === "plain") card.say(simpleLeaderlessCardText(story, stale, sizes), false);
+      // The followed item's label counts its own hints, and a second count would seem to contradict it.
+      const plain = sizes.copy ? { ...story, hints: undefined } : story;
+      if (detail === "plain") card.say(simpleLeaderlessCardText(plain, stale, sizes), false);
       else card.say(detailedLeaderlessCardText(story, { words, stale, copies, isTerse, isFull, hasNote }), hasLower);
     }
     body.draw(story, attention);

@@ -103,7 +103,8 @@ export class MessageCanvas {
     this.#collectBursts(frame, layout, options);
     const isEmpty = flights.length === 0 && this.#bursts.size === 0;
     const state = [frame.virtualNow, flights.length, this.#bursts.size, !layout.wall, chosen].join();
-    if (!resized && !moved && (isEmpty ? this.#isBlank : state === this.#drawn)) return;
+    if (!resized && !moved && (isEmpty ? this.#isBlank : state === this.#drawn && this.#painting?.layout === layout))
+      return;
     const isMerelyMoving = !resized && !moved && !isEmpty && !this.#isBlank && this.#bursts.size === 0;
     if (isMerelyMoving && this.#isWithinPixel(frame, flights, layout, options)) return;
     this.#painting = { at: frame.virtualNow, layout, chosen, topSpeed: findTopSpeed(flights, layout) };

@@ -49,6 +49,7 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
     writeBox(lower, apart ? { x: apart.x - box.x, y: apart.y - box.y, width: apart.width } : {});
     writeAttributes(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
     writeAttribute(element, "data-terse", isTerse ? "" : undefined);
+    writeAttributes(element, { "data-follows": sizes.copy && "", "data-hides-log": sizes.hidesLog ? "" : undefined });
     writeAttribute(element, "data-narrow", sizes.isNarrow ? "" : undefined);
     writeAttribute(element, "data-backlog", hasBacklogSpace(sizes) ? backlogLines : "in-title");
     writeStyle(element, "--card-text", `${textSize}px`);

@@ -18,6 +18,8 @@ export interface ReplicaUiState {
   readonly gone: number;
   /** What the index indicator says, for the accessible name. */
   readonly indexText?: string | undefined;
+  /** The replica's version of the followed item, for the accessible name. */
+  readonly copyText?: string | undefined;
   readonly glides: boolean;
   /** Real time of this frame in milliseconds. */
   readonly realNow: number;
@@ -70,7 +72,7 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
 
   const draw = (
     { accessibleName, faults, apart }: NodeFacts,
-    { isSelected, isOpen, isFocusStop, isStill, realNow, indexText }: ReplicaUiState,
+    { isSelected, isOpen, isFocusStop, isStill, realNow, indexText, copyText }: ReplicaUiState,
   ): void => {
     plate.draw(faults, isOpen);
     writeAttribute(element, "data-apart", apart && (apart.isRemoved ? "removed" : "joins"));
@@ -79,7 +81,7 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
     if (!isStill && realNow - namedAt < ARIA_LABEL_INTERVAL_MS && realNow >= namedAt) return;
     namedAt = realNow;
-    writeAttribute(element, "aria-label", indexText === undefined ? accessibleName : `${accessibleName}, ${indexText}`);
+    writeAttribute(element, "aria-label", [accessibleName, indexText, copyText].filter(Boolean).join(", "));
   };
 
   return { element, glyph, place, wordsWait, draw, remove: () => element.remove() };

@@ -7,16 +7,8 @@
 import { useLayoutEffect } from "react";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import { findProductImage } from "./findProductImage.ts";
-import drawings from "./goods.svg?raw";
 import { Swatch } from "./Swatch.tsx";
-
-/**
- * Adds the SVG sprites to the document once. They are bundled, because `<use>` cannot load another file in the
- * single-file build.
- */
-function injectSpriteSheet(): void {
-  if (document.getElementById("goods") === null) document.body.insertAdjacentHTML("beforeend", drawings);
-}
+import { injectSpriteSheet } from "./spriteSheet.ts";
 
 /** The drawing of a product, or the colour of a colour item; nothing if no drawing fits the product. */
 export function ProductImage({ payload }: { readonly payload: ItemPayload }) {

@@ -100,7 +100,7 @@ export function Stage() {
             <canvas className="stage-flights" ref={refs.canvas} />
             {layout?.outlines?.length ? <ReplicaOutlines layout={layout} /> : null}
             <PartitionTag layout={layout} />
-            {hasConflict && layout !== undefined ? <ConflictTag layout={layout} /> : null}
+            {hasConflict && layout !== undefined && !layout.sizes.copy ? <ConflictTag layout={layout} /> : null}
             {isCourse && layout !== undefined ? <LessonPins layout={layout} /> : null}
             {isWatched && layout !== undefined ? <AnswerBadge layout={layout} getLinkLabels={getLinkLabels} /> : null}
           </div>

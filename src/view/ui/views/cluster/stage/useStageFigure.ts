@@ -22,6 +22,7 @@ import {
   type StageUiState,
   type TabStops,
 } from "../../../drawing/figures/clusterFigure.ts";
+import type { FollowingFeature } from "../../../drawing/figures/followingFeature.ts";
 import { createPartitionPreview } from "../../../drawing/figures/partitionPreview.ts";
 import { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
 import { NARROW_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
@@ -52,6 +53,7 @@ const OBSERVED_STATE_KEYS = [
 
 /** The code for zooming, which is not part of the page's first load. */
 const zooming = lazyModule(() => import("../gestures/stageZoom.ts"));
+const following = lazyModule(() => import("../../../drawing/following/followedItemLayer.ts"));
 
 /**
  * Draws the stage into the elements of `refs`, and handles focus and gestures. The function `tooQuick` returns true
@@ -91,6 +93,7 @@ class StageController {
   readonly #ending = new AbortController();
   readonly #narrow = matchMedia(NARROW_VIEWPORT);
   #preset: Preset | undefined;
+  #followingLoad: Promise<void> | undefined;
   #stops: TabStops | undefined;
   #threatened: ReadonlySet<string> = new Set();
   readonly #painter: StagePainter;
@@ -222,6 +225,17 @@ class StageController {
     this.#painter.draw();
   }
 
+  /** The code that draws the followed item, if the item is in the shown shard. The first call starts loading it. */
+  #getFollowing({ followed, sharded }: Frame): FollowingFeature | undefined {
+    if (followed === undefined || (sharded !== undefined && followed.shard !== sharded.shown)) return undefined;
+    const isWanted = (): boolean => !this.#ending.signal.aborted;
+    this.#followingLoad ??= retryWithBackoff(following.load, { isWanted }).then(
+      () => (isWanted() ? this.#painter.draw() : undefined),
+      () => undefined,
+    );
+    return following.loaded?.FOLLOWING_FEATURE;
+  }
+
   #interestIn(frame: Frame): StageUiState {
     const state = this.#services.store.getState();
     const { selection, hovered, hoveredMessage: message, showsMarks } = state;
@@ -245,7 +259,8 @@ class StageController {
       pull: this.#pullIn?.(frame),
       scope: showsMarks ? "all" : state.presents ? "presented" : "plain",
       // The search names its client, so a crowded stage leaves the space to the replicas. A lesson may point at a client.
-      hidesClients: isCrowded && progress === undefined && isSearchOpen(state),
+      hidesClients: isCrowded && progress === undefined && isSearchOpen(state) && !frame.followed?.operations.length,
+      following: this.#getFollowing(frame),
       readsLogs: !showsMarks && progress === undefined && story?.readsLogs === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       trace: isTold ? story?.trace : undefined,

@@ -1,0 +1,38 @@
+/** Finds space for the caption of each client for which the layout has reserved none. This moves nothing. */
+import { boxCentredAt, centreOf, clampBetween } from "../geometry.ts";
+import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
+import type { StageLayout } from "./stageLayout.ts";
+
+const LABEL_SIZES = [
+  { width: 108, height: 32 },
+  { width: 68, height: 46 },
+];
+const GAP = 3;
+/** Below, above and beside the client, as shares of the distance at which the two boxes touch. */
+const OFFSETS = [0, 0.5, -0.5].flatMap((shift) => [
+  { x: shift, y: 1 },
+  { x: shift, y: -1 },
+  { x: 1, y: shift },
+  { x: -1, y: shift },
+]);
+
+export function withSpareClientLabels(layout: StageLayout): StageLayout {
+  let { taken } = layout;
+  const clients = layout.clients.map((client) => {
+    if (client.label !== undefined) return client;
+    const { pill } = client;
+    const centre = centreOf(pill);
+    const spots = LABEL_SIZES.flatMap((size) =>
+      OFFSETS.map((offset) => {
+        const edge = size.width / 2 + GAP;
+        const x = clampBetween(edge, centre.x + offset.x * (pill.width / 2 + edge), layout.size.width - edge);
+        return boxCentredAt({ x, y: centre.y + offset.y * ((pill.height + size.height) / 2 + GAP) }, size);
+      }),
+    );
+    const spareLabel = findBestFreeBox(spots, taken) ?? findBestFreeBox(spots, { ...taken, walls: [] });
+    taken = withBoxes(taken, [spareLabel]);
+    return { ...client, spareLabel };
+  });
+  // Unless an item is followed, these captions appear only on demand.
+  return { ...layout, clients, taken: layout.sizes.copy ? taken : layout.taken };
+}

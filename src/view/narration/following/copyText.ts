@@ -1,0 +1,49 @@
+/** Says what a replica holds of the followed item, on the stage and in its accessible name. */
+import type { ItemVersion, ReplicaCopy } from "../../../model/protocol/following/followedItem.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { formatVersion, nameVersion } from "./versionText.ts";
+
+/** The words under a replica's applied versions, and under its newest unapplied one. */
+export interface CopyNotes {
+  readonly applied: readonly string[];
+  readonly logged: string;
+}
+
+/** Further siblings are only counted. */
+export const MAX_DRAWN_SIBLINGS = 2;
+
+export function listCopyNotes({ applied, logged, hints, isStale, isStopped }: ReplicaCopy): CopyNotes {
+  const [hint] = hints;
+  const notes = [
+    isStale && "stale",
+    applied.length > 1 && `${applied.length} siblings`,
+    isStopped && applied.length > 0 && "on its disk",
+    hint !== undefined && (hints.length === 1 ? `hint for ${shownName(hint.to)}` : `${hints.length} hints`),
+  ];
+  return {
+    applied: notes.filter((note) => note !== false),
+    logged: logged.length > 1 ? `+${logged.length - 1} in its log` : "in its log",
+  };
+}
+
+function joinVersions(versions: readonly ItemVersion[]): string {
+  return versions.map(nameVersion).join(" and ");
+}
+
+function describeApplied(versions: readonly ItemVersion[]): string {
+  const [newest] = versions;
+  if (newest === undefined) return "item absent";
+  if (versions.length > 1) return `has siblings ${joinVersions(versions)}`;
+  return newest.payload === undefined ? "item deleted" : `has ${formatVersion(newest)}`;
+}
+
+/** For example "has €199, stale, €149 in its log". Unlike the stage, this names every version. */
+export function describeCopy({ applied, logged, hints, isStale, isStopped }: ReplicaCopy): string {
+  const parts = [
+    describeApplied(applied) + (isStopped && applied.length > 0 ? " on its disk" : ""),
+    isStale && "stale",
+    logged.length > 0 && `${joinVersions(logged)} in its log`,
+    ...hints.map(({ to, version }) => `keeps ${nameVersion(version)} as a hint for ${shownName(to)}`),
+  ];
+  return parts.filter((part) => part !== false).join(", ");
+}

@@ -1,0 +1,58 @@
+/** The label on a replica's card that shows its version of the followed item. */
+import type { ItemVersion, ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
+import type { ItemPayload } from "../../../../model/protocol/item.ts";
+import { type CopySpace, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
+import { listCopyNotes, MAX_DRAWN_SIBLINGS } from "../../../narration/following/copyText.ts";
+import { formatVersion } from "../../../narration/following/versionText.ts";
+import { appendHtml, appendSvg, writeBox, writeStyle } from "../figures/domUpdates.ts";
+import { findProductImage } from "../productImages/findProductImage.ts";
+import { injectSpriteSheet } from "../productImages/spriteSheet.ts";
+
+function appendIcon(parent: Element, payload: ItemPayload): void {
+  if (payload.kind === "colour") writeStyle(appendHtml(parent, "span", "copy-swatch"), "background", payload.hex);
+  const picture = findProductImage(payload);
+  if (picture === undefined) return;
+  injectSpriteSheet();
+  const icon = appendSvg(parent, "svg", "copy-icon", { viewBox: "0 0 64 64" });
+  appendSvg(icon, "use", "", { href: `#goods-${picture}`, "stroke-linecap": "round", "stroke-linejoin": "round" });
+}
+
+function appendGroup(parent: Element, state: string, versions: readonly ItemVersion[], notes: readonly string[]): void {
+  const group = appendHtml(parent, "span", "copy-group", { "data-state": state });
+  const values = appendHtml(group, "span", "copy-values");
+  if (versions.length === 0) appendHtml(values, "span", "copy-value", { "data-empty": "" }).append("absent");
+  for (const version of versions) {
+    const value = appendHtml(values, "span", "copy-value", { "data-empty": version.payload ? undefined : "" });
+    if (version.payload) appendIcon(value, version.payload);
+    value.append(formatVersion(version));
+  }
+  const words = appendHtml(group, "span", "copy-notes");
+  for (const [at, note] of notes.entries())
+    appendHtml(words, "span", "copy-note").append(at < notes.length - 1 ? `${note},` : note);
+}
+
+/** Long values first lose their icons, and then shrink. */
+function fitContent(label: HTMLElement, content: HTMLElement, { width, height, textSize }: CopySpace): void {
+  const measureOverflow = (): number => Math.max(content.offsetWidth / width, content.offsetHeight / height);
+  for (const icon of [...content.querySelectorAll(".copy-icon")].reverse()) if (measureOverflow() > 1) icon.remove();
+  for (let size = textSize - 1; size >= SMALL_TEXT_SIZE && measureOverflow() > 1; size -= 1)
+    writeStyle(label, "font-size", `${size}px`);
+  if (measureOverflow() > 1) writeStyle(content, "zoom", String(1 / measureOverflow()));
+}
+
+/** The part of the reserved height that separates the label from the rest of the card. */
+const LABEL_GAP = 4;
+
+export function appendCopyLabel(card: Element, copy: ReplicaCopy, reserved: CopySpace): HTMLElement {
+  const space = { ...reserved, height: reserved.height - LABEL_GAP };
+  const label = appendHtml(card, "span", "copy-label", { "data-compact": space.isCompact ? "" : undefined });
+  writeBox(label, { width: space.width, height: space.height });
+  writeStyle(label, "font-size", `${space.textSize}px`);
+  const content = appendHtml(label, "span", "copy-content");
+  const notes = listCopyNotes(copy);
+  const state = copy.isStale ? "stale" : copy.isStopped ? "stopped" : "applied";
+  appendGroup(content, state, copy.applied.slice(0, MAX_DRAWN_SIBLINGS), notes.applied);
+  if (copy.logged.length > 0) appendGroup(content, "logged", copy.logged.slice(-1), [notes.logged]);
+  fitContent(label, content, space);
+  return label;
+}

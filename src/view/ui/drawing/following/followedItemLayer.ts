@@ -1,0 +1,102 @@
+/** Adds the followed item to the stage: every replica's version, the clients' captions and the labelled messages. */
+import type { ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import { listFollowingVariants } from "../../../layout/following/followingVariants.ts";
+import type { Box } from "../../../layout/geometry.ts";
+import { linkPathLength } from "../../../layout/network/linkPaths.ts";
+import { withBoxes } from "../../../layout/stage/freeSpace.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
+import type { CopySpace } from "../../../layout/stage/stageSizes.ts";
+import { describeClientOperation } from "../../../narration/following/clientText.ts";
+import { describeCopy } from "../../../narration/following/copyText.ts";
+import { formatMessageLabel } from "../../../narration/following/versionText.ts";
+import { messageHue } from "../figures/coordinatorHues.ts";
+import { appendHtml, appendSvg } from "../figures/domUpdates.ts";
+import { FigureSet } from "../figures/figureSet.ts";
+import type { FollowingFeature, FollowingLayer } from "../figures/followingFeature.ts";
+import { stageHues } from "../figures/termHues.ts";
+import { appendCopyLabel } from "./copyLabel.ts";
+import { createMessageLabel, type LabelledMessage, type MessageLabel } from "./messageLabel.ts";
+import "./following.css";
+
+/** Further messages are drawn like those of other items. */
+const MAX_LABELLED_MESSAGES = 24;
+
+interface PlacedCopy {
+  readonly copy: ReplicaCopy;
+  readonly card: Element;
+  readonly space: CopySpace;
+}
+
+/** Messages on short links have the fewest places to choose from, so they come first. Lost messages come last. */
+function listMessages(frame: Frame, layout: StageLayout, linkLabels: readonly Box[]): readonly LabelledMessage[] {
+  const { followed, flights, virtualNow, config } = frame;
+  const taken = withBoxes({ ...layout.taken, walls: [] }, linkLabels);
+  const messages = (followed?.messages ?? []).flatMap((message): readonly LabelledMessage[] => {
+    const flight = flights.find(({ id }) => id === message.flight);
+    const path = layout.pathBetween(message.from, message.to);
+    if (flight === undefined || path === undefined || flight.sentAt > virtualNow) return [];
+    if (flight.lostAt === undefined && flight.deliverAt < virtualNow) return [];
+    const isLost = flight.lostAt !== undefined && flight.lostAt <= virtualNow;
+    const hue = messageHue(flight, config.cluster, stageHues(frame));
+    return [{ flight, path, text: formatMessageLabel(message), hue, isLost, textSize: layout.sizes.textSize, taken }];
+  });
+  return messages
+    .sort((a, b) => Number(a.isLost) - Number(b.isLost) || linkPathLength(a.path) - linkPathLength(b.path))
+    .slice(0, MAX_LABELLED_MESSAGES);
+}
+
+function createLayer(svg: Element, nodes: Element, layout: StageLayout): FollowingLayer {
+  const routes = appendSvg(svg, "g");
+  // The headline tells a screen reader about each message.
+  const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
+  const copies = new FigureSet<PlacedCopy, HTMLElement>(
+    ({ copy }) => JSON.stringify(copy),
+    ({ card, copy, space }) => appendCopyLabel(card, copy, space),
+  );
+  const messages = new FigureSet<LabelledMessage, MessageLabel>(
+    ({ flight, text, isLost, taken }) => [Object.values(flight), text, isLost, taken.boxes.length].join(),
+    (message) => createMessageLabel(labels, routes, message),
+  );
+  return {
+    drawCopies: ({ followed }) => {
+      const placed = layout.replicas.flatMap(({ replicaId, own }): readonly PlacedCopy[] => {
+        const copy = followed?.copies.find((one) => one.replicaId === replicaId);
+        const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
+        const space = (own ?? layout.sizes).copy;
+        return copy && card && space ? [{ copy, card, space }] : [];
+      });
+      copies.placeAll(placed, () => undefined);
+    },
+    drawMessages: (frame, linkLabels, chosen, tooQuick) => {
+      const boxes = new Map<number, Box>();
+      messages.placeAll(tooQuick ? [] : listMessages(frame, layout, linkLabels), (label, { flight }) => {
+        const box = label.move(frame.virtualNow, [...boxes.values()], flight.id === chosen);
+        if (box !== undefined) boxes.set(flight.id, box);
+      });
+      return boxes;
+    },
+    remove: () => {
+      copies.placeAll([], () => undefined);
+      routes.remove();
+      labels.remove();
+    },
+  };
+}
+
+export const FOLLOWING_FEATURE: FollowingFeature = {
+  listVariants: listFollowingVariants,
+  createLayer,
+  describeReplica: ({ followed }, replicaId) => {
+    const copy = followed?.copies.find((one) => one.replicaId === replicaId);
+    return copy && describeCopy(copy);
+  },
+  summariseClient: ({ followed }, clientId) => {
+    const text = describeClientOperation(followed?.operations ?? [], clientId);
+    return {
+      what: text?.action ?? "",
+      words: text?.warning ?? "",
+      sign: text?.warning ? "warning" : text?.isWaiting ? "open" : "none",
+    };
+  },
+};
