@@ -109,7 +109,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "shell/writeList": [],
   "shell/panels/events": [],
   "shell/panels/settings": [],
-  "shell/panels/write": ["drawing/productImages", "files/importVectors"],
+  "shell/panels/write": ["drawing/productImages", "files/importVectors", "views/parts/itemSteps"],
   "shell/panels/shop": ["drawing/productImages", "files/importVectors", "views/parts/search", "shell/panels/write"],
   "shell/panels/search": [
     "drawing/figures",

@@ -29,6 +29,10 @@ export const savedSelectionSchema = strictRecord({
   pair: z.optional(z.tuple([ordinal, ordinal])),
   /** The id of the history's product, or of the item whose neighbours the map shows. */
   item: z.optional(z.string()),
+  /** The id of the item that is followed through the cluster. */
+  followed: z.optional(z.string()),
+  /** The Write panel's client. c1 is 1. */
+  client: z.optional(count),
   /** The map's search text. A sharded cluster has none, because its searches are part of the run. */
   query: z.optional(z.string()),
   spacetime: z.optional(z.union([event, message])),

@@ -9,7 +9,7 @@ import type { CommandOutcome } from "../../model/protocol/session.ts";
 import { formatRoutedCommandName } from "../narration/shards/shardedEventText.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import { replicaLimitError } from "../store/membership/membershipView.ts";
-import { getShardedCommandHint, type RoutedCommand, routeCommand } from "../store/shards/machineCommands.ts";
+import { type RoutedCommand, routeCommand } from "../store/shards/machineCommands.ts";
 import { startsNewBranch, type UndoableChange } from "../store/timeline/undoHistory.ts";
 import { afterPreview } from "./closePreview.ts";
 import type { AppServices } from "./services.ts";
@@ -75,7 +75,7 @@ async function sendAndRecord(
     lookBack: undefined,
     storeSearch: storeSearch !== undefined && storeSearch.at > at ? undefined : storeSearch,
   }));
-  notifyAfterCommand(services, given, currentBranch.name, says ?? (shown.sharded && getShardedCommandHint(command)));
+  notifyAfterCommand(services, given, currentBranch.name, says);
   return outcome;
 }
 

@@ -242,9 +242,10 @@ function closeUnavailableViews(before: ViewState, frame: Frame, shard: number | 
   return kept.length === open.length ? {} : withViews(kept, before);
 }
 
-/** A view of one shard stays open if the new run has that shard, for example after another conflict rule was chosen. */
-function findKeptShard({ shard, picture, lesson, opensLesson }: ViewState, { sharded }: Frame): number | undefined {
-  const isKept = isShardView(picture) && lesson?.chapter === undefined && opensLesson === undefined;
+/** A shard stays open for its view or its followed item if the new run has that shard, for example after an undo. */
+function findKeptShard(before: ViewState, { sharded }: Frame): number | undefined {
+  const { shard, picture, lesson, opensLesson, isFollowing } = before;
+  const isKept = (isShardView(picture) || isFollowing) && lesson?.chapter === undefined && opensLesson === undefined;
   return isKept && shard !== undefined && shard === sharded?.shown ? shard : undefined;
 }
 
@@ -262,7 +263,6 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     comparison: undefined,
     pointedItem: undefined,
     shopItem: undefined,
-    writeTarget: undefined,
     watched: before.watched?.sent === undefined ? before.watched : { ...before.watched, sent: undefined },
     // The replica that the search panel showed has no counterpart in a sharded cluster.
     ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),

@@ -263,10 +263,8 @@ export interface UiState extends OpenViews {
   readonly chosenItem: string | undefined;
   /** True while the stage shows the copies and messages of the chosen item. */
   readonly isFollowing: boolean;
-  /** The run hash at which Next step last found no step. */
-  readonly stepsEndAt: string | undefined;
-  /** The item that the write panel is changing. */
-  readonly writeTarget: string | undefined;
+  /** The client of the Write panel. It may be a client of an earlier run. */
+  readonly chosenClient: ClientId | undefined;
   readonly watched: StorefrontState | undefined;
   /** Counter that increases when the search field should get the focus. The field resets it. */
   readonly searchFocus: number;
@@ -355,8 +353,7 @@ export const INITIAL_UI_STATE: UiState = {
   shopItem: undefined,
   chosenItem: undefined,
   isFollowing: false,
-  stepsEndAt: undefined,
-  writeTarget: undefined,
+  chosenClient: undefined,
   watched: undefined,
   searchFocus: 0,
   wantsLink: false,

@@ -58,8 +58,8 @@ interface ViewActions {
   readonly openDialog: (dialog: OpenDialog) => void;
   readonly closeDialog: () => void;
   readonly ask: (question: SearchQuery) => void;
-  /** Opens the write panel for an item; undefined for a new item. */
-  readonly editItem: (itemId: string | undefined) => void;
+  /** Opens the Write panel, and a shard if none is open. */
+  readonly openWritePanel: () => void;
   readonly focusSearch: () => void;
   /** Opens the settings of the link for the direction from `from` to `to`. */
   readonly tuneLink: (from: Address, to: Address) => void;
@@ -135,7 +135,8 @@ function withWhy(state: ViewState, why: WhyQuestion): ViewState {
 
 function createActions(set: SetState): ViewActions {
   return {
-    select: (selection) => set({ selection }),
+    select: (selection) =>
+      set({ selection, ...(selection?.kind === "client" && { chosenClient: selection.clientId }) }),
     hover: (hovered) => set({ hovered }),
     hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
     openDialog: (dialog) =>
@@ -177,7 +178,8 @@ function createActions(set: SetState): ViewActions {
         comparison: question.vector === undefined ? undefined : comparison,
         watched: watched?.sent === undefined ? watched : { ...watched, sent: undefined },
       })),
-    editItem: (writeTarget) => set({ writeTarget, panel: "write", sheetOpen: true }),
+    openWritePanel: () =>
+      set((state) => ({ ...withShard(state, state.shard ?? getShownShard(state)), panel: "write", sheetOpen: true })),
     focusSearch: () => set(({ searchFocus }) => ({ panel: "search", sheetOpen: true, searchFocus: searchFocus + 1 })),
     tuneLink: (from, to) =>
       set({ selection: { kind: "link", from, to }, panel: "settings", sheetOpen: true, wantsLink: true }),
@@ -201,6 +203,12 @@ function createActions(set: SetState): ViewActions {
   };
 }
 
+/** Following begins with the Write panel, and lasts until the side panel closes or a lesson opens. */
+function shouldFollow(now: ViewState, before: ViewState): boolean {
+  if (now.opensLesson !== undefined || (before.sheetOpen && !now.sheetOpen)) return false;
+  return now.isFollowing || (now.sheetOpen && now.panel === "write");
+}
+
 export function createViewStore(): ViewStore {
   const store = createStore<ViewState>()((set) => ({
     ...createEmptyRunState(),
@@ -209,5 +217,9 @@ export function createViewStore(): ViewStore {
   }));
   setShownNames(selectShownNames(store.getState()));
   store.subscribe(() => setShownNames(selectShownNames(store.getState())));
+  store.subscribe((now, before) => {
+    const isFollowing = shouldFollow(now, before);
+    if (isFollowing !== now.isFollowing) store.setState({ isFollowing });
+  });
   return store;
 }

@@ -64,8 +64,3 @@ export function routeCommand(shown: ShardSelection, command: UserCommand): Route
   if (isForOneShard(command)) return { command, shard: sharded.shown };
   return meant.kind === "nextMessage" ? { command } : { command: retargetToMachines(meant, sharded) };
 }
-
-/** Returns a hint about a command's effect in a sharded cluster. Most commands have none. */
-export function getShardedCommandHint({ kind }: UserCommand): string | undefined {
-  return kind === "write" ? "The item's id determines its shard. You will find the receipt there." : undefined;
-}

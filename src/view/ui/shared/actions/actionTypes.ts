@@ -21,6 +21,7 @@ export const ACTION_IDS = [
   "search",
   "answers",
   "write",
+  "traffic",
   "events",
   "guarantees",
   "cluster",

@@ -165,8 +165,20 @@ export const VIEW_ACTIONS = {
   write: {
     name: "Write panel",
     group: "View",
-    help: { description: "Add, update or delete an item", synonyms: ["retry", "idempotent", "insert"] },
-    ...opensPanel("write"),
+    help: {
+      description: "Write or read one product, and follow it",
+      synonyms: ["retry", "idempotent", "insert", "update", "delete", "price"],
+    },
+    isAllowed: hasConfig,
+    whenPresenting: "unavailable",
+    perform: ({ store }) => store.getState().openWritePanel(),
+  },
+  traffic: {
+    name: "Turn other traffic off or on",
+    group: "Run",
+    help: { description: "Stop or resume the background requests", synonyms: ["workload", "quiet", "silence"] },
+    isAllowed: hasRun,
+    perform: async (services) => (await import("../../../controllers/otherTraffic.ts")).toggleTraffic(services),
   },
   events: {
     name: "Events panel",

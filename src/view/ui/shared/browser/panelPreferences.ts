@@ -31,7 +31,9 @@ function selectPanels(state: ViewState): UiPreferences {
 /** Opens the initial panels and saves later changes. Returns a function that stops saving. */
 export function syncPanelPreferences(store: ViewStore, address: Pick<Location, "search" | "hash">): () => void {
   const { all, panel, foot, keys } = getInitialPanels(address);
-  store.setState({ showsMarks: all, sheetOpen: panel, footOpen: foot, singleKeys: keys });
+  // A link to a followed item may have opened the panel already.
+  const sheetOpen = panel || store.getState().isFollowing;
+  store.setState({ showsMarks: all, sheetOpen, footOpen: foot, singleKeys: keys });
   const isKept = isPlainVisit(address);
   return store.subscribe((now, before) => {
     // The choice of single-letter shortcuts is always stored.

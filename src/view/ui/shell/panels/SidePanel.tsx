@@ -13,13 +13,14 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./panels.css";
 
 const SearchPanel = lazyComponent("The search", () => import("./search/SearchPanel.tsx"));
+const WritePanel = lazyComponent("The write form", () => import("./write/WritePanel.tsx"));
 const PartitionPanel = lazyComponent("The partition form", () => import("./PartitionPanel.tsx"));
 const PanelMenu = lazyPopup("The list of panels", () => import("./PanelMenu.tsx"));
 
 const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body: ComponentType }>> = {
   search: { title: "Search", Body: SearchPanel },
   shop: { title: "Search", Body: SearchPanel },
-  write: { title: "Write", Body: lazyComponent("The write form", () => import("./write/WritePanel.tsx")) },
+  write: { title: "Write", Body: WritePanel },
   events: { title: "Events", Body: lazyComponent("The event list", () => import("./events/EventsPanel.tsx")) },
   settings: {
     title: "Settings",
@@ -66,6 +67,7 @@ export function SidePanel(): ReactNode {
       id="side"
       className="app-side"
       hidden={!isOpen}
+      data-writes={isOpen && Body === WritePanel && !isPartition ? "" : undefined}
       data-enlarged={isEnlarged ? "" : undefined}
       aria-label={isPartition ? "Partition the network" : `${title} panel`}
     >
@@ -84,6 +86,10 @@ export function SidePanel(): ReactNode {
       {/* The other panels stay mounted while closed, so that a form keeps what the user has typed. */}
       {Body === SearchPanel ? (
         isOpen && !isPartition && content
+      ) : Body === WritePanel ? (
+        <div className="panel-content" hidden={isPartition}>
+          {content}
+        </div>
       ) : (
         <div className="panel-content" hidden={isPartition}>
           <div className="panel-title row fixed line-below">

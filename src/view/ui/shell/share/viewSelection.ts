@@ -8,6 +8,7 @@ import { createSimilarItemsQuery, setTextQuery } from "../../../controllers/sear
 import type { CompareChoices } from "../../../store/openViews.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { MainViewName } from "../../../store/views.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
 function captureChoices({ compareChoices, branches }: ViewState): SavedSelection["compare"] {
@@ -55,6 +56,17 @@ function captureWhy({ why }: ViewState): SavedSelection["why"] {
   return subject;
 }
 
+function captureFollowing({ isFollowing, chosenItem, chosenClient, clients }: ViewState): SavedSelection {
+  const client = clients.findIndex(({ clientId }) => clientId === chosenClient) + 1;
+  return isFollowing ? { followed: chosenItem, ...(client > 0 && { client }) } : {};
+}
+
+/** An item is followed only while the side panel is open, and an iframe has no side panel. */
+function restoreFollowing({ followed, client = 1 }: SavedSelection, { clients }: ViewState): Partial<ViewState> {
+  if (followed === undefined || isEmbedded()) return { isFollowing: false };
+  return { chosenItem: followed, chosenClient: clients[client - 1]?.clientId, isFollowing: true, sheetOpen: true };
+}
+
 /** Undefined if nothing is selected. */
 export function captureSelection(state: ViewState): SavedSelection | undefined {
   const { picture, shard, selection, spacetimeSelection } = state;
@@ -64,6 +76,7 @@ export function captureSelection(state: ViewState): SavedSelection | undefined {
     spacetime: spacetimeSelection,
     why: captureWhy(state),
     compare: captureChoices(state),
+    ...captureFollowing(state),
     ...(picture === "history" && { item: state.chosenItem }),
     ...(picture === "map" && {
       replica: state.mapReplica,
@@ -95,6 +108,7 @@ export async function restoreSelection(
     why: why && { ...why, at: micros(why.at) },
     compareChoices: restoreChoices(saved, state),
     ...(picture === "history" && { chosenItem: saved.item }),
+    ...restoreFollowing(saved, state),
     ...(picture === "map"
       ? { mapReplica: replicaId, mapPair }
       : { selection: replicaId && { kind: "replica", replicaId } }),

@@ -1,11 +1,10 @@
-import { Search } from "lucide-react";
 import { openSearch } from "../../../controllers/storefront.ts";
 import { isSearchOpen } from "../../../store/search/searchPanel.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 /** Toggles the search panel. */
-export function SearchButton({ hasIcon }: { readonly hasIcon: boolean }) {
+export function SearchButton() {
   const services = useServices();
   const isOpen = useView(isSearchOpen);
   const press = () => {
@@ -20,7 +19,6 @@ export function SearchButton({ hasIcon }: { readonly hasIcon: boolean }) {
       aria-controls="side"
       onClick={press}
     >
-      {hasIcon ? <Search size={18} aria-hidden="true" /> : null}
       Search
     </TooltipButton>
   );

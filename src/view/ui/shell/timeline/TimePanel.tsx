@@ -1,4 +1,4 @@
-/** The footer: fault and search buttons, playback controls and the time axis. Expanding it adds controls and lanes. */
+/** The footer: fault, write and search buttons, playback controls and the time axis. Expanding it adds controls and lanes. */
 import "./foot.css";
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
@@ -23,6 +23,7 @@ import { SearchButton } from "./SearchButton.tsx";
 import { SpeedPresets, SpeedSelect } from "./SpeedControls.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
 import { usePhoneTimeline } from "./usePhoneTimeline.ts";
+import { WriteButton } from "./WriteButton.tsx";
 
 /** Consecutive samples below 100% that count as a drop in recall. Isolated ones occur in any run. */
 const RECALL_DROP_SAMPLES = 3;
@@ -73,7 +74,8 @@ function ActionButtons({ isShort }: { readonly isShort: boolean }) {
   return (
     <div className="foot-actions" role="group" aria-label="Actions">
       <FaultButtons isShort={isShort} />
-      <SearchButton hasIcon={!isShort} />
+      <WriteButton />
+      <SearchButton />
     </div>
   );
 }

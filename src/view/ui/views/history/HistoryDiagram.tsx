@@ -2,15 +2,14 @@
 
 import { useCallback } from "react";
 import { canTakeEffect } from "../../../../model/protocol/guarantees/itemHistory.ts";
-import type { Item } from "../../../../model/protocol/item.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
 import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
-import { HistoryControls } from "./HistoryControls.tsx";
 import { HistoryExercise } from "./HistoryExercise.tsx";
+import { HistoryFooter } from "./HistoryFooter.tsx";
 import { hidesDots, PlainHistory } from "./PlainHistory.tsx";
 import { PriceDetail } from "./PriceDetail.tsx";
 import { useHistoryItem } from "./useHistoryItem.ts";
@@ -26,8 +25,7 @@ function Message({ text }: { readonly text: string }) {
   );
 }
 
-/** `items` are the products to choose from. Without them, the diagram has no controls that change the run. */
-function ProductHistory({ id, items }: { readonly id: string; readonly items?: readonly Item[] }) {
+function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?: boolean }) {
   const { answer: history, problem } = useRunQuery(
     useCallback((session: ClusterSession) => session.ask("itemHistory", id), [id]),
   );
@@ -61,19 +59,15 @@ function ProductHistory({ id, items }: { readonly id: string; readonly items?: r
       ) : (
         <Chart history={history} />
       )}
-      {items === undefined ? null : <HistoryControls id={id} items={items} history={history} />}
+      {isFree ? <HistoryFooter id={id} /> : null}
     </DiagramFrame>
   );
 }
 
 function FreeHistory() {
-  const { id, items, problem } = useHistoryItem();
-  if (items === undefined) return <Message text={problem ?? "Loading the products…"} />;
-  return id === undefined ? (
-    <Message text="The cluster holds no products." />
-  ) : (
-    <ProductHistory id={id} items={items} />
-  );
+  const { id, isLoading, problem } = useHistoryItem();
+  if (isLoading) return <Message text={problem ?? "Loading the products…"} />;
+  return id === undefined ? <Message text="The cluster holds no products." /> : <ProductHistory id={id} isFree />;
 }
 
 export default function HistoryDiagram() {

@@ -2,9 +2,8 @@
 
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
-import type { Micros } from "../../../../base/units.ts";
 import { compareVersions, type Item, isInitialVersion } from "../../../../model/protocol/item.ts";
-import { selectStoryHistory } from "../../../narration/storyHistory.ts";
+import { findLossTimes } from "../../../narration/writes/lossTimes.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -23,15 +22,6 @@ function selectLessonItem(state: ViewState): string | undefined {
 
 const selectChosenItem = (state: ViewState): string | undefined => state.chosenItem ?? selectLessonItem(state);
 
-/** For each item that has lost an acknowledged write before the playhead, the time of its last loss. */
-export function findLossTimes(state: Pick<ViewState, "feed" | "travelled">): ReadonlyMap<string, Micros> {
-  return new Map(
-    selectStoryHistory(state).events.flatMap(({ at, fact }) =>
-      fact.kind === "writeLost" ? [[fact.id, at] as const] : [],
-    ),
-  );
-}
-
 /** The item with the oldest write keeps its history for longest when the user seeks back. */
 function findWrittenItem(items: readonly Item[]): Item | undefined {
   return items
@@ -41,8 +31,7 @@ function findWrittenItem(items: readonly Item[]): Item | undefined {
 
 interface HistoryItem {
   readonly id: string | undefined;
-  /** The products to choose from; undefined while they load. */
-  readonly items: readonly Item[] | undefined;
+  readonly isLoading: boolean;
   readonly problem: string | undefined;
 }
 
@@ -52,7 +41,12 @@ export function useHistoryItem(): HistoryItem {
   const chosen = useView(selectChosenItem);
   const [items, setItems] = useState<readonly Item[]>();
   const [problem, setProblem] = useState<string>();
-  const isSettled = chosen !== undefined && items !== undefined;
+  const isSettled = chosen !== undefined;
+  const isFollowing = useView((state) => state.isFollowing);
+  useEffect(() => {
+    // The Write panel would otherwise replace a lesson's product with its own default.
+    if (isFollowing) services.store.setState((state) => ({ chosenItem: selectChosenItem(state) }));
+  }, [services, isFollowing]);
   useEffect(() => {
     if (isSettled) return undefined;
     const { session, store } = services;
@@ -70,5 +64,5 @@ export function useHistoryItem(): HistoryItem {
       onProblem: (error) => setProblem(errorMessage(error)),
     });
   }, [services, isSettled]);
-  return { id: chosen ?? items?.[0]?.id, items, problem };
+  return { id: chosen ?? items?.[0]?.id, isLoading: !isSettled && items === undefined, problem };
 }

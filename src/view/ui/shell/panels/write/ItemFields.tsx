@@ -49,7 +49,7 @@ function ProductFields({ fields, problems, categories, onChange }: ItemFieldsPro
         label="Description"
         problem={problems.description}
         rows={2}
-        placeholder="What a customer would search for"
+        placeholder="Optional: what a customer would search for"
         value={fields.description}
         onText={(description) => onChange({ description })}
       />
@@ -58,7 +58,7 @@ function ProductFields({ fields, problems, categories, onChange }: ItemFieldsPro
           label="Category"
           value={fields.category}
           problem={problems.category}
-          choices={[{ value: "", label: "Choose…" }, ...categories]}
+          choices={categories}
           onChoose={(category) => onChange({ category })}
         />
         <InputField

@@ -33,11 +33,18 @@ type DraftResult =
 export const EMPTY_FIELDS: WriteFields = {
   name: "",
   description: "",
-  category: "",
-  price: "",
+  category: "Other",
+  price: "10",
   hex: "#ff6347",
   vector: "",
 };
+
+export const PRICE_PROBLEM = "Enter a price from 0 to 999,999, with up to two decimal places.";
+
+/** The price in cents; undefined if the text is not a price. */
+export function parsePrice(text: string): number | undefined {
+  return /^\d{1,6}([.,]\d{1,2})?$/.test(text.trim()) ? Math.round(Number(text.replace(",", ".")) * 100) : undefined;
+}
 
 const productSchema = z.object({
   name: z
@@ -48,13 +55,8 @@ const productSchema = z.object({
       z.maxLength(60, "The name must be at most 60 characters."),
     ),
   description: z.string().check(z.trim(), z.maxLength(200, "The description must be at most 200 characters.")),
-  category: z.string().check(z.minLength(1, "Choose a category.")),
-  price: z
-    .string()
-    .check(
-      z.trim(),
-      z.regex(/^\d{1,6}([.,]\d{1,2})?$/, "Enter a price from 0 to 999,999, with up to two decimal places."),
-    ),
+  category: z.string(),
+  price: z.string().check(z.refine((text) => parsePrice(text) !== undefined, PRICE_PROBLEM)),
 });
 
 const colourSchema = z.object({
@@ -78,12 +80,12 @@ function toFieldProblems(issues: readonly z.core.$ZodIssue[]): FieldProblems {
 }
 
 function productDraft(id: string, fields: WriteFields, embedding?: ShopEmbedding): DraftResult {
-  const checked = productSchema.safeParse(fields);
+  const checked = productSchema.safeParse({ ...fields, price: fields.price.trim() || "0" });
   if (!checked.success) return { ok: false, problems: toFieldProblems(checked.error.issues) };
   const { name, description, category, price } = checked.data;
   const embedded = embedProduct(name, description, category, embedding);
   if (!embedded.ok) return { ok: false, problems: { name: embedded.message } };
-  const priceCents = Math.round(Number(price.replace(",", ".")) * 100);
+  const priceCents = parsePrice(price) ?? 0;
   const payload = { kind: "product" as const, name, description, category, priceCents };
   return { ok: true, draft: { kind: "put", id, values: embedded.vector, payload } };
 }
@@ -144,12 +146,20 @@ export function parseWriteForm(
   }
 }
 
-/** The form values for editing an existing item. */
-export function toWriteFields(payload: ItemPayload): WriteFields {
-  if (payload.kind === "colour") return { ...EMPTY_FIELDS, name: payload.name, hex: payload.hex };
-  if (payload.kind === "row") return { ...EMPTY_FIELDS, name: payload.name, description: payload.text };
-  const { name, description, category, priceCents } = payload;
-  return { ...EMPTY_FIELDS, name, description, category, price: (priceCents / 100).toFixed(2) };
+/** These have little in common with each other or with the example queries, so each moves a product's vector far. */
+const OTHER_DESCRIPTIONS = [
+  "Thin, airy linen in bright colours, made for beach holidays, garden parties and picnics",
+  "Collector's edition, signed and numbered, sold in a wooden gift box with a certificate",
+];
+const OTHER_COLOURS = ["#2e8b57", "#ff6347"];
+
+/** The form values for rewriting an item. They already differ from its content, except for an imported row. */
+export function suggestRewrite(payload: ItemPayload): WriteFields {
+  const fields = { ...EMPTY_FIELDS, name: payload.name };
+  if (payload.kind === "row") return { ...fields, description: payload.text };
+  if (payload.kind === "colour") return { ...fields, hex: OTHER_COLOURS.find((hex) => hex !== payload.hex) ?? "" };
+  const description = OTHER_DESCRIPTIONS.find((text) => text !== payload.description) ?? "";
+  return { ...fields, description, category: payload.category, price: (payload.priceCents / 100).toFixed(2) };
 }
 
 /** The first free id for a new item: "my-1", "my-2", and so on. */

@@ -10,6 +10,7 @@ import {
 } from "../../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
+import type { AppServices } from "../../../../controllers/services.ts";
 import { openStorefront } from "../../../../controllers/storefront.ts";
 import { withScaledLatency } from "../../../../layout/network/linkState.ts";
 import { shownName } from "../../../../names/shownNames.ts";
@@ -107,12 +108,17 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
     name: "Preview its search",
     perform: (services) => openStorefront(services, clientId),
   };
-  const writing: MenuEntry = {
-    id: "write",
-    name: "Write…",
-    perform: ({ store }) => {
-      store.getState().select({ kind: "client", clientId });
-      store.getState().setPanel("write");
+  const openWritePanel = ({ store }: AppServices): void => {
+    store.setState({ chosenClient: clientId });
+    store.getState().openWritePanel();
+  };
+  const writing: MenuEntry = { id: "write", name: "Write…", perform: openWritePanel };
+  const reading: MenuEntry = {
+    id: "read",
+    name: "Read",
+    perform: async (services) => {
+      openWritePanel(services);
+      await (await import("../../../../controllers/itemRequests.ts")).readChosenItem(services, clientId);
     },
   };
   const links: MenuEntry[] = [];
@@ -132,7 +138,12 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
     );
   }
   return [
-    [...panelEntries(previewing), ...searchEntries(clientId, state), ...panelEntries(writing)],
+    [
+      ...panelEntries(previewing),
+      ...searchEntries(clientId, state),
+      ...panelEntries(writing),
+      ...panelEntries(reading),
+    ],
     links,
     ...healMenuEntries(state),
   ].filter((group) => group.length > 0);

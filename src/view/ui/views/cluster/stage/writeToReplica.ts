@@ -2,13 +2,23 @@
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import { datasetForWorkload } from "../../../../../data/dataset.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { sendItemRequest } from "../../../../controllers/itemRequests.ts";
+import { createPriceChange, suggestPrice } from "../../../../store/following/priceChange.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
 
-/** Sends a write from the replica's own client, or else the first client. Cycles through the dataset's items. */
+/**
+ * Sends a write from the replica's own client, or else the first client. It changes the followed product's price or,
+ * without one, cycles through the dataset's items.
+ */
 export async function writeToReplica(services: AppServices, to: ReplicaId): Promise<void> {
-  const { config, clients, receipts } = services.store.getState();
+  const { config, clients, receipts, followed } = services.store.getState();
   const client = clients.find(({ home }) => home === to) ?? clients[0];
   if (config === undefined || client === undefined) return;
+  const change = followed && createPriceChange(followed, suggestPrice(followed.prices));
+  if (change !== undefined) {
+    await sendItemRequest(services, { kind: "write", client: client.clientId, draft: change, to });
+    return;
+  }
   const { items } = datasetForWorkload(config.workload);
   const item = items[receipts.length % items.length];
   const next = item?.drafts.at(-1);

@@ -1,0 +1,27 @@
+/** Turns the clients' background requests off and on. */
+import type { RateName } from "../../model/protocol/commands.ts";
+import { DEFAULT_WORKLOAD } from "../../model/protocol/config/config.ts";
+import { changeConfig } from "./dispatchCommand.ts";
+import type { AppServices } from "./services.ts";
+
+type Rates = Readonly<Record<RateName, number>>;
+
+const NO_TRAFFIC: Rates = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
+
+export function hasTraffic({ writesPerSecond, readsPerSecond, searchesPerSecond }: Rates): boolean {
+  return writesPerSecond + readsPerSecond + searchesPerSecond > 0;
+}
+
+/** The rates to resume come from the run's inputs, so they survive a reload. */
+export async function toggleTraffic(services: AppServices): Promise<void> {
+  const { inputs, at: now } = await services.session.inputs();
+  const changes = inputs.commands.flatMap(({ at, command }) =>
+    command.kind === "setRates" && at <= now ? [command.rates] : [],
+  );
+  const { writesPerSecond, readsPerSecond, searchesPerSecond } =
+    [inputs.config.workload, ...changes].findLast(hasTraffic) ?? DEFAULT_WORKLOAD;
+  await changeConfig(services, ({ workload }) => ({
+    kind: "setRates",
+    rates: hasTraffic(workload) ? NO_TRAFFIC : { writesPerSecond, readsPerSecond, searchesPerSecond },
+  }));
+}

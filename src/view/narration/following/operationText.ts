@@ -1,0 +1,69 @@
+/** Describes a write or read of the followed item, and how it ended. */
+import type { FollowedOperation, ItemRead, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { formatAnswer, formatVersion, nameVersion } from "./versionText.ts";
+
+export interface OperationEnding {
+  readonly text: string;
+  readonly tone: "quiet" | "warning" | "lost";
+}
+
+const MAX_NAMED_HOLDERS = 3;
+
+/** "c1 writes €149". The past tense is for an operation whose success the client has seen. */
+export function describeOperation(operation: FollowedOperation): string {
+  const client = shownName(operation.clientId);
+  if (operation.kind === "read")
+    return operation.outcome === "answered" ? `${client} read ${formatAnswer(operation.versions)}` : `${client} reads`;
+  const isDone = operation.outcome === "acknowledged";
+  if (operation.version.payload === undefined) return `${client} ${isDone ? "deleted" : "deletes"} it`;
+  return `${client} ${isDone ? "wrote" : "writes"} ${formatVersion(operation.version)}`;
+}
+
+function describeReadEnding({ outcome, replicaId, missed }: ItemRead): OperationEnding {
+  if (outcome === "unanswered") return { text: "no answer", tone: "warning" };
+  const replica = replicaId === undefined ? "a replica" : shownName(replicaId);
+  if (outcome === "pending") return { text: `waiting for ${replica}`, tone: "quiet" };
+  if (missed === undefined) return { text: `from ${replica}`, tone: "quiet" };
+  return { text: `from ${replica}, ${missed.isOwn ? "missed its own write" : "stale"}`, tone: "warning" };
+}
+
+function describeWriteEnding(write: ItemWrite, replicaCount: number): OperationEnding {
+  const { fate, outcome, holders, replacedBy, wasConcurrent } = write;
+  const count = `on ${holders.length} of ${replicaCount}`;
+  switch (fate) {
+    case "waiting":
+      return { text: `waiting, ${count}`, tone: "quiet" };
+    case "spreading": {
+      const isNamed = holders.length > 0 && holders.length <= MAX_NAMED_HOLDERS;
+      return { text: isNamed ? `✓ on ${holders.map(shownName).join(", ")}` : `✓ ${count}`, tone: "quiet" };
+    }
+    case "everywhere":
+      return {
+        text: outcome === "acknowledged" ? "✓ on all replicas" : "on all replicas, unacknowledged",
+        tone: "quiet",
+      };
+    case "replaced":
+      return {
+        text: replacedBy ? `replaced by ${nameVersion(replacedBy)}` : "replaced",
+        tone: wasConcurrent ? "warning" : "quiet",
+      };
+    case "atRisk":
+      return { text: `at risk, ${count}`, tone: "warning" };
+    case "unknown":
+      return { text: `unknown, ${count}`, tone: "warning" };
+    case "refused":
+      return { text: "refused", tone: "warning" };
+    case "rolledBack":
+      return { text: "rolled back", tone: "warning" };
+    case "discarded":
+      return { text: "discarded by a restore", tone: "warning" };
+    case "lost":
+      return { text: "acknowledged, then lost", tone: "lost" };
+  }
+}
+
+export function describeEnding(operation: FollowedOperation, replicaCount: number): OperationEnding {
+  if (operation.outcome === "skipped") return { text: "not sent, the client is busy", tone: "warning" };
+  return operation.kind === "read" ? describeReadEnding(operation) : describeWriteEnding(operation, replicaCount);
+}

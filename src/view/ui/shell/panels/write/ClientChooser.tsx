@@ -1,0 +1,29 @@
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { ClientId } from "../../../../../base/ids.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+const MAX_CLIENT_BUTTONS = 5;
+
+export function ClientChooser({ client }: { readonly client: ClientId }): ReactNode {
+  const { store } = useServices();
+  const clients = useView(useShallow((state) => state.clients.map(({ clientId }) => clientId)));
+  const onChoose = (name: string): void =>
+    store.setState(({ selection }) => ({
+      chosenClient: clients.find((one) => shownName(one) === name),
+      // Another client that stayed highlighted would look like the sender.
+      selection: selection?.kind === "client" ? undefined : selection,
+    }));
+  const choices = clients.map(shownName).map((value) => ({ value, label: value }));
+  const props = { label: "Client", value: shownName(client), choices, onChoose };
+  if (clients.length > MAX_CLIENT_BUTTONS) return <SelectField row {...props} />;
+  return (
+    <div className="row">
+      <span aria-hidden="true">Client</span>
+      <SegmentedControl {...props} />
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+/** Switches for whatever else can change the followed item: the other traffic and, without a leader, the repairs. */
+import { type ReactNode, useState } from "react";
+import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
+import { leaderlessConfigOf } from "../../../../../model/protocol/config/effectiveConfig.ts";
+import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../../../../model/protocol/leaderless/leaderless.ts";
+import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
+import { hasTraffic } from "../../../../controllers/otherTraffic.ts";
+import { useAction } from "../../../shared/controls/ActionButton.tsx";
+import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): ReactNode {
+  const services = useServices();
+  const { readRepair, hintedHandoff, antiEntropy } = settings;
+  const [lastRepair, setLastRepair] = useState(DEFAULT_LEADERLESS.readRepair);
+  if (readRepair !== "off" && readRepair !== lastRepair) setLastRepair(readRepair);
+  const set = (part: Partial<LeaderlessConfig>): void =>
+    void changeConfig(services, ({ cluster }) => ({
+      kind: "setLeaderless",
+      settings: { ...leaderlessConfigOf(cluster), ...part },
+    }));
+  return (
+    <>
+      <SwitchField
+        label="Read repair"
+        on={readRepair !== "off"}
+        onChange={(on) => set({ readRepair: on ? lastRepair : "off" })}
+      />
+      <SwitchField label="Hinted handoff" on={hintedHandoff} onChange={(on) => set({ hintedHandoff: on })} />
+      <SwitchField label="Anti-entropy" on={antiEntropy} onChange={(on) => set({ antiEntropy: on })} />
+    </>
+  );
+}
+
+export function RunSwitches(): ReactNode {
+  const config = useView((state) => state.config);
+  const { perform } = useAction("traffic");
+  if (config === undefined) return null;
+  return (
+    <div className="write-switches rows halves line-above">
+      <SwitchField label="Other traffic" on={hasTraffic(config.workload)} onChange={perform} />
+      {hasLeader(config.cluster) ? null : <RepairSwitches settings={leaderlessConfigOf(config.cluster)} />}
+    </div>
+  );
+}

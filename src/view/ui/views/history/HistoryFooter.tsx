@@ -1,0 +1,25 @@
+/** Opens the Write panel for the history's product, and says when the product lost a write. */
+import type { ReactNode } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import { findLossTimes } from "../../../narration/writes/lossTimes.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+
+export function HistoryFooter({ id }: { readonly id: string }): ReactNode {
+  const { store } = useServices();
+  const lostAt = useView((state) => findLossTimes(state).get(id));
+  const open = (): void => {
+    // The product may so far only have stood in for one with a history.
+    store.setState({ chosenItem: id });
+    store.getState().openWritePanel();
+  };
+  return (
+    <div className="buttons medium">
+      {isEmbedded() ? null : <Button onClick={open}>Write, read or choose a product</Button>}
+      <p className="quiet" role="status">
+        {lostAt === undefined ? "" : `An acknowledged write was lost at ${formatClock(lostAt)}.`}
+      </p>
+    </div>
+  );
+}
