@@ -245,7 +245,11 @@ export class HostedRun extends ClusterPosition {
     const isBetweenInstants = nextEventAt(state) > state.now;
     if (!(this.#localRun !== undefined && isBetweenInstants) && nextEventAt(state) >= this.#barrier)
       await this.settle();
-    return { at: state.now, runHash: hashText(state.hash) };
+    return { at: state.now, runHash: this.hash() };
+  }
+
+  hash(): HashText {
+    return hashText(this.state.hash);
   }
 
   /** Runs one of the {@link ReplicaQueries} in whichever thread holds the replica. */

@@ -16,6 +16,10 @@ export class PreviewCache {
     return this.#shown !== undefined;
   }
 
+  get shownMoment(): PreviewRun["shown"] | undefined {
+    return this.#shown?.shown;
+  }
+
   keep(key: string, preview: PreviewRun): void {
     this.#cache.set(key, preview);
     for (const old of [...this.#cache.keys()].slice(0, -MAX_CACHED_PREVIEWS)) this.#cache.delete(old);

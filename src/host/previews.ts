@@ -15,6 +15,7 @@ import { buildShardedFrame } from "../model/shards/shardedFrame.ts";
 import { ShardedRun } from "../model/shards/shardedRun.ts";
 import type { ShownPosition } from "./diagramQueries.ts";
 import { HostedRun } from "./hostedRun.ts";
+import type { ShownMoment } from "./itemFollower.ts";
 import { searchPair } from "./pairedSearch.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
@@ -27,6 +28,7 @@ const SLICE_MS = 6;
 export interface PreviewRun {
   /** Includes the events since the start of the run. */
   readonly frame: Frame;
+  readonly shown: ShownMoment;
   /** The queries that the preview handles. All others go to the open run. */
   readonly answers: Partial<RunQueryHandlers>;
 }
@@ -102,13 +104,18 @@ export async function computePreview(
   const stands = { playing: false, playbackRate: 1, reachedRate: 0, failure: undefined };
   const own = buildFrame(getShard(run, shard).state, { ...stands, runId, travelled: travel.travelled(place, shard) });
   const frame = { ...own, virtualNow: at, preview: key };
+  const shown = { inputs, shard, moment: { at, events: run.totalEvents, hash: run.hash() } };
   if (run instanceof ShardedRun) {
     const answers = await createHistoryQueries(request, place, clock);
-    return { frame: { ...frame, ...buildShardedFrame(run.sharded, shard, 1, inputs.commands) }, answers };
+    return { frame: { ...frame, ...buildShardedFrame(run.sharded, shard, 1, inputs.commands) }, shown, answers };
   }
   // A message diagram needs no searches, so release the run and the memory of its search indexes.
   const held = request.span === undefined ? run : undefined;
   const past = await createHistoryQueries(request, { ...place, held }, clock);
-  if (held === undefined) return { frame, answers: past };
-  return { frame, answers: { ...past, ...createSearchQueries(new HostedRun(host, { lookahead: true }, inputs, run)) } };
+  if (held === undefined) return { frame, shown, answers: past };
+  return {
+    frame,
+    shown,
+    answers: { ...past, ...createSearchQueries(new HostedRun(host, { lookahead: true }, inputs, run)) },
+  };
 }

@@ -16,6 +16,7 @@ import type { UserCommand } from "../model/protocol/commands.ts";
 import type { ShopEmbedding } from "../model/protocol/config/config.ts";
 import type { DatasetContent, DatasetName } from "../model/protocol/dataset.ts";
 import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
+import type { StepDirection } from "../model/protocol/following/followedItem.ts";
 import type { Frame } from "../model/protocol/frame.ts";
 import {
   type ClusterSession,
@@ -31,6 +32,7 @@ import {
 import { HostedRun, type SchedulingOptions } from "./hostedRun.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
 import { type BuildSlice, IndexPrebuilder } from "./indexPrebuilder.ts";
+import type { ItemFollower, ShownMoment } from "./itemFollower.ts";
 import { PreviewCache } from "./previewCache.ts";
 import { QueryError } from "./queryError.ts";
 import { type RealClock, systemClock } from "./realClock.ts";
@@ -44,11 +46,15 @@ import { type ShardHostFactory, ShardHosts } from "./shardHosts.ts";
 /** Most runs are not sharded, so this code is loaded on demand or when idle. */
 const shardedModule = lazyModule(() => import("./hostedShardedRun.ts"));
 const previews = lazyModule(() => import("./previews.ts"));
+const followerModule = lazyModule(() => import("./itemFollower.ts"));
 /** The first picture needs only frames. */
 const queriesModule = lazyModule(() => import("./runQueries.ts"));
 
 /** A first run that opens at or before this time is cheap enough to replay without checkpoints. */
 const MAX_TIME_WITHOUT_CHECKPOINTS = seconds(10);
+
+/** How long a frame waits for the followed item. A longer wait is split over frames that lack the item. */
+const FOLLOW_BUDGET_MS = 250;
 
 async function loadQueryCode(): Promise<void> {
   await queriesModule.load().catch((cause: unknown) => {
@@ -86,6 +92,7 @@ export class HostedSession implements ControllableSession {
   readonly #shardHosts: ShardHosts;
   /** The shard that frames and queries describe. */
   #selectedShard = 0;
+  #follower: ItemFollower | undefined;
   #queries: RunQueryHandlers | undefined;
   readonly inputs: ClusterSession["inputs"] = () =>
     this.#queue.take(async () => this.#player.requireRun().run.inputs());
@@ -180,6 +187,40 @@ export class HostedSession implements ControllableSession {
     if (run.totalEvents > 0) await this.seek({ totalEvents: totalEvents(run.totalEvents - 1) });
   }
 
+  async stepItem(id: string, direction: StepDirection): Promise<SeekResult> {
+    this.#endPreview();
+    await Promise.all([this.pause(), followerModule.load()]);
+    const before = await this.#queue.take(async () => this.#captureMoment());
+    const step = await this.#getFollower(id, before)?.findStep(before, direction, this.#player.limit);
+    const now = this.#captureMoment();
+    if (now.inputs !== before.inputs || now.moment.hash !== before.moment.hash) return "given up";
+    return step === undefined ? "nothing" : await this.#seek((travel, run) => travel.way(step, run.held));
+  }
+
+  #captureMoment(): ShownMoment {
+    const { run } = this.#player.requireRun();
+    const moment = { at: run.at, events: run.totalEvents, hash: run.hash() };
+    return this.#previews.shownMoment ?? { inputs: run.inputs().inputs, moment, shard: run.shard };
+  }
+
+  /** Undefined until the code has been loaded. */
+  #getFollower(id: string, { inputs }: ShownMoment): ItemFollower | undefined {
+    if (followerModule.loaded === undefined || this.#follower?.serves(id, inputs)) return this.#follower;
+    const dataset = this.#datasetByName(inputs.config.workload.dataset, inputs.config.workload.embedding);
+    this.#follower = new followerModule.loaded.ItemFollower(id, inputs, dataset, this.#clock);
+    return this.#follower;
+  }
+
+  #withFollowed(frame: Frame, id: string | undefined): Frame {
+    if (id === undefined || frame.failure !== undefined) {
+      this.#follower = undefined;
+      return frame;
+    }
+    const shown = this.#captureMoment();
+    const followed = this.#getFollower(id, shown)?.describe(shown, FOLLOW_BUDGET_MS);
+    return { ...frame, followed, isTracing: followed === undefined };
+  }
+
   #startReplay(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
     this.#prebuilder.cancel();
     this.#endPreview();
@@ -237,11 +278,12 @@ export class HostedSession implements ControllableSession {
     return run;
   }
 
-  pull(): Promise<Frame> {
-    return this.#queue.take(async () => {
+  async pull(followedId?: string): Promise<Frame> {
+    if (followedId !== undefined && followerModule.loaded === undefined) await followerModule.load();
+    return await this.#queue.take(async () => {
       const { run, travel } = this.#player.requireRun();
       const preview = this.#previews.pull(travel.travelled(run, run.shard).branch, this.#player.rate);
-      if (preview !== undefined) return preview;
+      if (preview !== undefined) return this.#withFollowed(preview, followedId);
       await this.#player.advanceForFrame();
       travel.pulled(run);
       const frame = buildFrame(run.state, {
@@ -251,7 +293,7 @@ export class HostedSession implements ControllableSession {
         runId: this.#runId,
         ...this.#player.status(),
       });
-      return { ...frame, ...run.storeParts?.(frame.playbackRate) };
+      return this.#withFollowed({ ...frame, ...run.storeParts?.(frame.playbackRate) }, followedId);
     });
   }
 

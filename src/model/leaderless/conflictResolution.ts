@@ -16,7 +16,7 @@ function contextIncludes(seen: readonly SeenWrites[], { coordinator, life, count
 }
 
 /** True if the author of the version `later` had read the version `earlier`. Every author has read the initial data. */
-export function causallyFollows(later: StoredVersion, earlier: Version): boolean {
+export function causallyFollows(later: Pick<StoredVersion, "seen">, earlier: Version): boolean {
   return earlier.stamp === undefined || contextIncludes(later.seen, earlier.stamp);
 }
 

@@ -1,11 +1,21 @@
 /** Steps through the events that concern the followed item. */
+import { SerialQueue } from "../../base/serialQueue.ts";
 import type { StepDirection } from "../../model/protocol/following/followedItem.ts";
 import { selectFollowedId } from "../store/following/followedItem.ts";
+import { getLessonPauseReason } from "../store/lessons/lessonProgress.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 
+/** Quick presses each take their own step. */
+const steps = new SerialQueue();
+
 /** Pauses the run at the item's next or previous step. Without one, the playhead stays. */
 export async function stepItem(services: AppServices, direction: StepDirection): Promise<void> {
-  const id = selectFollowedId(services.store.getState());
-  if (id !== undefined) await notifyOnError(services, () => services.session.stepItem(id, direction));
+  const { store, session } = services;
+  const id = selectFollowedId(store.getState());
+  if (id === undefined) return;
+  const held = direction === "next" ? getLessonPauseReason(store.getState()) : undefined;
+  if (held !== undefined) return store.getState().notify(held);
+  store.setState({ lookBack: undefined });
+  await notifyOnError(services, () => steps.take(() => session.stepItem(id, direction)));
 }

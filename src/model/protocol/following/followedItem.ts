@@ -1,7 +1,7 @@
 /** One item that the user follows through the cluster: its copies, its messages and the clients' operations on it. */
 import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
-import type { Micros } from "../../../base/units.ts";
-import type { Command } from "../commands.ts";
+import { type Micros, seconds } from "../../../base/units.ts";
+import type { ClusterEvent } from "../events/events.ts";
 import type { Item, ItemPayload } from "../item.ts";
 import type { ClientAnswer } from "../network/messages.ts";
 import type { RequestId } from "../replication/log.ts";
@@ -83,6 +83,10 @@ export interface ItemRead extends ClientOperation {
   readonly versions: readonly ItemVersion[];
   /** A write that was acknowledged before the read began, and is newer than the answer. */
   readonly missed: { readonly version: ItemVersion; readonly isOwn: boolean } | undefined;
+  /** The replicas that read repair has updated since. */
+  readonly repaired?: readonly ReplicaId[];
+  /** True once a fault or a changed copy has followed, other than by read repair. */
+  readonly isOutdated?: true;
 }
 
 export interface SentWrite extends ClientOperation {
@@ -141,7 +145,7 @@ export interface ReplicaStep extends MessageStep {
 }
 
 /** One event that concerns the item. A fault does so while a write is unfinished. */
-export type ItemStep = ClientStep | ReplicaStep | { readonly kind: "fault"; readonly command: Command };
+export type ItemStep = ClientStep | ReplicaStep | { readonly kind: "fault"; readonly event: ClusterEvent };
 
 export interface FollowedItem {
   readonly id: string;
@@ -165,8 +169,13 @@ export interface FollowedItem {
   readonly isAtStep: boolean;
   /** True if a fault that was no step has happened since `step`. */
   readonly hasLaterFault: boolean;
+  /** True if Next step has looked ahead from here, and found nothing. */
+  readonly isAtEnd?: true;
   /** The number of steps so far. */
   readonly stepCount: number;
 }
+
+/** How far ahead Next step looks. */
+export const NEXT_STEP_HORIZON = seconds(60);
 
 export type StepDirection = "next" | "back";

@@ -1,12 +1,12 @@
 /** The short labels of an item's versions and messages. */
 import type { ItemMessage, ItemVersion, MessageRole } from "../../../model/protocol/following/followedItem.ts";
-import { formatPrice } from "../../store/format.ts";
+import { formatShortPrice } from "../../store/format.ts";
 
 /** "€149", "€149 v3" if the price alone is ambiguous, "v3" for an item without a price, or "deleted". */
 export function formatVersion({ number, payload, repeatsPrice }: ItemVersion): string {
   if (payload === undefined) return "deleted";
-  if (payload.kind !== "product") return `v${number}`;
-  const price = formatPrice(payload.priceCents).replace(/\.00$/, "");
+  if (payload.kind !== "product" || payload.priceCents === 0) return `v${number}`;
+  const price = formatShortPrice(payload.priceCents);
   return repeatsPrice ? `${price} v${number}` : price;
 }
 

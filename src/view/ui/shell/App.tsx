@@ -1,7 +1,7 @@
 /** The root component. Provides the app's services and lays out the toolbar, stage, side panel and timeline. */
 
 import { CSPProvider } from "@base-ui/react/csp-provider";
-import { useEffect, useLayoutEffect } from "react";
+import { type ReactNode, useEffect, useLayoutEffect } from "react";
 import { isDiagramName } from "../../../model/protocol/lessons/diagrams.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import { isPuzzleOpen } from "../../store/lessons/puzzle.ts";
@@ -75,6 +75,11 @@ const CustomerText = lazyComponent(
   () => import("../views/cluster/storyPanel/CustomerNarration.tsx"),
   { isQuiet: true, waiting: <StoryPanel /> },
 );
+const ItemText = lazyComponent<{ readonly children: ReactNode }>(
+  "The write’s story",
+  () => import("../views/cluster/storyPanel/ItemNarration.tsx"),
+  { isQuiet: true, waiting: <StoryPanel /> },
+);
 const ShardGrid = lazyComponent("The shard overview", () => import("../views/cluster/shards/ShardGrid.tsx"), {
   waiting: <p className="start rows gap-3">Loading the shards…</p>,
 });
@@ -141,16 +146,17 @@ function MainView() {
   );
 }
 
-/** Narrates the run or the previewed search. Lessons and presentations supply their own text. */
+/** Narrates the run, the followed item or the previewed search. Lessons and presentations supply their own text. */
 function StageNarration() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
   const isOfSearch = useView((state) => isPreviewShown(state) && state.picture === "stage");
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
+  const followsItem = useView(({ followed }) => followed !== undefined);
   if (isTaught) return null;
-  if (followsDrill) return <DrillText />;
-  if (isOfSearch && !isSharded) return <CustomerText />;
-  return isSharded ? <ShardText /> : <StoryPanel />;
+  if (isOfSearch && !isSharded && !followsDrill) return <CustomerText />;
+  const usual = followsDrill ? <DrillText /> : isSharded ? <ShardText /> : <StoryPanel />;
+  return followsItem ? <ItemText>{usual}</ItemText> : usual;
 }
 
 /** The random-faults badge and, in a lesson or presentation, the button that returns from one shard to the overview. */

@@ -12,7 +12,6 @@
  */
 
 import { errorMessage } from "../../../../base/formatText.ts";
-import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ClusterSession, SessionActivity } from "../../../../model/protocol/session.ts";
@@ -24,26 +23,7 @@ import type { FrameSource } from "../../../store/frameSource.ts";
 import type { ViewStore } from "../../../store/viewStore.ts";
 import { REDUCED_MOTION_QUERY } from "../browser/reducedMotion.ts";
 import { retryWithBackoff } from "../browser/retry.ts";
-
-const TWEEN_DURATION_MS = 160;
-
-interface StepTween {
-  /** Returns the frame to draw at this progress, from 0 to 1. */
-  readonly at: (share: number) => Frame;
-}
-
-/** Animates a single step of a paused run. Returns undefined unless the frames are exactly one event apart. */
-export function createStepTween(before: Frame | undefined, now: Frame): StepTween | undefined {
-  if (before === undefined || before.runId !== now.runId || before.playing || now.playing) return undefined;
-  if (before.travelled.branch !== now.travelled.branch || before.virtualNow === now.virtualNow) return undefined;
-  if (before.preview !== now.preview) return undefined;
-  if (Math.abs(before.counters.eventsProcessed - now.counters.eventsProcessed) !== 1) return undefined;
-  // Only the earlier frame has every message that is in flight between the two.
-  const earlier = before.virtualNow < now.virtualNow ? before : now;
-  const clock = (share: number): Micros =>
-    micros(Math.round(before.virtualNow + (now.virtualNow - before.virtualNow) * share));
-  return { at: (share) => ({ ...earlier, travelled: now.travelled, virtualNow: clock(share) }) };
-}
+import { createStepTween, isItemStep, type StepTween } from "./stepTween.ts";
 
 /** The clock and timers of the browser, which tests replace. */
 export interface FrameClock {
@@ -175,7 +155,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
     const { latest = frame } = frames;
     const soughtBefore = wasSought;
     wasSought = didSeek(latest, frame);
-    return showsCommand(latest, frame) || (wasSought && !soughtBefore);
+    return showsCommand(latest, frame) || (wasSought && !soughtBefore) || isItemStep(latest, frame);
   };
 
   const flushToStore = () => {
@@ -191,7 +171,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
 
   const move = async (tween: StepTween, frame: Frame) => {
     const began = clock.now();
-    for (let share = 0; share < 1 && !isStopped; share = (clock.now() - began) / TWEEN_DURATION_MS) {
+    for (let share = 0; share < 1 && !isStopped; share = (clock.now() - began) / tween.durationMs) {
       frames.show(tween.at(share));
       await new Promise<void>((resolve) => clock.beforePaint(resolve));
     }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { millis } from "../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
-import { createStepTween } from "../../../../../src/view/ui/shared/startup/frameLoop.ts";
+import { createStepTween } from "../../../../../src/view/ui/shared/startup/stepTween.ts";
 import { aFrame } from "../../../../support/frames.ts";
 
 function pausedFrame(at: number, event: number, parts: Partial<Frame> = {}): Frame {

@@ -1,0 +1,66 @@
+/** Reads one item from a replica's disk. */
+import type { LogIndex } from "../../../base/ids.ts";
+import type { LogAncestry } from "../../checkers/logAncestry.ts";
+import type { Member } from "../../cluster/world.ts";
+import { visibleItems } from "../../leaderless/versionStore.ts";
+import type { DiskChange, LeaderlessDisk, Snapshot } from "../../protocol/replication/log.ts";
+import type { DiskCopy, ItemTrace } from "./itemTrace.ts";
+import {
+  findNewest,
+  isEntryOf,
+  resolveEntry,
+  resolveItem,
+  resolveStored,
+  toVersions,
+  type VersionRecord,
+} from "./versionRecords.ts";
+
+function readSnapshot({ id, records }: ItemTrace, { items }: Snapshot): VersionRecord | undefined {
+  const item = items.find((one) => one.id === id);
+  return item && resolveItem(records, item);
+}
+
+function readLeaderlessDisk(trace: ItemTrace, { alive, disk }: Member, own: LeaderlessDisk): DiskCopy {
+  const { id, records } = trace;
+  const held = own.versions.get(id);
+  const siblings = held?.map((stored) => resolveStored(records, stored)) ?? [];
+  const visible = visibleItems(held ?? [], own.rule).map((item) => resolveItem(records, item));
+  const fallback = held === undefined ? readSnapshot(trace, disk.snapshot) : siblings.at(-1);
+  const shown = visible.length > 0 || fallback === undefined ? [...new Set(visible)] : [fallback];
+  const hints = own.hints
+    .filter(({ stored }) => stored.id === id)
+    .map(({ to, stored }) => ({ to, version: resolveStored(records, stored).version }));
+  return { copy: { applied: toVersions(shown), logged: [], hints, isStopped: !alive }, shown, entries: [], siblings };
+}
+
+export function readDiskCopy(trace: ItemTrace, member: Member, lastApplied: LogIndex, lineage: LogAncestry): DiskCopy {
+  const { alive, disk } = member;
+  if (disk.peerDisk !== undefined) return readLeaderlessDisk(trace, member, disk.peerDisk);
+  const entries = disk.entries
+    .filter((entry) => isEntryOf(trace.id, entry))
+    .map((entry) => ({ index: entry.index, record: resolveEntry(trace.records, entry) }));
+  const logged = entries.filter(({ index }) => alive && index > lastApplied).map(({ record }) => record.version);
+  // A snapshot keeps no trace of a delete.
+  const isFoldedDelete = ({ version, positions }: VersionRecord): boolean =>
+    version.payload === undefined && positions.some((position) => lineage.isFolded(disk.snapshot, position));
+  const applied =
+    entries.at(-1 - logged.length)?.record ??
+    readSnapshot(trace, disk.snapshot) ??
+    findNewest(trace.records.filter(isFoldedDelete));
+  const shown = applied === undefined ? [] : [applied];
+  return { copy: { applied: toVersions(shown), logged, hints: [], isStopped: !alive }, shown, entries, siblings: [] };
+}
+
+/** False if the change certainly leaves the item alone, so that the disk need not be read again. */
+export function mayChangeCopy(id: string, { copy }: DiskCopy, change: DiskChange): boolean {
+  switch (change.kind) {
+    case "append":
+      return change.entries.some((entry) => isEntryOf(id, entry));
+    case "versions":
+      return change.id === id;
+    case "letters":
+      return copy.hints.length > 0 || change.added.some(({ stored }) => stored.id === id);
+    default:
+      return change.kind === "truncate" || change.kind === "snapshot";
+  }
+}

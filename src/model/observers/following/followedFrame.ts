@@ -1,0 +1,126 @@
+/** Describes a traced item for a frame: which copies are stale or in conflict, and what has become of each write. */
+import { type Micros, millis } from "../../../base/units.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import { causallyFollows } from "../../leaderless/conflictResolution.ts";
+import type { FollowedItem, ItemWrite, SentWrite, WriteFate } from "../../protocol/following/followedItem.ts";
+import { monitorOf } from "../monitor.ts";
+import { computeLosses } from "../writes/lostWrites.ts";
+import { hasWrite } from "../writes/writeReceipts.ts";
+import type { ItemTrace } from "./itemTrace.ts";
+import { listMessagesInFlight } from "./messageTracking.ts";
+import { compareRecords, findNewest, getPrice, isOlderThan, toVersions, type VersionRecord } from "./versionRecords.ts";
+
+/** A frame keeps a lost message for this long at real speed. */
+const LOST_LABEL_DURATION = millis(400);
+
+type LossFinder = (record: VersionRecord) => "atRisk" | VersionRecord["loss"];
+
+interface Situation {
+  readonly state: ClusterState;
+  readonly trace: ItemTrace;
+  readonly findLoss: LossFinder;
+  readonly conflict: readonly VersionRecord[];
+}
+
+/** Agrees with the counters, which decide when a write is lost and when it is only at risk. */
+function createLossFinder(state: ClusterState): LossFinder {
+  const monitor = monitorOf(state);
+  const { doomed, pending } = computeLosses(state, monitor);
+  const lost = [...doomed, ...monitor.receipts.flatMap(({ isLost, write }) => (isLost ? write : []))];
+  const losses = new Map([
+    ...lost.map(({ requestId }) => [requestId, "lost"] as const),
+    ...pending.map(({ requestId }) => [requestId, "atRisk"] as const),
+  ]);
+  return ({ requestId, loss }) => losses.get(requestId) ?? loss;
+}
+
+function hasSeen(later: VersionRecord, { positions }: VersionRecord): boolean {
+  return positions.every((position) => causallyFollows(later, position));
+}
+
+function findConflict({ replicas }: ItemTrace): readonly VersionRecord[] {
+  const held = [...new Set([...replicas.values()].flatMap(({ disk }) => disk.siblings))];
+  const heads = held.filter((record) => !held.some((other) => other !== record && hasSeen(other, record)));
+  return heads.length > 1 ? heads.sort(compareRecords).reverse() : [];
+}
+
+/** True if a disk has the write or, without a log, a write with a later stamp. */
+function isOnDisk({ state, trace }: Situation, { positions }: VersionRecord): boolean {
+  const { lineage } = monitorOf(state).truth;
+  return state.members.some(
+    ({ id, disk }) => trace.replicas.has(id) && positions.some((one) => hasWrite(lineage, disk, trace.id, one)),
+  );
+}
+
+/** The first later write that has taken effect. A version in a conflict is not replaced while a replica shows it. */
+function findReplacement(situation: Situation, record: VersionRecord): VersionRecord | undefined {
+  const { state, trace, findLoss, conflict } = situation;
+  const disks = [...trace.replicas.values()].map(({ disk }) => disk);
+  const isShown = (one: VersionRecord): boolean => disks.some(({ shown }) => shown.includes(one));
+  if (conflict.includes(record)) return isShown(record) ? undefined : conflict.find(isShown);
+  if (!record.isAcknowledged && !isOnDisk(situation, record)) return undefined;
+  const keepsSiblings = state.members.some(({ disk }) => (disk.peerDisk?.rule ?? "lastWrite") !== "lastWrite");
+  const applied = disks.flatMap(({ shown, copy }) => (copy.isStopped ? [] : shown));
+  return trace.records
+    .filter((later) => compareRecords(later, record) > 0 && (!keepsSiblings || hasSeen(later, record)))
+    .filter((later) => (later.isAcknowledged || applied.includes(later)) && findLoss(later) === undefined)
+    .sort(compareRecords)[0];
+}
+
+function findFate(situation: Situation, { outcome }: SentWrite, record: VersionRecord, isReplaced: boolean): WriteFate {
+  if (outcome === "pending") return "waiting";
+  if (outcome === "failed" || outcome === "skipped") return "refused";
+  const loss = situation.findLoss(record);
+  if (loss !== undefined) return loss;
+  if (isReplaced) return "replaced";
+  // A tombstone expires, and leaves the item absent.
+  const isDelete = record.version.payload === undefined && record.isAcknowledged;
+  const disks = [...situation.trace.replicas.values()].map(({ disk }) => disk);
+  if (disks.every(({ shown }) => shown.includes(record) || (isDelete && shown.length === 0))) return "everywhere";
+  if (outcome === "acknowledged") return "spreading";
+  return record.positions.length > 0 && !isOnDisk(situation, record) ? "rolledBack" : "unknown";
+}
+
+function describeWrite(situation: Situation, write: SentWrite): readonly ItemWrite[] {
+  const { records, replicas } = situation.trace;
+  const record = records.findLast(({ version }) => version === write.version);
+  if (record === undefined) return [];
+  const holders = [...replicas]
+    .filter(([, { disk }]) => disk.shown.includes(record) || disk.copy.logged.includes(record.version))
+    .map(([id]) => id);
+  const replacement = findReplacement(situation, record);
+  const fate = findFate(situation, write, record, replacement !== undefined);
+  const by = fate === "replaced" ? replacement : undefined;
+  return [
+    { ...write, fate, holders, replacedBy: by?.version, wasConcurrent: by !== undefined && !hasSeen(by, record) },
+  ];
+}
+
+/** `now` is the time of the whole run, which may be ahead of a shard's own. */
+export function buildFollowedItem(state: ClusterState, trace: ItemTrace, shard: number, now: Micros): FollowedItem {
+  const { id, records, latest, step, stepCount, hasLaterFault } = trace;
+  const situation = { state, trace, findLoss: createLossFinder(state), conflict: findConflict(trace) };
+  const { conflict, findLoss } = situation;
+  const newest = findNewest(records.filter((record) => record.isAcknowledged && findLoss(record) === undefined));
+  const isStale = (shown: readonly VersionRecord[]): boolean =>
+    newest !== undefined && isOlderThan(records, shown, newest) && !shown.some((one) => conflict.includes(one));
+  const operations = [...trace.operations.values()].map(({ operation }) => operation);
+  const first = operations.findIndex(({ isBackground }) => !isBackground);
+  const lost = trace.lostFlights.filter(({ lostAt }) => lostAt + LOST_LABEL_DURATION > now);
+  const position = trace.steps.get(stepCount);
+  return {
+    ...{ id, shard, latest, step, stepCount, hasLaterFault },
+    prices: [...new Set(records.flatMap(({ version }) => getPrice(version.payload) ?? []))],
+    copies: [...trace.replicas].map(([replicaId, { disk }]) => ({
+      ...disk.copy,
+      replicaId,
+      isStale: isStale(disk.shown),
+    })),
+    conflict: toVersions(conflict),
+    messages: [...listMessagesInFlight(trace), ...lost.map(({ message }) => message)],
+    operations: (first < 0 ? [] : operations.slice(first)).flatMap((operation): FollowedItem["operations"] =>
+      operation.kind === "read" ? [operation] : describeWrite(situation, operation),
+    ),
+    isAtStep: position?.at === now && position.event === state.counters.eventsProcessed,
+  };
+}

@@ -1,0 +1,106 @@
+/** What is known about one item's past in one cluster. It is plain data, so that a checkpoint can copy it. */
+import type { ClientId, LogIndex, ReplicaId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type {
+  FollowedItem,
+  HeldCopy,
+  ItemMessage,
+  ItemRead,
+  ItemStep,
+  SentWrite,
+} from "../../protocol/following/followedItem.ts";
+import type { RequestId } from "../../protocol/replication/log.ts";
+import type { VersionRecord } from "./versionRecords.ts";
+
+export interface LoggedWrite {
+  readonly index: LogIndex;
+  readonly record: VersionRecord;
+}
+
+/** The item on one replica's disk. */
+export interface DiskCopy {
+  readonly copy: HeldCopy;
+  /** The records of `copy.applied`. */
+  readonly shown: readonly VersionRecord[];
+  /** The item's entries in the log, applied or not. */
+  readonly entries: readonly LoggedWrite[];
+  /** A leaderless replica's versions, including those that its conflict rule hides. */
+  readonly siblings: readonly VersionRecord[];
+}
+
+export interface ReplicaTrace {
+  readonly incarnation: number;
+  /** A member's status is not updated after every event, so the trace has its own. */
+  lastApplied: LogIndex;
+  disk: DiskCopy;
+  /** The entries of which no leader has received this follower's confirmation. */
+  unconfirmed: readonly LoggedWrite[];
+}
+
+export interface OperationTrace {
+  operation: ItemRead | SentWrite;
+  /** For a read: the client's own newest acknowledged write when it began, and anybody's. */
+  readonly required: readonly VersionRecord[];
+}
+
+export interface TracedMessage {
+  readonly message: ItemMessage;
+  readonly records: readonly VersionRecord[];
+  /** Equal for a message and its retransmissions. */
+  readonly key: string;
+}
+
+/** The place of a step in the run. A fault has no event of its own, and comes after `event`. */
+export interface StepPosition {
+  readonly at: Micros;
+  readonly event: number;
+  readonly isFault: boolean;
+}
+
+export interface ItemTrace {
+  readonly id: string;
+  readonly records: VersionRecord[];
+  latest: FollowedItem["latest"];
+  readonly replicas: Map<ReplicaId, ReplicaTrace>;
+  readonly operations: Map<RequestId, OperationTrace>;
+  /** The clients that have yet to begin a read that the user asked for. */
+  readonly orderedReads: ClientId[];
+  readonly flights: Map<number, TracedMessage>;
+  lostFlights: readonly { readonly message: ItemMessage; readonly lostAt: Micros }[];
+  /** The requests between replicas whose replies concern the item, with the versions that they carried. */
+  readonly questions: Map<string, readonly VersionRecord[]>;
+  /** How far the messages with each key have come, so that a retransmission is no step. */
+  readonly progress: Map<string, "blocked" | "sent" | "delivered">;
+  /** The latest steps by their number, from 1. */
+  readonly steps: Map<number, StepPosition>;
+  stepCount: number;
+  step: ItemStep | undefined;
+  hasLaterFault: boolean;
+}
+
+export function createItemTrace(id: string): ItemTrace {
+  return {
+    id,
+    records: [],
+    latest: undefined,
+    replicas: new Map(),
+    operations: new Map(),
+    orderedReads: [],
+    flights: new Map(),
+    lostFlights: [],
+    questions: new Map(),
+    progress: new Map(),
+    steps: new Map(),
+    stepCount: 0,
+    step: undefined,
+    hasLaterFault: false,
+  };
+}
+
+const MAX_REMEMBERED_ENTRIES = 2_000;
+
+/** Sets an entry, and drops the oldest one if the map is full. */
+export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+  const [oldest] = map.set(key, value).keys();
+  if (oldest !== undefined && map.size > MAX_REMEMBERED_ENTRIES) map.delete(oldest);
+}

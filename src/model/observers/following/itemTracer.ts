@@ -1,0 +1,239 @@
+/**
+ * Observes a cluster event by event from its start, and finds the steps of one item. Observers are called before an
+ * event's effects, so an event is examined only when the next one begins or the trace is read.
+ */
+import { deepEqual } from "../../../base/equality.ts";
+import { type Address, type ClientId, type LogIndex, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import type { ClientRecord, InFlightMessage, LostMessage, Member } from "../../cluster/world.ts";
+import type { Command } from "../../protocol/commands.ts";
+import type { ClusterEvent } from "../../protocol/events/events.ts";
+import { FAULTS } from "../../protocol/faults/faultTable.ts";
+import type { ItemMessage, ItemStep } from "../../protocol/following/followedItem.ts";
+import type { Snapshot } from "../../protocol/replication/log.ts";
+import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
+import { addObserver } from "../combineObservers.ts";
+import { monitorOf } from "../monitor.ts";
+import { mayChangeCopy, readDiskCopy } from "./diskCopy.ts";
+import { createItemTrace, type DiskCopy, type ItemTrace, remember } from "./itemTrace.ts";
+import { type MessageEvent, trackDelivery, trackLoss, trackSending } from "./messageTracking.ts";
+import { trackAfterRead, trackOperations } from "./operationTracking.ts";
+import { isOlderThan, resolveItem } from "./versionRecords.ts";
+
+type Flights = readonly (InFlightMessage | LostMessage)[];
+
+/** An event whose effects may not be complete yet. */
+interface OpenEvent {
+  /** Undefined for a command. */
+  readonly actor: Address | undefined;
+  readonly position: { readonly at: ClusterState["now"]; readonly event: number };
+  readonly flights: Flights[number][];
+  readonly examine: (flights: Flights) => ItemStep | undefined;
+}
+
+function toMessages(events: readonly MessageEvent[]): readonly ItemMessage[] {
+  return events.map(({ message }) => message);
+}
+
+export class ItemTracer {
+  readonly #state: ClusterState;
+  readonly #trace: ItemTrace;
+  #open: OpenEvent | undefined;
+
+  /** Without `saved`, the run must not have begun. */
+  constructor(state: ClusterState, id: string, saved?: ItemTrace) {
+    this.#state = state;
+    this.#trace = saved ?? createItemTrace(id);
+    if (saved === undefined) {
+      this.#trace.latest = state.members[0]?.disk.snapshot.items.find((item) => item.id === id);
+      this.#readDisks();
+    }
+    addObserver(state, {
+      replica: (replicaId, record, flight) => this.#beginReplicaEvent(replicaId, record, flight),
+      client: (clientId, record, flight) => this.#beginClientEvent(clientId, record, flight),
+      sent: (flight) => this.#noteMessage(flight),
+      lost: (flight) => this.#noteMessage(flight),
+      fact: (event) => this.#noteFact(event),
+      restored: (snapshot) => this.#noteRestore(snapshot),
+    });
+  }
+
+  /** Call this only between events. */
+  read(): ItemTrace {
+    const [trace, open] = [this.#trace, this.#open];
+    this.#open = undefined;
+    const step = open?.examine(open.flights);
+    if (open === undefined || step === undefined) return trace;
+    const position = { ...open.position, isFault: step.kind === "fault" };
+    // A seek cannot stop between the commands of one instant.
+    if (!deepEqual(trace.steps.get(trace.stepCount), position)) trace.stepCount += 1;
+    remember(trace.steps, trace.stepCount, position);
+    trace.step = step;
+    trackAfterRead(trace, step);
+    trace.hasLaterFault = false;
+    return trace;
+  }
+
+  #begin(actor: Address | undefined, examine: OpenEvent["examine"]): void {
+    const { now: at, counters } = this.#state;
+    this.#open = { actor, position: { at, event: counters.eventsProcessed }, flights: [], examine };
+  }
+
+  #noteMessage(flight: Flights[number]): void {
+    const open = this.#open;
+    const isNew = flight.sentAt === this.#state.now;
+    if (isNew && open?.actor === flight.from && open.position.at === flight.sentAt) {
+      open.flights.push(flight);
+      return;
+    }
+    // A command drops, delays and duplicates messages before its other effects are complete.
+    const trace = open?.actor === undefined ? this.#trace : this.read();
+    if ("lostAt" in flight) trackLoss(trace, this.#state, flight);
+    else if (!trace.flights.has(flight.id)) trackSending(trace, this.#state, flight);
+  }
+
+  #trackSending(flights: Flights): readonly MessageEvent[] {
+    return flights.flatMap((flight) => trackSending(this.#trace, this.#state, flight) ?? []);
+  }
+
+  #beginClientEvent(clientId: ClientId, record: ClientRecord, flight: InFlightMessage | undefined): void {
+    const trace = this.read();
+    const received = trackDelivery(trace, flight);
+    const changed = trackOperations(trace, this.#state, clientId, record, received?.records ?? []);
+    this.#begin(clientId, (flights) => {
+      const sent = this.#trackSending(flights);
+      const news = [received, ...sent].find((event) => event?.isNews)?.message.requestId;
+      const traced = changed ?? (news === undefined ? undefined : trace.operations.get(news));
+      if (traced === undefined || traced.operation.isBackground) return undefined;
+      const { operation } = traced;
+      // A client ignores a second answer.
+      if (changed === undefined && operation.outcome !== "pending") return undefined;
+      const isOwn = ({ requestId }: ItemMessage): boolean => requestId === operation.requestId;
+      const reply = received && isOwn(received.message) ? received.message : undefined;
+      return { kind: "client", operation, received: reply, sent: toMessages(sent).filter(isOwn) };
+    });
+  }
+
+  #beginReplicaEvent(replicaId: ReplicaId, { effects, shown }: StepRecord, flight: InFlightMessage | undefined): void {
+    const trace = this.read();
+    const [replica, member] = [trace.replicas.get(replicaId), this.#state.members[slotOf(replicaId)]];
+    if (replica === undefined || member === undefined) return;
+    const received = trackDelivery(trace, flight);
+    const { lastApplied, role, lateBy } = shown;
+    const before = replica.disk;
+    const changes = effects.flatMap((effect) => (effect.kind === "persist" ? effect.change : []));
+    const mayChange =
+      (before.copy.logged.length > 0 && lastApplied !== replica.lastApplied) ||
+      changes.some((change) => mayChangeCopy(trace.id, before, change));
+    replica.lastApplied = lastApplied;
+    const isLeader = role === "leader";
+    const isQueued = member.conditions.paused || lateBy > 0;
+    const becameLeader = effects.some((effect) => effect.kind === "report" && effect.event.kind === "becameLeader");
+    this.#begin(replicaId, (flights) => {
+      const after = mayChange ? this.#readDisk(member, lastApplied) : before;
+      replica.disk = after;
+      if (mayChange && !isLeader)
+        replica.unconfirmed = after.entries.filter(
+          ({ record }) =>
+            replica.unconfirmed.some((one) => one.record === record) ||
+            !before.entries.some((one) => one.record === record),
+        );
+      const sent = this.#trackSending(flights);
+      const news = [received ?? [], sent].flat().filter(({ isNews }) => isNews);
+      const hasChanged = !deepEqual(before.copy, after.copy);
+      if (news.length === 0 && !hasChanged && !(becameLeader && this.#isUnfinished())) return undefined;
+      if (this.#isBackground(toMessages(news), before, after)) return undefined;
+      const isTruncated = changes.some(({ kind }) => kind === "truncate");
+      const rolledBack = before.entries
+        .filter(({ record }) => isTruncated && !after.entries.some((one) => one.record === record))
+        .map(({ record }) => record.version);
+      return {
+        ...{ kind: "replica", replicaId, isLeader, becameLeader, isQueued, rolledBack },
+        ...{ before: before.copy, after: after.copy, received: received?.message, sent: toMessages(sent) },
+      };
+    });
+  }
+
+  /** True if an event belongs to the other traffic, which began the latest operation, and moves no write of the user. */
+  #isBackground(messages: readonly ItemMessage[], before: DiskCopy, after: DiskCopy): boolean {
+    const operations = [...this.#trace.operations.values()].map(({ operation }) => operation);
+    if (operations.at(-1)?.isBackground === false) return false;
+    const moved = [
+      ...messages.flatMap(({ role, versions }) => (role === "answer" ? [] : versions)),
+      ...after.copy.applied.filter((version) => !before.copy.applied.includes(version)),
+    ];
+    return !operations.some(
+      (one) =>
+        !one.isBackground && (one.outcome === "pending" || (one.kind === "write" && moved.includes(one.version))),
+    );
+  }
+
+  /** True while the user's operation is open, or the replicas differ after one. */
+  #isUnfinished(): boolean {
+    const { operations, replicas, flights } = this.#trace;
+    const own = [...operations.values()].filter(({ operation }) => !operation.isBackground);
+    const copies = [...replicas.values()].map(({ disk }) => disk.copy);
+    const differ = copies.some(({ applied, logged }) => logged.length > 0 || !deepEqual(applied, copies[0]?.applied));
+    return own.some(({ operation }) => differ || flights.size > 0 || operation.outcome === "pending");
+  }
+
+  #noteFact(event: ClusterEvent): void {
+    const { fact } = event;
+    if (fact.kind === "commandDone") this.#beginCommand(fact.command, event);
+    else if (fact.kind === "cutEnded") this.#beginCommand({ kind: "heal" }, event);
+    else if (fact.kind === "replicaAdded" || fact.kind === "replicaLeft") this.#beginMembershipChange();
+    else if (fact.kind === "writeAcknowledged" || fact.kind === "writeLost") {
+      const record = this.#trace.records.findLast(({ requestId }) => requestId === fact.requestId);
+      if (record === undefined) return;
+      record.isAcknowledged = true;
+      if (fact.kind === "writeLost") record.loss = "lost";
+    }
+  }
+
+  #beginMembershipChange(): void {
+    // An open command reads the disks anyway.
+    if (this.#open !== undefined && this.#open.actor === undefined) return;
+    this.read();
+    this.#begin(undefined, () => void this.#readDisks());
+  }
+
+  #beginCommand(command: Command, event: ClusterEvent): void {
+    const trace = this.read();
+    if (command.kind === "read" && command.id === trace.id) trace.orderedReads.push(command.client);
+    if (command.kind === "read" || command.kind === "write" || command.kind === "search") return;
+    const isFault =
+      command.kind === "message"
+        ? trace.flights.has(command.flight)
+        : command.kind in FAULTS || command.kind === "restoreBackup";
+    const wasUnfinished = this.#isUnfinished();
+    this.#begin(undefined, () => {
+      this.#readDisks();
+      trace.hasLaterFault ||= isFault;
+      return isFault && (wasUnfinished || this.#isUnfinished()) ? { kind: "fault", event } : undefined;
+    });
+  }
+
+  #noteRestore({ items }: Snapshot): void {
+    const { id, records } = this.#trace;
+    const restored = items.filter((item) => item.id === id).map((item) => resolveItem(records, item));
+    for (const record of records) {
+      if (restored.includes(record)) record.loss = undefined;
+      else if (record.isAcknowledged && isOlderThan(records, restored, record)) record.loss ??= "discarded";
+    }
+  }
+
+  #readDisk(member: Member, lastApplied: LogIndex): DiskCopy {
+    return readDiskCopy(this.#trace, member, lastApplied, monitorOf(this.#state).truth.lineage);
+  }
+
+  #readDisks(): void {
+    const { replicas } = this.#trace;
+    for (const member of this.#state.members) {
+      const { id, incarnation, status } = member;
+      const known = replicas.get(id);
+      const { lastApplied, unconfirmed } = known?.incarnation === incarnation ? known : { ...status, unconfirmed: [] };
+      if (this.#state.group?.left.includes(id)) replicas.delete(id);
+      else replicas.set(id, { incarnation, lastApplied, unconfirmed, disk: this.#readDisk(member, lastApplied) });
+    }
+  }
+}

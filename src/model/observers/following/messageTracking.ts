@@ -1,0 +1,79 @@
+/** Follows the item's messages from sender to receiver, and tells news from retransmissions. */
+import { isReplica, slotOf } from "../../../base/ids.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { InFlightMessage, LostMessage } from "../../cluster/world.ts";
+import { linkKey } from "../../network/network.ts";
+import type { ItemMessage } from "../../protocol/following/followedItem.ts";
+import { type ItemTrace, remember, type TracedMessage } from "./itemTrace.ts";
+import { explainMessage, findReplicaTrace } from "./messageRoles.ts";
+import { toVersions } from "./versionRecords.ts";
+
+const MAX_LOST_MESSAGES = 32;
+
+export interface MessageEvent extends TracedMessage {
+  /** False if an equal message has come as far before. */
+  readonly isNews: boolean;
+}
+
+function findObstacle({ network, members }: ClusterView, flight: InFlightMessage): ItemMessage["obstacle"] {
+  const { from, to } = flight;
+  if (network.links.get(linkKey(from, to))?.cut) return "cut";
+  if (isReplica(to) && members[slotOf(to)]?.alive === false) return "down";
+  return "lostAt" in flight ? "dropped" : undefined;
+}
+
+export function trackLoss(trace: ItemTrace, cluster: ClusterView, flight: LostMessage): void {
+  const traced = trace.flights.get(flight.id);
+  if (traced === undefined) return;
+  trace.flights.delete(flight.id);
+  if (trace.progress.get(traced.key) === "sent") trace.progress.set(traced.key, "blocked");
+  const message = { ...traced.message, obstacle: findObstacle(cluster, flight) };
+  trace.lostFlights = [...trace.lostFlights, { message, lostAt: flight.lostAt }].slice(-MAX_LOST_MESSAGES);
+}
+
+/** Returns undefined if the message does not concern the item. */
+export function trackSending(
+  trace: ItemTrace,
+  cluster: ClusterView,
+  flight: InFlightMessage | LostMessage,
+): MessageEvent | undefined {
+  const meaning = explainMessage(trace, cluster, flight);
+  if (meaning === undefined) return undefined;
+  const { role, records, topic } = meaning;
+  const { id, from, to } = flight;
+  const obstacle = findObstacle(cluster, flight);
+  const request = "requestId" in flight.message && { requestId: flight.message.requestId };
+  const message = { flight: id, from, to, role, versions: toVersions(records), obstacle, ...request };
+  const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
+  const before = trace.progress.get(key);
+  const isNews = before === undefined || (before === "blocked" && obstacle === undefined);
+  if (isNews) remember(trace.progress, key, obstacle === undefined ? "sent" : "blocked");
+  trace.flights.set(id, { message, records, key });
+  if ("lostAt" in flight) trackLoss(trace, cluster, flight);
+  return { message, records, key, isNews };
+}
+
+export function trackDelivery(trace: ItemTrace, flight: InFlightMessage | undefined): MessageEvent | undefined {
+  const traced = flight && trace.flights.get(flight.id);
+  if (traced === undefined) return undefined;
+  const { message, records, key } = traced;
+  trace.flights.delete(message.flight);
+  const isNews = trace.progress.get(key) !== "delivered";
+  remember(trace.progress, key, "delivered");
+  const follower = message.role === "stored" ? findReplicaTrace(trace, message.from) : undefined;
+  if (follower !== undefined) {
+    const confirmed = follower.unconfirmed.findLastIndex(({ record }) => records.includes(record));
+    follower.unconfirmed = follower.unconfirmed.slice(confirmed + 1);
+  }
+  return { ...traced, isNews };
+}
+
+/** Every heartbeat repeats the commit index, and every reply the match index. Only the first of them is labelled. */
+export function listMessagesInFlight({ flights, progress }: ItemTrace): readonly ItemMessage[] {
+  const keys = new Set<string>();
+  return [...flights.values()].flatMap(({ message, key }) => {
+    const isRepeated = keys.has(key) || progress.get(key) === "delivered";
+    keys.add(key);
+    return isRepeated && (message.role === "commit" || message.role === "stored") ? [] : message;
+  });
+}

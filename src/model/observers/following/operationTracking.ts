@@ -1,0 +1,122 @@
+/** Follows the clients' reads and writes of the traced item. */
+import { present } from "../../../base/assert.ts";
+import { deepEqual } from "../../../base/equality.ts";
+import { type ClientId, clientSlotOf, isReplica } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ClientRequest } from "../../client/state.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { ClientRecord } from "../../cluster/world.ts";
+import type { ClientEvent } from "../../protocol/events/events.ts";
+import type { ItemRead, ItemStep, SentWrite } from "../../protocol/following/followedItem.ts";
+import { partsOfRequest, requestIdOf } from "../../protocol/replication/log.ts";
+import type { ItemTrace, OperationTrace } from "./itemTrace.ts";
+import { findNewest, isOlderThan, resolveRequest, toVersions, type VersionRecord } from "./versionRecords.ts";
+
+/** How many finished operations are kept. Background operations are counted separately, so they displace no others. */
+const MAX_USER_OPERATIONS = 30;
+const MAX_BACKGROUND_OPERATIONS = 5;
+
+const WRITE_OUTCOMES: Partial<Record<ClientEvent["kind"], SentWrite["outcome"]>> = {
+  writeAcknowledged: "acknowledged",
+  writeUnknown: "unknown",
+  writeFailed: "failed",
+  skipped: "skipped",
+};
+
+function addOperation({ operations }: ItemTrace, added: OperationTrace): OperationTrace {
+  const { requestId, isBackground } = added.operation;
+  const finished = [...operations.values()].filter(
+    ({ operation }) => operation.isBackground === isBackground && operation.outcome !== "pending",
+  );
+  for (const { operation } of finished.slice(0, -(isBackground ? MAX_BACKGROUND_OPERATIONS : MAX_USER_OPERATIONS)))
+    operations.delete(operation.requestId);
+  operations.set(requestId, added);
+  return added;
+}
+
+function isWrittenBy(clientId: ClientId, { requestId }: VersionRecord): boolean {
+  return requestId > 0 && partsOfRequest(requestId).client === clientId;
+}
+
+function beginOperation(
+  trace: ItemTrace,
+  cluster: ClusterView,
+  clientId: ClientId,
+  ask: ClientRequest,
+  askedAt: Micros,
+): OperationTrace | undefined {
+  const subject = ask.kind === "write" ? ask.operation : ask.question;
+  if (subject.kind === "search" || subject.id !== trace.id) return undefined;
+  const requestId = requestIdOf(clientId, present(cluster.clients[clientSlotOf(clientId)], "a client").nextRequest - 1);
+  const common = { requestId, clientId, askedAt, replicaId: undefined, outcome: "pending" } as const;
+  if (ask.kind === "write") {
+    const content = subject.kind === "put" ? { payload: subject.payload, embedding: subject.embedding } : undefined;
+    trace.latest = content ?? trace.latest;
+    const { version } = resolveRequest(trace.records, requestId, content?.payload);
+    const isBackground = !ask.isBulk && !cluster.writes.some((write) => write.requestId === requestId);
+    return addOperation(trace, { operation: { ...common, kind: "write", version, isBackground }, required: [] });
+  }
+  const order = trace.orderedReads.indexOf(clientId);
+  if (order >= 0) trace.orderedReads.splice(order, 1);
+  const firstAttempt = ask.firstAttempt && trace.operations.get(ask.firstAttempt.requestId)?.operation;
+  const isBackground = firstAttempt?.isBackground ?? order < 0;
+  const acknowledged = trace.records.filter(({ isAcknowledged, loss }) => isAcknowledged && loss !== "discarded");
+  const own = acknowledged.filter((record) => isWrittenBy(clientId, record));
+  return addOperation(trace, {
+    operation: { ...common, kind: "read", versions: [], missed: undefined, isBackground },
+    required: [own, acknowledged].flatMap((records) => findNewest(records) ?? []),
+  });
+}
+
+function applyEvent(
+  { records }: ItemTrace,
+  { operation, required }: OperationTrace,
+  event: ClientEvent,
+  answer: readonly VersionRecord[],
+): ItemRead | SentWrite {
+  if (operation.kind === "write") return { ...operation, outcome: WRITE_OUTCOMES[event.kind] ?? operation.outcome };
+  if (event.kind === "unanswered" || event.kind === "skipped") return { ...operation, outcome: event.kind };
+  if (event.kind !== "answered") return operation;
+  const newer = required.find((record) => isOlderThan(records, answer, record));
+  const missed = newer && { version: newer.version, isOwn: isWrittenBy(operation.clientId, newer) };
+  return { ...operation, outcome: "answered", replicaId: event.by, versions: toVersions(answer), missed };
+}
+
+/** Returns the operation that the client's event began or ended, if any. `answer` is what its message contained. */
+export function trackOperations(
+  trace: ItemTrace,
+  cluster: ClusterView,
+  clientId: ClientId,
+  { input, effects, at }: ClientRecord,
+  answer: readonly VersionRecord[],
+): OperationTrace | undefined {
+  let changed = input.kind === "ask" ? beginOperation(trace, cluster, clientId, input.ask, at) : undefined;
+  const retried = input.kind === "retry" ? trace.operations.get(input.requestId) : undefined;
+  if (retried !== undefined) {
+    retried.operation = { ...retried.operation, outcome: "pending" };
+    trace.progress.clear();
+    changed = retried;
+  }
+  for (const effect of effects) {
+    const subject = effect.kind === "send" ? effect.message : effect.event;
+    const traced = "requestId" in subject ? trace.operations.get(subject.requestId) : undefined;
+    if (traced === undefined) continue;
+    const { operation } = traced;
+    if (effect.kind !== "send") traced.operation = applyEvent(trace, traced, effect.event, answer);
+    else if (isReplica(effect.to)) traced.operation = { ...operation, replicaId: effect.to };
+    if (traced.operation.outcome !== operation.outcome) changed = traced;
+  }
+  return changed;
+}
+
+/** Notes what a step means for the user's latest read. */
+export function trackAfterRead({ operations }: ItemTrace, step: ItemStep): void {
+  const last = [...operations.values()].findLast(({ operation }) => !operation.isBackground);
+  if (last?.operation.kind !== "read" || step.kind === "client") return;
+  const read = last.operation;
+  if (step.kind === "replica" && deepEqual(step.before.applied, step.after.applied)) return;
+  // A coordinator repairs itself from the answers that it gets.
+  if (step.kind === "replica" && (step.received?.role === "repair" || step.received?.role === "answer"))
+    last.operation = { ...read, repaired: [...(read.repaired ?? []), step.replicaId] };
+  else if (read.outcome !== "pending") last.operation = { ...read, isOutdated: true };
+}

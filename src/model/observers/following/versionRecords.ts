@@ -1,0 +1,103 @@
+/** Numbers the versions of one item, and recognises them in entries, snapshots and messages. */
+import { deepEqual } from "../../../base/equality.ts";
+import type { ItemVersion } from "../../protocol/following/followedItem.ts";
+import { compareVersions, type Item, type ItemPayload, isWrite, type Version } from "../../protocol/item.ts";
+import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import type { Entry, RequestId } from "../../protocol/replication/log.ts";
+import { versionOf } from "../../replica/log.ts";
+
+/** Older records are dropped. A version that turns up again after that gets a new number. */
+const MAX_VERSION_RECORDS = 2_000;
+const NO_REQUEST: RequestId = 0;
+
+export interface VersionRecord {
+  readonly version: ItemVersion;
+  readonly requestId: RequestId;
+  /** Its places in a log or its stamps, oldest first. Only a repeated request has several. */
+  readonly positions: Version[];
+  /** The causal context of a leaderless write. */
+  seen: StoredVersion["seen"];
+  isAcknowledged: boolean;
+  loss: "lost" | "discarded" | undefined;
+}
+
+export function getPrice(payload: ItemPayload | undefined): number | undefined {
+  return payload?.kind === "product" ? payload.priceCents : undefined;
+}
+
+function addRecord(records: VersionRecord[], requestId: RequestId, payload: ItemPayload | undefined): VersionRecord {
+  const price = getPrice(payload);
+  const repeatsPrice = price !== undefined && records.some(({ version }) => getPrice(version.payload) === price);
+  const version = { number: (records.at(-1)?.version.number ?? 0) + 1, payload, repeatsPrice };
+  const isAcknowledged = requestId === NO_REQUEST;
+  const record: VersionRecord = { version, requestId, positions: [], seen: [], isAcknowledged, loss: undefined };
+  if (records.push(record) > MAX_VERSION_RECORDS) records.shift();
+  return record;
+}
+
+export function isAt({ positions }: VersionRecord, position: Version): boolean {
+  return positions.some((known) => compareVersions(known, position) === 0);
+}
+
+function addPosition(record: VersionRecord, position: Version): VersionRecord {
+  if (!isAt(record, position)) {
+    record.positions.push(position);
+    record.positions.sort(compareVersions);
+  }
+  return record;
+}
+
+export function resolveRequest(
+  records: VersionRecord[],
+  requestId: RequestId,
+  payload: ItemPayload | undefined,
+): VersionRecord {
+  return records.findLast((record) => record.requestId === requestId) ?? addRecord(records, requestId, payload);
+}
+
+export function isEntryOf(id: string, { operation }: Entry): boolean {
+  return isWrite(operation) && operation.id === id;
+}
+
+export function resolveEntry(records: VersionRecord[], entry: Entry): VersionRecord {
+  const payload = entry.operation.kind === "put" ? entry.operation.payload : undefined;
+  return addPosition(resolveRequest(records, entry.requestId, payload), versionOf(entry));
+}
+
+/** A position alone is not enough, because a cluster that has lost its disks uses its terms again. */
+export function resolveItem(records: VersionRecord[], { version, payload }: Item): VersionRecord {
+  const known = records.findLast((record) => isAt(record, version) && deepEqual(record.version.payload, payload));
+  return known ?? addPosition(addRecord(records, NO_REQUEST, payload), version);
+}
+
+export function resolveStored(records: VersionRecord[], stored: StoredVersion): VersionRecord {
+  const { requestId, item, version, seen } = stored;
+  if (requestId === NO_REQUEST && item !== undefined) return resolveItem(records, item);
+  const record = addPosition(resolveRequest(records, requestId, item?.payload), version);
+  if (record.positions.every((known) => compareVersions(known, version) <= 0)) record.seen = seen;
+  return record;
+}
+
+/** Orders versions as the replicas do. A write that no replica has taken comes first. */
+export function compareRecords(a: VersionRecord, b: VersionRecord): number {
+  const [one, other] = [a.positions.at(-1), b.positions.at(-1)];
+  return one && other ? compareVersions(one, other) : a.positions.length - b.positions.length;
+}
+
+export function findNewest(records: readonly VersionRecord[]): VersionRecord | undefined {
+  return records.toSorted(compareRecords).at(-1);
+}
+
+/** True if `shown` is older than `required`. An absent item is as new as its latest delete. */
+export function isOlderThan(
+  records: readonly VersionRecord[],
+  shown: readonly VersionRecord[],
+  required: VersionRecord,
+): boolean {
+  const known = shown.length > 0 ? shown : records.filter(({ version }) => version.payload === undefined);
+  return known.every((record) => compareRecords(record, required) < 0);
+}
+
+export function toVersions(records: readonly VersionRecord[]): readonly ItemVersion[] {
+  return records.map(({ version }) => version);
+}

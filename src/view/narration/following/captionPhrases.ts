@@ -1,0 +1,108 @@
+/** What the captions of a followed item know, and the phrases that they share. */
+import type { Address } from "../../../base/ids.ts";
+import type {
+  FollowedItem,
+  ItemMessage,
+  ItemRead,
+  ItemVersion,
+  ItemWrite,
+} from "../../../model/protocol/following/followedItem.ts";
+import { tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { formatNames } from "../../store/format.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { type ClusterHealth, countRequiredAcks, findCurrentLeaderlessRules } from "../clusterHealth.ts";
+import type { Story } from "../storyTypes.ts";
+import { formatAnswer, nameVersion } from "./versionText.ts";
+
+export interface CaptionContext {
+  readonly item: FollowedItem;
+  readonly health: ClusterHealth;
+  readonly replicas: readonly ReplicaSummary[];
+}
+
+const MAX_NAMED_REPLICAS = 3;
+const MAX_REASON_CHARS = 110;
+
+/** The reason consists of as many of the sentences as fit, the most important first. */
+export function createCaption(sentence: string, ...reasons: readonly (string | false | undefined)[]): Story {
+  const [first = "", ...others] = reasons.flatMap((one) => (one ? capitalizeArticle(one) : []));
+  const reason = others.reduce(
+    (all, one) => (all.length + one.length < MAX_REASON_CHARS ? `${all} ${one}` : all),
+    first,
+  );
+  return { sentence: capitalizeArticle(sentence), reason };
+}
+
+/** A sentence may begin with "the delete", whereas "r1" and "v2" keep their case. */
+function capitalizeArticle(sentence: string): string {
+  return sentence.replace(/^the /, "The ");
+}
+
+export function nameReplicas(replicas: readonly Address[]): string {
+  const unique = [...new Set(replicas)];
+  return unique.length > MAX_NAMED_REPLICAS ? `${unique.length} replicas` : formatNames(unique);
+}
+
+export function nameReceivers(messages: readonly ItemMessage[]): string {
+  return nameReplicas(messages.map(({ to }) => to));
+}
+
+export function nameNewest([newest]: readonly ItemVersion[]): string {
+  return newest === undefined ? "nothing" : nameVersion(newest);
+}
+
+export function includesVersion(versions: readonly ItemVersion[], version: ItemVersion | undefined): boolean {
+  return versions.some(({ number }) => number === version?.number);
+}
+
+export function listWrites({ operations }: FollowedItem): readonly ItemWrite[] {
+  return operations.filter((operation) => operation.kind === "write");
+}
+
+export function findWrite(item: FollowedItem, version: ItemVersion | undefined): ItemWrite | undefined {
+  return listWrites(item).find((write) => write.version.number === version?.number);
+}
+
+export function findReplica({ replicas }: CaptionContext, address: Address | undefined): ReplicaSummary | undefined {
+  return replicas.find(({ replicaId }) => replicaId === address);
+}
+
+/** "r1 needs 2 of 3 copies to acknowledge a write." Undefined for a replica that neither leads nor coordinates. */
+export function describeQuorum(context: CaptionContext, id: Address): string | undefined {
+  const { health } = context;
+  const replica = findReplica(context, id);
+  if (replica?.role !== "leader" && replica?.role !== "peer") return undefined;
+  const needed =
+    replica.role === "leader"
+      ? countRequiredAcks(health, replica)
+      : tallyQuorum(findCurrentLeaderlessRules(health).writeQuorum(replica.replicaId, []), []).needed;
+  return `${shownName(id)} needs ${needed} of ${health.total} copies to acknowledge a write.`;
+}
+
+export function describeHolders({ copies }: FollowedItem, { holders }: ItemWrite): string {
+  if (holders.length === 0) return "No replica has it.";
+  return holders.length === copies.length ? "Every replica has it." : `It is only on ${nameReplicas(holders)}.`;
+}
+
+export function describeSkipped(client: string, kind: "read" | "write"): Story {
+  return createCaption(`${client} did not send the ${kind}.`, "It had too many requests open.");
+}
+
+/** For a read that has ended. */
+export function narrateRead({ clientId, replicaId, outcome, versions, missed, repaired = [] }: ItemRead): Story {
+  const client = shownName(clientId);
+  if (outcome === "skipped") return describeSkipped(client, "read");
+  if (outcome !== "answered" || replicaId === undefined)
+    return createCaption(`${client} got no answer to its read.`, "It has stopped waiting.");
+  const read = `${client} read ${formatAnswer(versions)} from ${shownName(replicaId)}`;
+  const repair = repaired.length > 0 && `Read repair has updated ${nameReplicas(repaired)}.`;
+  if (missed !== undefined)
+    return createCaption(
+      `${read}, ${missed.isOwn ? "missing its own write" : "which is stale"}.`,
+      `${nameVersion(missed.version)} was acknowledged before this read began, but the answer lacked it.`,
+      repair,
+    );
+  if (repair) return createCaption(repair, `${read}.`, "The read found an older version, and replaced it.");
+  return createCaption(`${read}.`, "No newer write had been acknowledged when the read began.");
+}

@@ -1,0 +1,90 @@
+/** Says what a client did in one step of the followed item. */
+import type { ClientStep, ItemMessage, MessageRole } from "../../../model/protocol/following/followedItem.ts";
+import { shownName } from "../../names/shownNames.ts";
+import type { Story } from "../storyTypes.ts";
+import {
+  type CaptionContext,
+  createCaption,
+  describeHolders,
+  describeSkipped,
+  findReplica,
+  findWrite,
+  nameReceivers,
+  narrateRead,
+} from "./captionPhrases.ts";
+import { nameVersion } from "./versionText.ts";
+
+/** Why a replica turned a request away, after its name. */
+const REFUSALS: Partial<Record<MessageRole, string>> = {
+  notLeader: "was not serving as the leader",
+  logFull: "had a full log",
+  tooFewFollowers: "heard from too few followers",
+  noMetadataLeader: "could not reach the metadata's leader",
+  refused: "was down, and its machine refused the connection",
+};
+
+export function describeRefusal(message: ItemMessage | undefined): string | undefined {
+  const refusal = message && REFUSALS[message.role];
+  return refusal && `${shownName(message.from)} ${refusal}.`;
+}
+
+const OBSTACLES: Readonly<Record<NonNullable<ItemMessage["obstacle"]>, (names: string, many: boolean) => string>> = {
+  cut: (names, many) => (many ? `The links to ${names} are cut.` : `The link to ${names} is cut.`),
+  down: (names, many) => `${names} ${many ? "are" : "is"} down.`,
+  dropped: (names) => `The network drops the message to ${names}.`,
+};
+
+/** Why some of the messages will not arrive. */
+export function describeObstacles(sent: readonly ItemMessage[]): readonly string[] {
+  return Object.entries(OBSTACLES).flatMap(([obstacle, describe]) => {
+    const blocked = sent.filter((message) => message.obstacle === obstacle);
+    return blocked.length === 0 ? [] : describe(nameReceivers(blocked), new Set(blocked.map(({ to }) => to)).size > 1);
+  });
+}
+
+function narrateRequest(context: CaptionContext, { operation, received, sent }: ClientStep): Story {
+  const client = shownName(operation.clientId);
+  const what = operation.kind === "read" ? "a read" : nameVersion(operation.version);
+  const [request] = sent;
+  const refusal = describeRefusal(received);
+  if (request === undefined)
+    return createCaption(`${client} waits for a replica that takes ${what}.`, refusal, "The client keeps trying.");
+  const target = shownName(request.to);
+  const route =
+    findReplica(context, request.to)?.role === "peer"
+      ? `There is no leader, so ${target} is to coordinate this ${operation.kind}.`
+      : operation.kind === "write"
+        ? "Only the leader takes writes."
+        : "A read sees only the writes that have been applied.";
+  return createCaption(`${client} sends ${what} to ${target}.`, refusal, ...describeObstacles(sent), route);
+}
+
+export function narrateClientStep(context: CaptionContext, step: ClientStep): Story {
+  const { operation, received } = step;
+  if (operation.outcome === "pending") return narrateRequest(context, step);
+  if (operation.kind === "read") return narrateRead(operation);
+  const [client, value] = [shownName(operation.clientId), nameVersion(operation.version)];
+  const write = findWrite(context.item, operation.version);
+  const holders =
+    write?.replacedBy === undefined
+      ? write && describeHolders(context.item, write)
+      : `${nameVersion(write.replacedBy)} has already replaced it.`;
+  switch (operation.outcome) {
+    case "acknowledged":
+      return createCaption(
+        `${client} learns that ${value} is acknowledged.`,
+        "For the client, the write is done.",
+        holders,
+      );
+    case "unknown":
+      return createCaption(
+        `${client} stops waiting for ${value}.`,
+        "Without an acknowledgement, the client cannot know whether the write took effect.",
+        holders,
+      );
+    case "failed":
+      return createCaption(`${client} gives up on ${value}.`, describeRefusal(received), "No replica took the write.");
+    case "skipped":
+      return describeSkipped(client, "write");
+  }
+}

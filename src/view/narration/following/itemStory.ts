@@ -1,0 +1,81 @@
+/** Chooses the headline while an item is followed, and the action that would move a stuck write on. */
+import type { FollowedItem, ItemMessage } from "../../../model/protocol/following/followedItem.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { getEventContext } from "../../store/clusterKind.ts";
+import { selectShownItem } from "../../store/following/followedItem.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { assessClusterHealth, isResponsive } from "../clusterHealth.ts";
+import { describeEvent } from "../events/eventText.ts";
+import { createCommandButton, createHealButton, createRecoverButton } from "../storyButtons.ts";
+import { pickFittingHeadline } from "../storyPhrases.ts";
+import type { Story, StorySuggestion } from "../storyTypes.ts";
+import { type CaptionContext, createCaption, listWrites, nameNewest, nameReceivers } from "./captionPhrases.ts";
+import { narrateClientStep } from "./clientCaptions.ts";
+import { narrateReplicaStep } from "./replicaCaptions.ts";
+import { narrateConflict, narrateStatus } from "./statusCaptions.ts";
+
+/** The copies in flight whose sender has stopped since. */
+function listOrphanedCopies({ messages, copies }: FollowedItem): readonly ItemMessage[] {
+  return messages.filter(
+    ({ role, from, obstacle }) =>
+      role === "copy" && obstacle === undefined && copies.some((copy) => copy.replicaId === from && copy.isStopped),
+  );
+}
+
+function narrateOrphanedCopies(item: FollowedItem): Story | undefined {
+  const orphans = listOrphanedCopies(item);
+  const [first] = orphans;
+  return (
+    first &&
+    createCaption(
+      `${shownName(first.from)} is down, but ${nameNewest(first.versions)} is still in flight.`,
+      `A crash does not recall messages that have left. The write can still reach ${nameReceivers(orphans)}.`,
+    )
+  );
+}
+
+/** True if Next step has found nothing from here. */
+export function hasNoNextStep({ followed }: ViewState): boolean {
+  return followed?.isAtEnd === true;
+}
+
+/** Undefined if the cluster's own story should be shown. */
+export function selectItemStory(state: ViewState): Story | undefined {
+  const { config, failure, replicas, playing } = state;
+  const item = selectShownItem(state);
+  if (item === undefined || config === undefined || failure !== undefined) return undefined;
+  const context: CaptionContext = { item, replicas, health: assessClusterHealth(state, config.cluster) };
+  const step = item.isAtStep && !playing && !hasNoNextStep(state) ? item.step : undefined;
+  if (step?.kind === "replica") return narrateReplicaStep(context, step);
+  if (step?.kind === "client")
+    return (step.operation.outcome === "acknowledged" && narrateConflict(context)) || narrateClientStep(context, step);
+  const orphaned = narrateOrphanedCopies(item);
+  const status = orphaned ?? narrateStatus(context);
+  if (step === undefined || status === undefined || orphaned !== undefined) return status;
+  const sentence = pickFittingHeadline(`${describeEvent(step.event, getEventContext(state))}.`, status.sentence);
+  return sentence === status.sentence ? status : createCaption(sentence, status.sentence, status.reason);
+}
+
+/** The button's commands leave the run paused, so that their effect can be stepped through. */
+export function selectItemSuggestion(state: ViewState): StorySuggestion | undefined {
+  const item = selectShownItem(state);
+  if (item === undefined) return undefined;
+  const [drop, ...drops] = listOrphanedCopies(item).map(
+    ({ flight }) => ({ kind: "message", flight, action: { kind: "drop" } }) as const,
+  );
+  if (drop !== undefined)
+    return state.playing
+      ? undefined
+      : { question: "What if they are lost?", step: createCommandButton("Drop the copies", drop, ...drops) };
+  const write = listWrites(item).findLast(({ isBackground }) => !isBackground);
+  if (write === undefined || write.fate === "waiting") return undefined;
+  const isCut = state.cuts.length > 0;
+  if (isCut && item.conflict.length > 0) return { question: "Which one survives?", step: createHealButton() };
+  const isAtRisk = write.fate === "atRisk";
+  if (!isAtRisk && !(hasNoNextStep(state) && (write.fate === "spreading" || write.fate === "unknown")))
+    return undefined;
+  const stopped = state.replicas.filter((replica) => !isResponsive(replica));
+  const absent = stopped.find(({ replicaId }) => write.holders.includes(replicaId)) ?? stopped[0];
+  const step = absent === undefined ? isCut && createHealButton() : createRecoverButton(absent);
+  return step ? { question: "What becomes of it?", step } : undefined;
+}

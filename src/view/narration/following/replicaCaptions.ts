@@ -1,0 +1,324 @@
+/** Says what a replica did in one step of the followed item, and why. */
+import { isClient } from "../../../base/ids.ts";
+import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { ItemMessage, MessageRole, ReplicaStep } from "../../../model/protocol/following/followedItem.ts";
+import { shownName } from "../../names/shownNames.ts";
+import type { Story } from "../storyTypes.ts";
+import {
+  type CaptionContext,
+  createCaption,
+  describeQuorum,
+  findReplica,
+  findWrite,
+  includesVersion,
+  listWrites,
+  nameNewest,
+  nameReceivers,
+  nameReplicas,
+} from "./captionPhrases.ts";
+import { describeObstacles, describeRefusal } from "./clientCaptions.ts";
+import { formatAnswer, nameVersion } from "./versionText.ts";
+
+interface Scene extends ReplicaStep {
+  readonly context: CaptionContext;
+  readonly name: string;
+  readonly isLeaderless: boolean;
+  /** The versions that a read returns only since this step, and those that the replica did not hold at all. */
+  readonly applied: ReplicaStep["rolledBack"];
+  readonly stored: ReplicaStep["rolledBack"];
+  readonly listSent: (role: MessageRole) => readonly ItemMessage[];
+}
+
+/** Returns undefined if the step is of another kind. */
+type Narrator = (scene: Scene) => Story | undefined;
+
+const REPAIRS: Partial<Record<MessageRole, { readonly name: string; readonly reason: string }>> = {
+  repair: { name: "Read repair", reason: "A read found replicas with different versions." },
+  hint: { name: "A hint", reason: "The coordinator kept this write until the replica answered again." },
+  antiEntropy: { name: "Anti-entropy", reason: "Two replicas compared their data, and found a difference." },
+  snapshot: { name: "A snapshot", reason: "The leader could not continue that replica's log." },
+};
+
+function describeEnding({ context: { item }, applied: [version] }: Scene): string | false {
+  const isEverywhere = item.copies.every(({ applied }) => includesVersion(applied, version));
+  return isEverywhere && "Every replica has it now.";
+}
+
+const narrateRollback: Narrator = ({ context, name, rolledBack }) => {
+  const version = rolledBack.at(-1);
+  if (version === undefined) return undefined;
+  const write = findWrite(context.item, version);
+  return createCaption(
+    `${name} rolls back ${nameVersion(version)}.`,
+    "The leader's log has other entries there, and a follower must match it.",
+    write?.fate === "lost" && "An acknowledged write is lost.",
+  );
+};
+
+const narrateElection: Narrator = ({ context, name, becameLeader, replicaId }) => {
+  if (!becameLeader) return undefined;
+  const write = listWrites(context.item).findLast(({ holders }) => holders.length > 0);
+  const rule = "The followers must match the new leader's log.";
+  if (write === undefined) return createCaption(`${name} becomes the leader.`, rule);
+  const has = write.holders.includes(replicaId) ? "with" : "without";
+  return createCaption(`${name} becomes the leader, ${has} ${nameVersion(write.version)}.`, rule);
+};
+
+const narrateAcknowledgement: Narrator = (scene) => {
+  const { name, received, sent, stored, applied, isLeaderless, listSent } = scene;
+  const reply = listSent("acknowledged").at(-1);
+  if (reply === undefined) return undefined;
+  const [value, copies] = [nameNewest(reply.versions), listSent("copy")];
+  if (includesVersion(stored, reply.versions[0]))
+    return createCaption(
+      `${name} stores ${value} and acknowledges it at once.`,
+      "It waits for no other replica.",
+      ...describeObstacles(sent),
+      copies.length > 0 && "The copies are only now leaving.",
+    );
+  return createCaption(
+    !isLeaderless && includesVersion(applied, reply.versions[0])
+      ? `${name} commits ${value} and acknowledges it.`
+      : `${name} acknowledges ${value} to ${shownName(reply.to)}.`,
+    received?.role === "stored"
+      ? `With ${shownName(received.from)}'s reply, the write has enough copies.`
+      : "The write has enough copies.",
+    ...describeObstacles([reply]),
+    listSent("commit").length > 0 && "The followers have yet to learn of the commit.",
+  );
+};
+
+const narrateFirstCopy: Narrator = ({ context, name, replicaId, isLeader, stored, received, listSent }) => {
+  const copies = listSent("copy");
+  if (stored.length === 0 || !(isLeader || copies.length > 0 || received?.role === "write")) return undefined;
+  const done = `${name} ${isLeader ? "logs" : "stores"} ${nameNewest(stored)}`;
+  return createCaption(
+    copies.length === 0 ? `${done}.` : `${done} and sends it to ${nameReceivers(copies)}.`,
+    describeQuorum(context, replicaId),
+    ...describeObstacles(copies),
+  );
+};
+
+const narrateLeaderlessStore: Narrator = (scene) => {
+  const { context, name, isLeaderless, applied, before, after, received, listSent } = scene;
+  if (!isLeaderless || applied.length === 0) return undefined;
+  const value = nameNewest(applied);
+  if (after.applied.length > 1)
+    return createCaption(
+      `${name} now keeps ${formatAnswer(after.applied)}.`,
+      "The writes did not know of each other, so they stay as siblings.",
+    );
+  const [old] = before.applied;
+  const isConflict =
+    leaderlessConfigOf(context.health.config).conflictRule === "lastWrite" &&
+    (includesVersion(context.item.conflict, old) || findWrite(context.item, old)?.wasConcurrent);
+  const loser = isConflict && `Last write wins discards ${nameNewest(before.applied)}, whose timestamp is earlier.`;
+  const repair = received && REPAIRS[received.role === "answer" ? "repair" : received.role];
+  if (repair !== undefined)
+    return createCaption(`${repair.name} gives ${name} ${value}.`, loser || repair.reason, describeEnding(scene));
+  const replies = listSent("stored");
+  return createCaption(
+    `${name} has stored ${value}${replies.length > 0 ? `, and tells ${nameReceivers(replies)}` : ""}.`,
+    loser || "Without a leader there is no commit, so the write is visible at once.",
+    describeEnding(scene),
+  );
+};
+
+const narrateLogChange: Narrator = (scene) => {
+  const { context, name, isLeader, stored, applied, received, listSent } = scene;
+  const [reply] = listSent("stored");
+  if (received?.role === "snapshot" && applied.length > 0)
+    return createCaption(`A snapshot gives ${name} ${nameNewest(applied)}.`, REPAIRS.snapshot?.reason);
+  if (stored.length > 0) {
+    const isAwaited = findWrite(context.item, stored[0])?.outcome === "pending";
+    const isApplied = includesVersion(applied, stored[0]);
+    return createCaption(
+      `${name} has stored ${nameNewest(stored)}${reply ? `, and tells ${shownName(reply.to)}` : ""}.`,
+      isApplied
+        ? "The leader had already committed it, so it is applied at once."
+        : "It is only in the log, so reads do not see it.",
+      isApplied ? describeEnding(scene) : isAwaited && reply && describeQuorum(context, reply.to),
+    );
+  }
+  if (applied.length === 0) return undefined;
+  return createCaption(
+    `${name} ${isLeader ? "commits" : "applies"} ${nameNewest(applied)}.`,
+    isLeader
+      ? "Enough replicas have stored its log up to this write."
+      : "The leader has announced that the write is committed.",
+    describeEnding(scene),
+  );
+};
+
+const narrateHints: Narrator = ({ name, before, after, received }) => {
+  const added = after.hints.slice(before.hints.length);
+  if (added.length > 0)
+    return createCaption(
+      `${name} keeps ${nameNewest(added.map(({ version }) => version))} as a hint for ${nameReplicas(added.map(({ to }) => to))}.`,
+      "No confirmation came in time. A hint is delivered once its replica answers again.",
+    );
+  if (after.hints.length === before.hints.length) return undefined;
+  return createCaption(
+    `${name} drops a hint.`,
+    received?.role === "stored"
+      ? `${shownName(received.from)} has confirmed that it arrived.`
+      : "A hint is kept only until it is confirmed, expires or has to make room.",
+  );
+};
+
+const narrateRepair: Narrator = ({ name, sent, received, listSent }) => {
+  const first = sent.find(({ role }) => role in REPAIRS);
+  const repair = first && REPAIRS[first.role];
+  if (first === undefined || repair === undefined) return undefined;
+  return createCaption(
+    `${repair.name} takes ${nameNewest(first.versions)} from ${name} to ${nameReceivers(listSent(first.role))}.`,
+    received?.role === "answer" && `${shownName(received.from)} answered with ${formatAnswer(received.versions)}.`,
+    ...describeObstacles(listSent(first.role)),
+    repair.reason,
+  );
+};
+
+const narrateReading: Narrator = ({ name, received, after, listSent }) => {
+  const [[answer], questions] = [listSent("answer"), listSent("read")];
+  if (answer !== undefined)
+    return createCaption(
+      `${name} answers ${shownName(answer.to)} with ${formatAnswer(answer.versions)}.`,
+      received?.role === "answer" && isClient(answer.to)
+        ? `With ${shownName(received.from)}'s reply, enough replicas have answered. The newest version counts.`
+        : formatAnswer(answer.versions) === formatAnswer(after.applied)
+          ? "That is what its own store holds."
+          : "That is what the read found.",
+      ...describeObstacles([answer]),
+      after.logged.length > 0 && `${nameNewest(after.logged.toReversed())} is only in its log.`,
+    );
+  if (questions.length === 0) return undefined;
+  return createCaption(
+    `${name} asks ${nameReceivers(questions)} for the current version.`,
+    received?.role === "write"
+      ? "It reads before it writes, so that the write supersedes what it finds."
+      : "Its own copy may be stale.",
+    ...describeObstacles(questions),
+  );
+};
+
+const narrateSending: Narrator = ({ context, name, replicaId, received, sent, after, isLeaderless, listSent }) => {
+  const [first] = sent;
+  if (first === undefined) return undefined;
+  const same = listSent(first.role);
+  const [value, receivers, obstacles] = [nameNewest(first.versions), nameReceivers(same), describeObstacles(same)];
+  switch (first.role) {
+    case "copy":
+      return createCaption(
+        `${name} sends ${value} to ${receivers}.`,
+        ...obstacles,
+        "It has no confirmation from there.",
+      );
+    case "commit":
+      return createCaption(
+        `${name} tells ${receivers} that ${value} is committed.`,
+        ...obstacles,
+        "A follower applies only committed writes.",
+      );
+    case "rollback":
+      return createCaption(
+        `${name} sends its own entries to ${receivers}.`,
+        `They conflict with the log that holds ${value}.`,
+        ...obstacles,
+      );
+    case "stored":
+      return isLeaderless && received !== undefined
+        ? undefined
+        : createCaption(
+            `${name} confirms ${value} to ${receivers}.`,
+            ...obstacles,
+            "A copy counts only once it is confirmed.",
+          );
+    case "undecided":
+      return createCaption(
+        `${name} tells ${receivers} that ${value} got no quorum in time.`,
+        describeQuorum(context, replicaId),
+        includesVersion(after.applied, first.versions[0]) && "The write is not rolled back.",
+      );
+    default:
+      return createCaption(`${name} turns ${receivers}'s request away.`, describeRefusal(first));
+  }
+};
+
+/** The replica's copy has not changed, or has gone. */
+function narrateArrival({ context, name, replicaId, received, after, isQueued, isLeaderless, sent }: Scene): Story {
+  if (received === undefined)
+    return createCaption(
+      `${name} now holds ${nameNewest(after.applied)}.`,
+      "Its disk has changed without a new write.",
+    );
+  const { role, versions } = received;
+  const [from, value] = [shownName(received.from), nameNewest(versions)];
+  if (isQueued && sent.length === 0)
+    return createCaption(
+      `A message from ${from} reaches ${name}.`,
+      `${name} is paused or busy, so any reply has to wait.`,
+    );
+  const isAnswered = context.item.messages.some((one) => one.from === replicaId && isClient(one.to));
+  if (role === "stored") {
+    const isAwaited = findWrite(context.item, versions[0])?.outcome === "pending" && !isAnswered;
+    return createCaption(
+      `${name} learns that ${from} has received ${value}.`,
+      (isAwaited && describeQuorum(context, replicaId)) || "No client waits for this reply.",
+    );
+  }
+  if (role === "answer")
+    return createCaption(
+      `${name} hears that ${from} has ${formatAnswer(versions)}.`,
+      "A coordinator compares the answers, and the newest version counts.",
+    );
+  if (role === "read") return createCaption(`${name} receives ${from}'s read.`, "It may not answer yet.");
+  const isHeld = includesVersion([...after.applied, ...after.logged], versions[0]);
+  if (isLeaderless && !isHeld && sent.length > 0)
+    return createCaption(
+      `${name} keeps ${nameNewest(after.applied)} instead of ${value}.`,
+      leaderlessConfigOf(context.health.config).conflictRule === "lastWrite"
+        ? "Under last write wins, the later timestamp stays."
+        : "The conflict rule prefers the version that it has.",
+    );
+  return createCaption(
+    `The message from ${from} changes nothing on ${name}.`,
+    isHeld && role !== "commit" && role !== "rollback"
+      ? `It already has ${value}.`
+      : findReplica(context, replicaId)?.conditions.refusesWrites
+        ? "It refuses writes."
+        : "It cannot act on that message now.",
+  );
+}
+
+/** The most important effect of a step comes first. */
+const NARRATORS: readonly Narrator[] = [
+  narrateRollback,
+  narrateElection,
+  narrateAcknowledgement,
+  narrateFirstCopy,
+  narrateLeaderlessStore,
+  narrateLogChange,
+  narrateHints,
+  narrateRepair,
+  narrateReading,
+  narrateSending,
+];
+
+export function narrateReplicaStep(context: CaptionContext, step: ReplicaStep): Story {
+  const { before, after, sent, replicaId } = step;
+  const held = [...before.applied, ...before.logged];
+  const scene: Scene = {
+    ...step,
+    context,
+    name: shownName(replicaId),
+    isLeaderless: findReplica(context, replicaId)?.role === "peer",
+    applied: after.applied.filter((version) => !includesVersion(before.applied, version)),
+    stored: [...after.logged.toReversed(), ...after.applied].filter((version) => !includesVersion(held, version)),
+    listSent: (role) => sent.filter((message) => message.role === role),
+  };
+  for (const narrate of NARRATORS) {
+    const story = narrate(scene);
+    if (story !== undefined) return story;
+  }
+  return narrateArrival(scene);
+}

@@ -1,0 +1,225 @@
+/** Says where the followed item stands between steps: what a write waits for, or how it ended. */
+import type { Address, ReplicaId } from "../../../base/ids.ts";
+import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { FollowedOperation, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { isConnected } from "../../store/clusterSelectors.ts";
+import { spellCount } from "../../store/format.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { isResponsive } from "../clusterHealth.ts";
+import { hasOrHave, isOrAre } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import {
+  type CaptionContext,
+  createCaption,
+  describeHolders,
+  describeQuorum,
+  findWrite,
+  includesVersion,
+  listWrites,
+  nameNewest,
+  nameReplicas,
+  narrateRead,
+} from "./captionPhrases.ts";
+import { nameVersion } from "./versionText.ts";
+
+/** Why some of the replicas `wanted` get nothing from any of the `sources`. */
+function describeUnreachable(
+  { replicas, health }: CaptionContext,
+  wanted: readonly ReplicaId[],
+  sources: readonly Address[],
+): readonly string[] {
+  const findTrouble = ({ alive, conditions, replicaId }: ReplicaSummary): string | undefined => {
+    if (!alive) return "down";
+    if (conditions.paused) return "paused";
+    if (sources.length > 0 && sources.every((source) => !isConnected(health.facts.cuts, source, replicaId)))
+      return `cut off from ${nameReplicas(sources)}`;
+    return conditions.refusesWrites ? "refusing writes" : undefined;
+  };
+  const troubled = replicas.filter((one) => wanted.includes(one.replicaId) && findTrouble(one) !== undefined);
+  return [...new Set(troubled.map(findTrouble))].map((trouble) => {
+    const ids = troubled.filter((one) => findTrouble(one) === trouble).map(({ replicaId }) => replicaId);
+    return `${nameReplicas(ids)} ${isOrAre(ids)} ${trouble}.`;
+  });
+}
+
+function describeMissingLeader({ health }: CaptionContext): string | false {
+  return health.config.mode !== "leaderless" && health.leaders.length === 0 && "There is no leader.";
+}
+
+function listLacking({ item }: CaptionContext, holders: readonly ReplicaId[]): readonly ReplicaId[] {
+  return item.copies.map(({ replicaId }) => replicaId).filter((id) => !holders.includes(id));
+}
+
+function narrateWaiting(context: CaptionContext, operation: FollowedOperation): Story {
+  const { clientId, replicaId } = operation;
+  const asked = replicaId === undefined ? [] : [replicaId];
+  const client = shownName(clientId);
+  const blocked = [...describeUnreachable(context, asked, [clientId]), describeMissingLeader(context)];
+  if (operation.kind === "read")
+    return createCaption(
+      `${client} waits for the answer to its read.`,
+      ...blocked,
+      asked.length > 0 ? `It has asked ${nameReplicas(asked)}.` : "It is looking for the leader.",
+    );
+  const isTaken = replicaId !== undefined && operation.holders.includes(replicaId) && !blocked.some(Boolean);
+  return createCaption(
+    `${client} waits for ${nameVersion(operation.version)} to be acknowledged.`,
+    ...(isTaken
+      ? [
+          describeQuorum(context, replicaId),
+          ...describeUnreachable(context, listLacking(context, operation.holders), asked),
+        ]
+      : blocked),
+    describeHolders(context.item, operation),
+  );
+}
+
+function describeRepair({ item, health }: CaptionContext, lacking: readonly ReplicaId[]): string {
+  const { antiEntropy, readRepair, hintedHandoff } = leaderlessConfigOf(health.config);
+  if (item.copies.some(({ hints }) => hints.some(({ to }) => lacking.includes(to))))
+    return "A hint waits for delivery.";
+  if (antiEntropy) return "Anti-entropy can repair that.";
+  if (readRepair !== "off") return "A read can repair that.";
+  return hintedHandoff ? "Read repair and anti-entropy are off." : "All three kinds of repair are off.";
+}
+
+/** What keeps a write from being applied everywhere. */
+function describeDelay(context: CaptionContext, { holders, version }: ItemWrite): readonly (string | false)[] {
+  const { item, health, replicas } = context;
+  const sources = replicas.filter(
+    (one) => holders.includes(one.replicaId) && isResponsive(one) && (one.role === "leader" || one.role === "peer"),
+  );
+  const ids = sources.map(({ replicaId }) => replicaId);
+  const behind = item.copies
+    .filter(({ applied }) => !includesVersion(applied, version))
+    .map(({ replicaId }) => replicaId);
+  const isMoving = item.messages.some(
+    ({ to, obstacle, versions }) =>
+      obstacle === undefined && behind.some((id) => id === to) && includesVersion(versions, version),
+  );
+  const missing = `${nameReplicas(behind)} ${hasOrHave(behind)} not applied it.`;
+  return [
+    ...describeUnreachable(context, sources.length > 0 ? behind : holders, ids),
+    describeMissingLeader(context),
+    behind.length > 0 && missing,
+    health.config.mode === "leaderless" && holders.length > 0 && !isMoving && describeRepair(context, behind),
+  ];
+}
+
+function narrateReplacement({ health }: CaptionContext, write: ItemWrite, by: string, isByOthers: boolean): Story {
+  const isLastWrite = leaderlessConfigOf(health.config).conflictRule === "lastWrite";
+  return createCaption(
+    `${nameVersion(write.version)} was replaced by ${by}.`,
+    write.wasConcurrent
+      ? `The writes conflicted, and ${isLastWrite ? "last write wins kept the later timestamp" : "the conflict rule chose"}.`
+      : "A later write supersedes an earlier one.",
+    write.wasConcurrent && `${shownName(write.clientId)} is never told.`,
+    isByOthers && "That write came from the other traffic.",
+  );
+}
+
+function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
+  const { item } = context;
+  const { fate, holders, replacedBy, outcome } = write;
+  const [value, client] = [nameVersion(write.version), shownName(write.clientId)];
+  switch (fate) {
+    case "waiting":
+      return narrateWaiting(context, write);
+    case "spreading":
+      return createCaption(
+        `${value} is acknowledged, and on ${holders.length} of ${item.copies.length} replicas.`,
+        ...describeDelay(context, write),
+      );
+    case "unknown":
+      return createCaption(
+        `The outcome of ${value} is unknown to ${client}.`,
+        describeHolders(item, write),
+        ...(holders.length > 0 ? describeDelay(context, write) : ["The client got no acknowledgement."]),
+      );
+    case "atRisk":
+      return createCaption(
+        `${value} was acknowledged, but is at risk.`,
+        holders.length > 0 && describeHolders(item, write),
+        "The log that will prevail lacks it.",
+      );
+    case "lost":
+      return createCaption(
+        `${value} was acknowledged, but is lost.`,
+        context.health.config.mode === "leaderless"
+          ? "A disk lost it, or an older write had a later timestamp."
+          : "The cluster went on with a log that lacks it.",
+        `${client} is never told.`,
+      );
+    case "rolledBack":
+      return createCaption(
+        `${value} is gone from every disk.`,
+        "It was never acknowledged, so it does not count as lost.",
+      );
+    case "discarded":
+      return createCaption(`A restore discarded ${value}.`, "The restored data is older than this write.");
+    case "refused":
+      return createCaption(
+        `${value} was refused.`,
+        `No replica took it from ${client}, so nothing was written.`,
+        describeMissingLeader(context),
+      );
+    case "replaced":
+      return narrateReplacement(
+        context,
+        write,
+        nameNewest(replacedBy ? [replacedBy] : []),
+        findWrite(item, replacedBy)?.isBackground === true,
+      );
+    case "everywhere": {
+      const loser = listWrites(item).findLast(
+        (one) => one.wasConcurrent && includesVersion([write.version], one.replacedBy),
+      );
+      if (loser !== undefined) return narrateReplacement(context, loser, `${value} on every replica`, false);
+      return createCaption(
+        `${value} is on every replica.`,
+        outcome === "acknowledged"
+          ? `${client} has its acknowledgement, so the write is complete.`
+          : `${client} does not know that, because it got no acknowledgement.`,
+      );
+    }
+  }
+}
+
+export function narrateConflict({ item }: CaptionContext): Story | undefined {
+  const { conflict, copies } = item;
+  if (conflict.length === 0) return undefined;
+  const arePrices = conflict.every(({ payload, repeatsPrice }) => payload?.kind === "product" && !repeatsPrice);
+  const areAcknowledged = conflict.every((version) => findWrite(item, version)?.outcome === "acknowledged");
+  return createCaption(
+    arePrices
+      ? `The product now has ${spellCount(conflict.length)} prices.`
+      : `There are now ${spellCount(conflict.length)} conflicting versions.`,
+    conflict.length === 2
+      ? `${conflict.toReversed().map(nameVersion).join(" and ")} were written without knowing of each other.`
+      : "They were written without knowing of each other.",
+    areAcknowledged && "Each reached its quorum and was acknowledged.",
+    copies.some(({ applied }) => applied.length > 1) && "They are kept as siblings.",
+  );
+}
+
+function narrateUntouched({ item: { copies } }: CaptionContext): Story | undefined {
+  const version = copies[0]?.applied[0];
+  return version?.payload !== undefined && copies.every(({ applied }) => includesVersion(applied, version))
+    ? createCaption(`Every replica has ${nameVersion(version)}.`, "Send a write, and follow it step by step.")
+    : undefined;
+}
+
+/** Undefined if the cluster's own story matters more, because a fault came after the last operation had ended. */
+export function narrateStatus(context: CaptionContext): Story | undefined {
+  const { operations, hasLaterFault } = context.item;
+  const own = operations.filter(({ isBackground }) => !isBackground);
+  const open = own.findLast(({ outcome }) => outcome === "pending");
+  if (open !== undefined) return narrateWaiting(context, open);
+  if (hasLaterFault) return undefined;
+  const last = own.at(-1);
+  if (last === undefined) return narrateUntouched(context);
+  const write = own.findLast((operation) => operation.kind === "write");
+  if (last.kind === "read" && !last.isOutdated) return narrateRead(last);
+  return narrateConflict(context) ?? (write && narrateWrite(context, write));
+}
