@@ -3,7 +3,7 @@
  * it.
  */
 import { type ReplicaId, slotOf } from "../../../base/ids.ts";
-import { between, later, type Micros, ZERO } from "../../../base/units.ts";
+import { between, earlier, later, type Micros, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { Member } from "../../cluster/world.ts";
 import { leafOf, RANGES } from "../../leaderless/merkleTree.ts";
@@ -16,17 +16,24 @@ import { isInitialItem } from "./leaderlessTruth.ts";
 
 /** Number of written items that a frame shows. */
 const MAX_RECENT_ITEMS = 10;
+/** Number of an item's writes whose times are kept. A replica that is further behind counts from the oldest of them. */
+const MAX_TIMED_WRITES = 64;
 
-interface NewestVersion {
+interface TimedWrite {
   readonly version: Version;
-  readonly item: Item | undefined;
   /** Time at which the first disk had the version. */
   readonly since: Micros;
 }
 
+interface NewestVersion extends TimedWrite {
+  readonly item: Item | undefined;
+  /** The earlier writes that some replica may not have reached, oldest first. */
+  readonly replaced: readonly TimedWrite[];
+}
+
 export interface DivergenceState {
   readonly newest: Map<string, NewestVersion>;
-  /** For each replica, the items of which it lacks the newest version, and since when a disk has had that version. */
+  /** For each replica, the items of which it lacks the newest version, each with the time of the oldest missed write. */
   readonly missing: Map<string, Micros>[];
   /** The number of removed replicas, which count as neither up to date nor behind. */
   gone: number;
@@ -81,16 +88,24 @@ export function recordHeldVersions(
   const top = held[held.length - 1];
   const known = peers.newest.get(id);
   const order = top === undefined || known === undefined ? 0 : compareVersions(top.version, known.version);
-  let isChanged = false;
-  if (top !== undefined && !isInitialVersion(top.version) && (known === undefined || order > 0)) {
-    peers.newest.set(id, { version: top.version, item: top.item, since: at });
+  const isNewer = top !== undefined && !isInitialVersion(top.version) && (known === undefined || order > 0);
+  let isWithdrawn = false;
+  if (isNewer) {
+    const isMissed = known !== undefined && peers.missing.some((lacking) => lacking.has(id));
+    const replaced = isMissed
+      ? [...known.replaced, { version: known.version, since: known.since }].slice(-MAX_TIMED_WRITES)
+      : [];
+    peers.newest.set(id, { version: top.version, item: top.item, since: at, replaced });
     if (!peers.written.includes(id)) peers.written = [...peers.written, id].slice(-MAX_RECENT_ITEMS);
-    isChanged = true;
   } else if (known !== undefined && (top === undefined || order < 0)) {
     // If no disk has the newest version any more, as after a forgotten delete, the newest of the rest takes its place.
-    isChanged = findNewest(peers, members, id, at);
+    isWithdrawn = findNewest(peers, members, id, at);
   }
-  for (const member of members) if (isChanged || member.id === replica) updateMissing(peers, members, member, id);
+  for (const member of members) {
+    if (isWithdrawn || member.id === replica) peers.missing[slotOf(member.id)]?.delete(id);
+    else if (!isNewer) continue;
+    updateMissing(peers, members, member, id);
+  }
 }
 
 /** Finds the newest version of an item on all disks. Returns true if that version has changed. */
@@ -109,11 +124,19 @@ function findNewest(
   const known = newest.get(id);
   if (best === undefined) return newest.delete(id);
   if (known !== undefined && compareVersions(best.version, known.version) === 0) return false;
-  newest.set(id, { version: best.version, item: best.item, since: at });
+  const { version, item } = best;
+  const replaced = known?.replaced.filter((write) => compareVersions(write.version, version) <= 0) ?? [];
+  newest.set(id, { version, item, since: at, replaced });
   return true;
 }
 
-/** Updates if a replica lacks an item's newest version. An item that it still lacks keeps its place in the map. */
+function findOldestMissedWrite(top: StoredVersion | "start" | undefined, newest: NewestVersion): TimedWrite {
+  const isMissed = ({ version }: TimedWrite): boolean =>
+    top === undefined || top === "start" || compareVersions(version, top.version) > 0;
+  return newest.replaced.find(isMissed) ?? newest;
+}
+
+/** Updates if a replica lacks an item's newest version. An item that is already listed keeps its time. */
 function updateMissing(
   { missing, newest, beginning }: DivergenceState,
   members: readonly Member[],
@@ -122,12 +145,10 @@ function updateMissing(
 ): void {
   const lacking = missing[slotOf(member.id)];
   const known = newest.get(id);
-  const since = known?.since ?? ZERO;
+  const top = newestOnDisk(member, id, beginning);
   const othersHave = () => members.some((other) => newestOnDisk(other, id, beginning) !== undefined);
-  const isLacking = !isUpToDate(newestOnDisk(member, id, beginning), known, othersHave);
-  if (isLacking && lacking?.get(id) === since) return;
-  lacking?.delete(id);
-  if (isLacking) lacking?.set(id, since);
+  if (isUpToDate(top, known, othersHave)) lacking?.delete(id);
+  else if (!lacking?.has(id)) lacking?.set(id, known === undefined ? ZERO : findOldestMissedWrite(top, known).since);
 }
 
 /** Updates all items after a disk was replaced, perhaps the only one with an item's newest version. */
@@ -142,7 +163,6 @@ export function recordReplacedDisk(
     for (const member of members) updateMissing(peers, members, member, id);
   }
   peers.written = peers.written.filter((id) => newest.has(id));
-  for (const lacking of peers.missing) sortBySince(lacking);
   if (members.find(({ id }) => id === replica)?.disk.snapshot === beginning) return;
   for (const { id } of beginning.items) {
     if (newest.has(id)) continue;
@@ -153,21 +173,16 @@ export function recordReplacedDisk(
   }
 }
 
-function sortBySince(lacking: Map<string, Micros>): void {
-  const inOrder = [...lacking].sort(([, a], [, b]) => a - b);
-  lacking.clear();
-  for (const [id, since] of inOrder) lacking.set(id, since);
-}
-
-/** Longest time for which a replica has lacked an item's newest version, and the number of such items. */
+/** The age of the oldest write that a replica has missed, and the number of items whose newest version it lacks. */
 export function behindBy(
   { missing }: DivergenceState,
   { id, addedAt }: Member,
   now: Micros,
 ): { readonly lag: Micros; readonly entries: number } {
   const lacking = missing[slotOf(id)];
-  const oldest = lacking?.values().next().value;
-  return { lag: oldest === undefined ? ZERO : between(later(oldest, addedAt), now), entries: lacking?.size ?? 0 };
+  let oldest = now;
+  for (const since of lacking?.values() ?? []) oldest = earlier(oldest, since);
+  return { lag: oldest === now ? ZERO : between(later(oldest, addedAt), now), entries: lacking?.size ?? 0 };
 }
 
 function countUpToDateReplicas({ missing, gone }: DivergenceState, id: string): number {
