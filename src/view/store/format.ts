@@ -71,6 +71,11 @@ export function formatPrice(cents: number): string {
   return `€${(cents / 100).toFixed(2)}`;
 }
 
+/** Formats a price without a trailing ".00": "€149". */
+export function formatShortPrice(cents: number): string {
+  return formatPrice(cents).replace(/\.00$/, "");
+}
+
 /** Formats a duration without a trailing ".0": "10 s". */
 export function formatShortDuration(time: Micros): string {
   return describeDuration(time).replace(".0 s", " s");

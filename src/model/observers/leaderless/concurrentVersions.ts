@@ -10,7 +10,11 @@ import { linkKey } from "../../network/network.ts";
 import type { Command } from "../../protocol/commands.ts";
 import { hasEffect } from "../../protocol/faults/faultTable.ts";
 import { compareVersions, type Item } from "../../protocol/item.ts";
-import type { ConflictText, PartitionConflict } from "../../protocol/leaderless/conflict.ts";
+import {
+  type ConflictText,
+  countDistinctVersions,
+  type PartitionConflict,
+} from "../../protocol/leaderless/conflict.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
 import { partsOfRequest } from "../../protocol/replication/log.ts";
 import { modelOf } from "../../vector/embeddingModels.ts";
@@ -52,21 +56,17 @@ export interface ConflictedItem {
   readonly id: string;
   /** The conflicting versions, the earliest stamp first. */
   readonly versions: readonly ConcurrentVersion[];
-  /** The text that is least like the newest one, and the newest; only the newest if all others say the same. */
+  /** The text that is least like the newest one, and the newest; only the newest if all texts and prices agree. */
   readonly texts: readonly StoredVersion[];
   /** Cosine similarity of the two texts; 1 if there is only one. */
   readonly likeness: number;
+  /** True if the user or a script wrote one of the versions. */
+  readonly isOwn: boolean;
 }
 
 function cosineSimilarity(one: Item, other: Item): number {
   const { values } = other.embedding;
   return one.embedding.values.reduce((sum, value, at) => sum + value * (values[at] ?? 0), 0);
-}
-
-function isSameText(one: Item, other: Item): boolean {
-  return (
-    one.embedding.digestLow === other.embedding.digestLow && one.embedding.digestHigh === other.embedding.digestHigh
-  );
 }
 
 function textsOf(versions: readonly ConcurrentVersion[]): Pick<ConflictedItem, "texts" | "likeness"> {
@@ -77,27 +77,30 @@ function textsOf(versions: readonly ConcurrentVersion[]): Pick<ConflictedItem, "
   let likeness = 1;
   for (const { stored, item } of written) {
     const like = cosineSimilarity(item, newest.item);
-    if (isSameText(item, newest.item) || (earlier !== undefined && like >= likeness)) continue;
+    if (countDistinctVersions([{ stored }, newest]) < 2 || (earlier !== undefined && like >= likeness)) continue;
     earlier = stored;
     likeness = like;
   }
   return { texts: earlier === undefined ? [newest.stored] : [earlier, newest.stored], likeness };
 }
 
-/** The items of `held` with conflicting versions, those with the most different texts first, then the newest. */
+/** The items of `held` with conflicting versions: the user's first, then the most different texts, then the newest. */
 export function listConflictedItems(
   held: ReadonlyMap<string, readonly ConcurrentVersion[]>,
+  { writes }: Pick<ClusterView, "writes">,
 ): readonly ConflictedItem[] {
+  const ownRequests = new Set(writes.map(({ requestId }) => requestId));
   const apart = [...held].flatMap(([id, all]): readonly ConflictedItem[] => {
     if (all.length < 2) return [];
     const versions = unreconciled(all);
-    return versions.length < 2 ? [] : [{ id, versions, ...textsOf(versions) }];
+    const isOwn = versions.some(({ stored }) => ownRequests.has(stored.requestId));
+    return versions.length < 2 ? [] : [{ id, versions, isOwn, ...textsOf(versions) }];
   });
   const newest = ({ versions }: ConflictedItem) => versions[versions.length - 1]?.stored.version;
   return apart.sort((a, b) => {
     const [one, other] = [newest(a), newest(b)];
     const isLater = one === undefined || other === undefined ? 0 : compareVersions(other, one);
-    return b.texts.length - a.texts.length || a.likeness - b.likeness || isLater;
+    return Number(b.isOwn) - Number(a.isOwn) || b.texts.length - a.texts.length || a.likeness - b.likeness || isLater;
   });
 }
 
@@ -108,18 +111,16 @@ export function versionText({ item, version: { stamp }, requestId }: StoredVersi
   return { payload, writer: stamp.coordinator, client: partsOfRequest(requestId).client, model: modelOf(embedding) };
 }
 
-/** The item whose texts differ most between the two sides of the current partition; undefined if there is none. */
+/** The first conflict between the two sides of the current partition; undefined if there is none. */
 function findPartitionConflict(cluster: ClusterView, at: Micros): PartitionConflict | undefined {
   const { links, partitionedAt } = cluster.network;
   const isCut = (one: ReplicaId, other: ReplicaId) => links.get(linkKey(one, other))?.cut === true;
-  for (const { id, versions, texts } of listConflictedItems(versionsOnDisks(cluster))) {
+  for (const { id, versions, texts } of listConflictedItems(versionsOnDisks(cluster), cluster)) {
     const [earlier, later] = texts.map(versionText);
     if (earlier === undefined || later === undefined || !isCut(earlier.writer, later.writer)) continue;
     // Under some rules no text stays beside a later delete.
     if (versions.at(-1)?.stored.item === undefined) continue;
-    const digests = new Set(versions.map(({ stored }) => stored.item?.embedding.digestLow));
-    digests.delete(undefined);
-    return { at, since: partitionedAt, id, count: digests.size, texts: [earlier, later] };
+    return { at, since: partitionedAt, id, count: countDistinctVersions(versions), texts: [earlier, later] };
   }
   return undefined;
 }

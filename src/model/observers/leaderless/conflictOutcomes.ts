@@ -91,11 +91,13 @@ function outcomesOf(
     }
     const own = query && answerOf(store, query, k);
     return items.map(({ versions, texts }): RuleOutcome => {
+      const hasDifferentVectors = new Set(texts.map(({ item }) => item?.embedding.digestLow)).size > 1;
       const stays = visibleItems(keptUnder(rule, versions), rule);
       return {
         rule,
         shown: stays,
-        isMixed: stays.some((item) => !isWritten(item, versions)),
+        // Rounding can change the mean of equal vectors.
+        isMixed: hasDifferentVectors && stays.some((item) => !isWritten(item, versions)),
         answers: texts.flatMap(({ item }) => (item === undefined ? [] : [answerOf(store, item.embedding, k)])),
         own,
       };
@@ -115,25 +117,29 @@ export function countDifferentResults(id: string, outcomes: readonly RuleOutcome
   return new Set(results.map((found) => found.join())).size;
 }
 
-/** The items among which the conflict to be shown is chosen, `told` first. They are fewer if searches take long. */
+/**
+ * The items among which the conflict to be shown is chosen, `told` first. The user's conflicts exclude the workload's.
+ * There are fewer candidates if searches take long.
+ */
 function candidatesOf(
   apart: readonly ConflictedItem[],
   told: string | undefined,
   store: ItemStore,
 ): readonly ConflictedItem[] {
   const most = Math.min(MAX_CONFLICTS, Math.max(1, Math.floor(MAX_VECTOR_COMPARISONS / store.items.size)));
-  const first = apart.filter(({ id }) => id === told);
-  return [...first, ...apart.filter(({ id }) => id !== told)].slice(0, most);
+  const own = apart.filter(({ isOwn }) => isOwn);
+  const items = own.length > 0 ? own : apart;
+  return [...items.filter(({ id }) => id === told), ...items.filter(({ id }) => id !== told)].slice(0, most);
 }
 
 function titleOf({ id, versions }: ConflictedItem): string {
   return versions.findLast(({ stored }) => stored.item !== undefined)?.stored.item?.payload.name ?? id;
 }
 
-/** All conflicts, and the outcomes for the item `id`, or else for the item where the rules differ most. */
+/** All conflicts, and the outcomes for the item `id`, or else for the candidate where the rules differ most. */
 export function conflictsIn(state: ClusterState, id?: string, query?: Embedding, told?: string): Conflicts {
   const held = versionsOnDisks(state);
-  const apart = listConflictedItems(held);
+  const apart = listConflictedItems(held, state);
   if (apart.length === 0) return { items: [], shown: undefined };
   const store = storeWithout(state, held, new Set(apart.map((one) => one.id)));
   const { k } = state.config.workload;

@@ -19,7 +19,7 @@ export interface PartitionConflict {
   readonly at: Micros;
   readonly since: Micros | undefined;
   readonly id: string;
-  /** Number of different texts that the item got. */
+  /** Number of different texts or prices that the item got. */
   readonly count: number;
   /** The two texts that differ most, the text with the earlier stamp first. */
   readonly texts: readonly [ConflictText, ConflictText];
@@ -28,7 +28,7 @@ export interface PartitionConflict {
 export interface ConflictQuestion {
   /** The time that the question is about, after the commands at that instant; undefined: the current time. */
   readonly at?: Micros | undefined;
-  /** Id of the item whose outcomes are wanted; undefined: the item for which searches differ most between the rules. */
+  /** Id of the item whose outcomes are wanted; without a conflict of that item, the model chooses one. */
   readonly id?: string | undefined;
   /** Id of the item that is preferred if the rules differ equally for several items. */
   readonly told?: string | undefined;
@@ -37,7 +37,7 @@ export interface ConflictQuestion {
 }
 
 export interface Conflicts {
-  /** All items with conflicting versions; those whose texts differ most come first. */
+  /** All items with conflicting versions; the user's come first, then those whose texts differ most. */
   readonly items: readonly { readonly id: string; readonly title: string }[];
   /** The item to show in detail, with its outcome under each rule; undefined if there is no conflict. */
   readonly shown: ItemConflict | undefined;
@@ -71,4 +71,14 @@ export interface RuleOutcome {
   readonly answers: readonly (readonly FoundItem[])[];
   /** The result of the user's last search, if there was one. */
   readonly own: readonly FoundItem[] | undefined;
+}
+
+/** Counts the versions that differ in their vector or their price. Deletes do not count. */
+export function countDistinctVersions(versions: readonly { readonly stored: StoredVersion }[]): number {
+  const keys = versions
+    .flatMap(({ stored }) => stored.item ?? [])
+    .map(({ embedding, payload }) =>
+      [embedding.digestLow, embedding.digestHigh, payload.kind === "product" && payload.priceCents].join(),
+    );
+  return new Set(keys).size;
 }

@@ -10,7 +10,7 @@ import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 
 export interface RunVerdict {
   /** "failed" means that no write is lost, but clients met failed requests or stale results. */
-  readonly state: GuaranteeSummary["state"] | "failed";
+  readonly state: GuaranteeSummary["state"] | "failed" | "conflict";
   readonly label: string;
   /** Replaces `label` in a narrow toolbar. */
   readonly short: string;
@@ -33,7 +33,7 @@ function judgeRequests(failed: FailedRequests, stale: number): RunVerdict | unde
   return createVerdict("failed", `${subject} failed, ${rest}`, `${formatCount(total)} failed`);
 }
 
-/** Violations come first, then writes that are lost or at risk, restores, failed or stale requests, and anomalies. */
+/** Violations come first, then writes that are lost or at risk, a conflict, restores, failed requests and anomalies. */
 function judgeRun(view: ViewState): RunVerdict {
   const losses = selectLossFigures(view);
   const { state, note, sentence, short } = summarizeGuarantees(view, losses);
@@ -49,6 +49,9 @@ function judgeRun(view: ViewState): RunVerdict {
   if (state === "atRisk") return { ...verdict, label: atRisk };
   if (view.stranded !== undefined || view.shownStory?.warnsOfLoss)
     return createVerdict("atRisk", atRisk, `${formatCount(losses.atRisk)} at risk`);
+  // Frames report only the followed item's conflict, so the verdict gives no count.
+  if (view.followed !== undefined && view.followed.conflict.length > 0)
+    return createVerdict("conflict", `conflicting writes${andFailed}`, "conflict");
   const { writesRecovered: recovered, writesDiscarded } = view.counters ?? {};
   if (writesDiscarded !== undefined) return verdict;
   if (recovered !== undefined)
@@ -66,7 +69,7 @@ function judgeRun(view: ViewState): RunVerdict {
 export function selectVerdict(view: ViewState): RunVerdict {
   const verdict = judgeRun(view);
   const shards = view.allShards?.worst ?? [];
-  if (shards.length === 0 || verdict.state === "failed") return verdict;
+  if (shards.length === 0 || verdict.state === "failed" || verdict.state === "conflict") return verdict;
   const where =
     shards.length > 2 ? `${shards.length} shards` : `${shards.length === 1 ? "shard" : "shards"} ${formatList(shards)}`;
   return { ...verdict, description: `${verdict.description}, in ${where}` };

@@ -4,14 +4,16 @@
  */
 import type { SearchIndexConfig, WorkloadConfig } from "../../../model/protocol/config/config.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
-import type {
-  ConflictText,
-  FoundItem,
-  ItemConflict,
-  RuleOutcome,
+import {
+  type ConflictText,
+  countDistinctVersions,
+  type FoundItem,
+  type ItemConflict,
+  type RuleOutcome,
 } from "../../../model/protocol/leaderless/conflict.ts";
 import type { ConflictRule } from "../../../model/protocol/leaderless/leaderless.ts";
 import { formatNames } from "../../store/format.ts";
+import { type ConflictPrices, findConflictPrices } from "../../store/leaderless/conflictPrices.ts";
 import { spellNumber } from "../storyPhrases.ts";
 
 /** In the order of their keyboard shortcuts, 1 to 4. */
@@ -61,9 +63,10 @@ function isDeleted({ versions }: Pick<ItemConflict, "versions">): boolean {
 }
 
 /** A conflict in a few words: "two versions", or "written on both sides" when both sides wrote the same text. */
-export function describeConflictKind(conflict: Pick<ItemConflict, "versions">): string {
-  const texts = new Set(conflict.versions.flatMap(({ stored }) => stored.item?.embedding.digestLow ?? []));
-  if (texts.size > 1) return `${spellNumber(texts.size)} versions`;
+export function describeConflictKind(conflict: Pick<ItemConflict, "versions" | "texts">): string {
+  const count = countDistinctVersions(conflict.versions);
+  if (count === 2 && findConflictPrices(conflict.texts)) return "two prices";
+  if (count > 1) return `${spellNumber(count)} versions`;
   return isDeleted(conflict) ? "updated and deleted" : "written on both sides";
 }
 
@@ -73,6 +76,20 @@ export function explainSameAsLastWriteWins(conflict: ItemConflict): string {
   if (texts.length < 2) return isDeleted(conflict) ? "Only one version has an embedding." : "Both have the same text.";
   const models = new Set(texts.map(({ model }) => model));
   return models.size < 2 ? "Both used the same model." : "The last write also has the newest model.";
+}
+
+/** Says which of two conflicting prices remains under a rule. */
+export function describePriceOutcome(
+  conflict: ItemConflict,
+  { rule, shown }: RuleOutcome,
+  prices: ConflictPrices,
+): string {
+  const isKept = (side: number): boolean => shown.some((item) => findConflictTextIndex(conflict, item) === side);
+  if (isKept(0) && isKept(1)) return `A read returns both ${prices[0]} and ${prices[1]}.`;
+  if (!isKept(0) && !isKept(1)) return "Neither price wins.";
+  const [kept, other] = isKept(0) ? prices : prices.toReversed();
+  if (rule === "mean") return `${kept} wins, because only vectors are averaged.`;
+  return `${kept} wins, and ${other} is ${rule === "lastWrite" ? "discarded" : "hidden"}.`;
 }
 
 /** A sentence about the customers of each side, who search for the words that their side wrote. */

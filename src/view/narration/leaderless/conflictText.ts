@@ -6,6 +6,7 @@ import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConf
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import type { PartitionConflict } from "../../../model/protocol/leaderless/conflict.ts";
 import { shownName } from "../../names/shownNames.ts";
+import { findConflictPrices } from "../../store/leaderless/conflictPrices.ts";
 import { selectStoryHistory } from "../storyHistory.ts";
 import { spellNumber } from "../storyPhrases.ts";
 import type { StoryState } from "../storyTypes.ts";
@@ -68,15 +69,22 @@ export function findCommonNoun(payloads: readonly ItemPayload[]): string {
 
 /** A sentence such as "One shoe has two conflicting versions." */
 export function formatConflictHeadline({ texts, count }: PartitionConflict): string {
-  return `One ${findCommonNoun(texts.map(({ payload }) => payload))} has ${spellNumber(count)} conflicting versions.`;
+  const noun = count === 2 && findConflictPrices(texts) ? "prices" : "versions";
+  return `One ${findCommonNoun(texts.map(({ payload }) => payload))} has ${spellNumber(count)} conflicting ${noun}.`;
 }
 
 /** A sentence about the text that remains under the rule of the running cluster. */
-function describeSurvivor({ texts: [earlier, later], count }: PartitionConflict, config: ClusterConfig): string {
+function describeSurvivor({ texts, count }: PartitionConflict, config: ClusterConfig): string {
+  const [earlier, later] = texts;
+  const prices = findConflictPrices(texts);
   const rule = leaderlessConfigOf(config).conflictRule;
   if (rule === "siblings") return count === 2 ? "Both are kept." : "All of them are kept.";
-  if (rule === "mean") return "Their vectors are averaged.";
-  return rule === "newestModel" && earlier.model > later.model ? "The newest model wins." : "The last write wins.";
+  if (rule === "newestModel" && earlier.model > later.model) return "The newest model wins.";
+  if (prices === undefined) return rule === "mean" ? "Their vectors are averaged." : "The last write wins.";
+  // The other rules keep the earlier version on the disk.
+  return rule === "lastWrite"
+    ? `The last write wins, so ${prices[0]} is discarded.`
+    : `Customers see the later price, ${prices[1]}.`;
 }
 
 /** The reason in the story of a conflict: who wrote the texts, and which one remains. */
@@ -86,6 +94,8 @@ export function explainConflict(conflict: PartitionConflict, config: ClusterConf
     config,
   );
   const stays = describeSurvivor(conflict, config);
+  const prices = findConflictPrices(conflict.texts);
+  if (prices !== undefined) return `${one} wrote ${prices[0]}, and ${other} wrote ${prices[1]}. ${stays}`;
   const wrote = `${one} and ${other} each wrote one`;
   const [first, second] = conflict.texts.map(({ payload }) => describeDemoProduct(payload));
   const made =
@@ -96,5 +106,6 @@ export function explainConflict(conflict: PartitionConflict, config: ClusterConf
 
 /** The text on the mark of a conflict on the timeline. A small mark shows only the first part. */
 export function formatConflictLabel({ count, texts }: PartitionConflict): readonly [first: string, rest: string] {
+  if (count === 2 && findConflictPrices(texts)) return ["two prices", " for one product"];
   return [`${spellNumber(count)} versions`, ` of one ${findCommonNoun(texts.map(({ payload }) => payload))}`];
 }

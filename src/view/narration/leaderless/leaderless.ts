@@ -10,6 +10,7 @@ import { HINT_AFTER, type LeaderlessConfig } from "../../../model/protocol/leade
 import { shownName } from "../../names/shownNames.ts";
 import { mayQuorumsShrinkApart } from "../../store/clusterSelectors.ts";
 import { formatList } from "../../store/format.ts";
+import { findConflictPrices } from "../../store/leaderless/conflictPrices.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "../clusterHealth.ts";
 import { narrateAllDown } from "../faults/allDownStory.ts";
@@ -394,13 +395,16 @@ function narrateConflict(context: StoryContext): Story | undefined {
   );
   if (!hasUserWritten && compareWithEarlierModes(context) !== undefined) return undefined;
   const told = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
+  const suggestion = findConflictPrices(conflict.texts)
+    ? { question: "What would another rule keep?", step: createCompareRulesButton("Compare the rules") }
+    : { question: "Who can still find it?", step: createCompareRulesButton() };
   return facts.seenConflict === conflict.at || isConflictRuleChosen(conflict, facts)
     ? (narrateTourEnd(context) ?? {
         ...told,
         more: createCompareRulesButton("Compare the rules"),
         ...suggestExperiment(context),
       })
-    : { ...told, question: "Who can still find it?", step: createCompareRulesButton() };
+    : { ...told, ...suggestion };
 }
 
 /** Chooses the highest-priority story for a leaderless cluster. */

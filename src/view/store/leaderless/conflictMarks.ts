@@ -6,6 +6,7 @@ import { nameOf } from "../../../base/ids.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { PartitionConflict } from "../../../model/protocol/leaderless/conflict.ts";
 import type { LaneMark, LaneSeries } from "../runState.ts";
+import { findConflictPrices } from "./conflictPrices.ts";
 
 /** Adds a mark for each conflicting write that is still in the event feed. */
 export function addConflictMarks(
@@ -13,7 +14,8 @@ export function addConflictMarks(
   { id, at, texts }: PartitionConflict,
   feed: readonly ClusterEvent[],
 ): LaneSeries {
-  const added = texts.flatMap(({ payload, writer, client }): readonly LaneMark[] => {
+  const prices = findConflictPrices(texts);
+  const added = texts.flatMap(({ payload, writer, client }, side): readonly LaneMark[] => {
     const event = feed.findLast(
       ({ at: writtenAt, fact }) =>
         writtenAt <= at &&
@@ -22,8 +24,13 @@ export function addConflictMarks(
         fact.version.stamp?.coordinator === writer,
     );
     if (event === undefined || lanes.marks.some((mark) => mark.event === event)) return [];
-    const words = `${nameOf(writer)} accepted “${payload.name}” from ${nameOf(client)}, and the other side wrote a different version`;
-    return [{ at: event.at, kind: "text", event, words, label: payload.name }];
+    const own = prices?.[side] ?? `“${payload.name}”`;
+    // The marks outlast a change of the conflict rule, so the sentence must hold under every rule.
+    const other = prices
+      ? `${prices[1 - side]}. If the last write wins, ${prices[0]} is discarded`
+      : "a different version";
+    const words = `${nameOf(writer)} accepted ${own} from ${nameOf(client)}, and the other side wrote ${other}`;
+    return [{ at: event.at, kind: "text", event, words, label: prices?.[side] ?? payload.name }];
   });
   if (added.length === 0) return lanes;
   return { ...lanes, marks: [...lanes.marks, ...added].sort((a, b) => a.event.sequence - b.event.sequence) };

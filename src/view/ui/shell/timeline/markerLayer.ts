@@ -254,14 +254,17 @@ function drawMarker(
   { x, before, after, width, characterWidth }: MarkerSpace,
 ): MarkerLabel {
   const { filled, stroked, cross } = MARKER_SHAPES[chief.kind];
-  const alike = marks.filter((mark) => mark.kind === chief.kind).length;
-  const count = alike > 1 && after > 34 ? `×${alike}` : "";
+  const labels = marks.filter((mark) => mark.kind === chief.kind).map((mark) => mark.label);
+  const alike = labels.length;
+  // "€10 ×2" would be wrong for the two sides of a conflict.
+  const sides = chief.kind === "text" && new Set(labels).size > 1 ? labels.join(", ") : undefined;
+  const count = alike > 1 && after > 34 && sides === undefined ? `×${alike}` : "";
   const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
   // The label of one membership change or mode switch would be wrong for a group of several.
   const word =
     alike > 1 && (chief.kind === "members" || chief.kind === "mode")
       ? MARKER_LABELS[chief.kind]
-      : (label ?? nameMark(chief));
+      : (sides ?? label ?? nameMark(chief));
   const measure = (characters: number): number => 12 + characterWidth * (characters + 1);
   const spaceRight = Math.min(after, width - x);
   const killed = nameKilledMachines(marks);

@@ -15,6 +15,7 @@ import { ModeFigures } from "../../views/cluster/storyPanel/ModeFigures.tsx";
 const ICONS: Readonly<Record<RunVerdict["state"], LucideIcon>> = {
   intact: Check,
   failed: TriangleAlert,
+  conflict: TriangleAlert,
   atRisk: TriangleAlert,
   counted: Minus,
   named: X,
@@ -43,7 +44,7 @@ export function Verdict(): ReactNode {
   const modes = useComparedModes();
   const openDialog = useView((view) => view.openDialog);
   const [current, [other]] = [modes.at(-1), rankOtherModes(modes)];
-  const isSplit = current !== undefined && other !== undefined && state !== "broken";
+  const isSplit = current !== undefined && other !== undefined && state !== "broken" && state !== "conflict";
   const slot = useRef<HTMLDivElement>(null);
   const level = useCollapseLevel(
     slot,

@@ -19,7 +19,8 @@ import {
   describeIndexCaveat,
 } from "../../../narration/leaderless/conflictRuleText.ts";
 import { findCommonNoun, nameConflictSides } from "../../../narration/leaderless/conflictText.ts";
-import { formatList } from "../../../store/format.ts";
+import { formatList, formatShortPrice } from "../../../store/format.ts";
+import { findConflictPrices } from "../../../store/leaderless/conflictPrices.ts";
 import { coordinatorHue } from "../../drawing/figures/coordinatorHues.ts";
 import { VersionIcon } from "../../drawing/productImages/VersionIcon.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -42,8 +43,9 @@ function useFocusOnMount() {
   return picture;
 }
 
-function ConflictingVersions({ compared: { conflict, sides, hues } }: { readonly compared: ConflictContext }) {
+function ConflictingVersions({ compared: { conflict, sides, hues, prices } }: { readonly compared: ConflictContext }) {
   const payloads = conflict.texts.map(({ payload }) => payload);
+  const hasTwoPrices = new Set(payloads.map((payload) => payload.kind === "product" && payload.priceCents)).size > 1;
   return (
     <ul className="line gap-4" aria-label="Conflicting versions">
       {conflict.texts.map(({ payload, writer, version }, at) => {
@@ -56,9 +58,14 @@ function ConflictingVersions({ compared: { conflict, sides, hues } }: { readonly
             <VersionIcon payload={payload} hues={[hues[at] ?? 0]} />
             <div>
               <p className="small quiet">{sides[at]} wrote</p>
-              <p className="large bold">{payload.name}</p>
+              <p className="large bold">
+                {prices?.[at] ?? payload.name}
+                {prices === undefined && hasTwoPrices && payload.kind === "product"
+                  ? `, ${formatShortPrice(payload.priceCents)}`
+                  : null}
+              </p>
               <p className="rules-words" title={getPayloadText(payload)}>
-                {stripSharedSentences(payload, payloads)}
+                {prices === undefined ? stripSharedSentences(payload, payloads) : payload.name}
               </p>
               <p className="small quiet">
                 at {formatClock(version.stamp?.at ?? 0)} by {shownName(writer)}’s clock, on{" "}
@@ -79,7 +86,14 @@ function buildConflictContext(
 ): ConflictContext {
   const writers = conflict.texts.map(({ writer }) => writer);
   const hues = writers.map((writer) => coordinatorHue(writer, cluster));
-  return { conflict, sides: nameConflictSides(writers, cluster), hues, workload, asked };
+  return {
+    conflict,
+    sides: nameConflictSides(writers, cluster),
+    hues,
+    prices: findConflictPrices(conflict.texts),
+    workload,
+    asked,
+  };
 }
 
 /** During a partition, the prompt also offers to heal it, because conflicts are resolved only afterwards. */
@@ -173,7 +187,11 @@ export default function ConflictRulesView() {
   const services = useServices();
   const picture = useFocusOnMount();
   const [item, setItem] = useState<string>();
-  const conflicts = useConflicts(item);
+  // During a partition, the followed item takes over as soon as it has a conflict.
+  const followedId = useView(({ followed, cuts }) =>
+    cuts.length > 0 && followed?.conflict.length === 0 ? undefined : followed?.id,
+  );
+  const conflicts = useConflicts(item ?? followedId);
   const config = useView((state) => state.config);
   const isCut = useView(({ cuts }) => cuts.length > 0);
   const endedAt = useView((state) => state.conflict?.at);
@@ -197,14 +215,16 @@ export default function ConflictRulesView() {
         <div className="rows starts spreads">
           <h2 className="rules-title bold">
             {formatTitle(conflicts)}{" "}
-            {shown === undefined ? null : <span className="block">Can customers still find it?</span>}
+            {shown === undefined ? null : (
+              <span className="block">{compared?.prices ? "Which one survives?" : "Can customers still find it?"}</span>
+            )}
           </h2>
           {compared === undefined ? (
             <EmptyState conflicts={conflicts} />
           ) : (
             <ChooseRulePrompt isCut={isCut} hasEnded={endedAt !== undefined} />
           )}
-          {compared === undefined || config?.cluster.searchIndex === undefined ? null : (
+          {compared === undefined || compared.prices || config?.cluster.searchIndex === undefined ? null : (
             <p className="small quiet">{describeIndexCaveat(config.cluster.searchIndex)}</p>
           )}
           {shown === undefined || conflicts === undefined || conflicts.items.length < 2 ? null : (

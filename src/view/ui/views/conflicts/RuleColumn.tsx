@@ -5,11 +5,14 @@ import type { ItemConflict, RuleOutcome } from "../../../../model/protocol/leade
 import {
   decidesByModel,
   describeEmbeddingModel,
+  describePriceOutcome,
   describeRuleOutcome,
   explainSameAsLastWriteWins,
+  findConflictTextIndex,
   findRankInAnswer,
   formatConflictRuleTitle,
 } from "../../../narration/leaderless/conflictRuleText.ts";
+import type { ConflictPrices } from "../../../store/leaderless/conflictPrices.ts";
 import { VersionIcon } from "../../drawing/productImages/VersionIcon.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type ConflictResultRow, getPayloadText, selectResultRows, stripSharedSentences } from "./resultRows.ts";
@@ -20,6 +23,8 @@ export interface ConflictContext {
   /** A name for the writer of each text; `hues` has the colour numbers. */
   readonly sides: readonly string[];
   readonly hues: readonly number[];
+  /** Set if the versions differ only in their price. */
+  readonly prices: ConflictPrices | undefined;
   readonly workload: WorkloadConfig;
   /** The user's last search query. */
   readonly asked: string | undefined;
@@ -79,6 +84,26 @@ function Answers({ outcome, compared }: { readonly outcome: RuleOutcome; readonl
   });
 }
 
+/** Replaces the searches if both versions have the same text, which every rule finds equally well. */
+function Prices({ outcome, compared }: { readonly outcome: RuleOutcome; readonly compared: ConflictContext }) {
+  const { conflict, sides, hues, prices } = compared;
+  return (
+    <ul className="rows one-column gap-1 digits">
+      {conflict.texts.map(({ payload }, at) => {
+        const isKept = outcome.shown.some((item) => findConflictTextIndex(conflict, item) === at);
+        const Price = isKept ? "span" : "del";
+        return (
+          <li key={prices?.[at]} className={`row round pad-x-2 pad-y-2 ${isKept ? "frame raised strong" : "quiet"}`}>
+            <VersionIcon payload={payload} hues={[hues[at] ?? 0]} />
+            <Price className="large grow">{prices?.[at]}</Price>
+            <span className="small plain fixed">from {sides[at]}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
 /** The embedding model of each text. If both have the same one, a button gives the earlier text a newer model. */
 function SameModel({
   compared,
@@ -122,11 +147,16 @@ interface RuleColumnProps {
 
 /** Clicking anywhere in the column selects the rule. */
 export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNewer }: RuleColumnProps) {
-  const { conflict, sides, asked } = compared;
+  const { conflict, sides, prices, asked } = compared;
   const { rule, own, isMixed } = outcome;
   // Mention the user's search only if it finds the item under at least one rule.
   const isRelated = conflict.outcomes.some((one) => findRankInAnswer(one.own ?? [], conflict.id) !== undefined);
-  const isSame = rule === "newestModel" && !decidesByModel(conflict);
+  const isSame = prices === undefined && rule === "newestModel" && !decidesByModel(conflict);
+  const Results = prices === undefined ? Answers : Prices;
+  const ending =
+    prices === undefined
+      ? describeRuleOutcome(conflict, outcome, sides)
+      : describePriceOutcome(conflict, outcome, prices);
   const place = own === undefined ? undefined : findRankInAnswer(own, conflict.id);
   return (
     <article className="rule ringed box column gap-3 relative pad-y-3 pad-x-3" data-chosen={isChosen ? "" : undefined}>
@@ -140,16 +170,14 @@ export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNe
           {formatConflictRuleTitle(rule, conflict.versions.length)} <kbd>{number}</kbd>
         </button>
       </h3>
-      {isSame ? <SameModel compared={compared} onNewer={onNewer} /> : <Answers outcome={outcome} compared={compared} />}
+      {isSame ? <SameModel compared={compared} onNewer={onNewer} /> : <Results outcome={outcome} compared={compared} />}
       <div className="rule-end">
         {!isRelated || asked === undefined ? null : (
           <p className="small quiet">
             Your search “{asked}”: {place === undefined ? "not found" : `rank ${place}`}
           </p>
         )}
-        <p className="large strong balanced">
-          {isSame ? "So the later write wins." : describeRuleOutcome(conflict, outcome, sides)}
-        </p>
+        <p className="large strong balanced">{isSame ? "So the later write wins." : ending}</p>
         {isMixed ? <p className="small quiet">Searches match a vector that no client wrote.</p> : null}
       </div>
     </article>

@@ -5,12 +5,15 @@ import { present } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { conflictsIn } from "../../../../../src/model/observers/leaderless/conflictOutcomes.ts";
+import type { FollowedItem } from "../../../../../src/model/protocol/following/followedItem.ts";
 import { runPartitionedWorkload } from "../../../../support/divergedClusters.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { leaderlessFive } from "../../../../support/leaderlessFrames.ts";
+import { runPriceConflict } from "../../../../support/priceConflict.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import { openSettings } from "../../../../support/settings.ts";
+import { getVerdict } from "../../../../support/toolbar.ts";
 import "../../../../../src/view/ui/views/cluster/stage/ConflictTag.tsx";
 import "../../../../../src/view/ui/views/conflicts/ConflictRulesView.tsx";
 
@@ -92,6 +95,30 @@ describe("the conflict rules view", () => {
     session.conflictsNow = conflictsIn(runPartitionedWorkload(1, "lastWrite").state);
     await emit({ virtualNow: seconds(9) });
     expect(await screen.findByRole("heading", { name: /two (conflicting )?versions/ })).toBeVisible();
+  });
+
+  it("shows both prices, and which one the last write discards", async () => {
+    const { user, session } = await renderApp({ frame: leaderlessFive, shows: "plain" });
+    session.conflictsNow = conflictsIn(runPriceConflict().state);
+    await user.keyboard("q");
+    expect(await screen.findByRole("heading", { name: /^One product, two prices/ })).toBeVisible();
+    expect(screen.getByRole("list", { name: "Conflicting versions" })).toHaveTextContent(/r1 wrote€10.*r3 wrote€99/);
+    expect(screen.getByText("€99 wins, and €10 is discarded.")).toBeVisible();
+  });
+
+  it("turns to the followed product while it has a conflict, as does the toolbar's verdict", async () => {
+    const { user, session, emit } = await renderApp({ frame: leaderlessFive, shows: "plain" });
+    const followed: FollowedItem = {
+      ...{ id: "p-007", shard: 0, latest: undefined, prices: [], copies: [], messages: [], operations: [] },
+      ...{ step: undefined, isAtStep: false, hasLaterFault: false, stepCount: 0 },
+      conflict: [3, 2].map((number) => ({ number, payload: undefined, repeatsPrice: false })),
+    };
+    await user.keyboard("q");
+    await emit({ followed, losses: healthyTrio.losses, verdicts: healthyTrio.verdicts });
+    await waitFor(() => expect(session.conflictsAsked.at(-1)?.id).toBe("p-007"));
+    expect(getVerdict()).toHaveTextContent("conflicting writes");
+    await emit({ followed: { ...followed, conflict: [] } });
+    expect(getVerdict()).not.toHaveTextContent("conflict");
   });
 
   it("does not open for a leader-based cluster", async () => {
