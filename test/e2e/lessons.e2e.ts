@@ -3,7 +3,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
-import { skipAhead } from "./appDriver.ts";
+import { openPaused, skipAhead } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
@@ -303,4 +303,13 @@ test("the revision sheet fits on one page", { tag: "@long" }, async ({ page }) =
   await expect(page.locator(".study-sheet")).toBeAttached();
   for (const format of ["A4", "Letter"])
     expect((await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g), format).toHaveLength(1);
+});
+
+test("a click on a lesson's title starts it on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPaused(page, "./");
+  await page.keyboard.press("l");
+  // The Start button's target lies over the title, which Playwright would take for an obstacle.
+  await page.getByRole("heading", { name: "Write quorums", exact: true }).click({ force: true });
+  await expect(page.getByRole("region", { name: "Lesson", exact: true })).toBeVisible();
 });

@@ -110,6 +110,18 @@ test("two quick presses of Increase N give five replicas", async ({ page }) => {
   await expect(replicas(page)).toHaveCount(5);
 });
 
+test("the cluster menu covers no replica on a laptop", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openLink(page, ASYNC_PARTITION);
+  await clusterButton(page).click();
+  const menu = page.getByRole("dialog", { name: "Cluster" });
+  await expect(menu.getByRole("button").last()).toBeInViewport();
+  const right = await menu.evaluate((popup) => popup.getBoundingClientRect().right);
+  const lefts = await replicas(page).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().left));
+  expect(lefts).toHaveLength(5);
+  expect(Math.min(...lefts)).toBeGreaterThan(right);
+});
+
 test("the toolbar's popups and the partition panel pass the accessibility audit", async ({ page }) => {
   const auditAndClose = async (part: Locator, state: string): Promise<void> => {
     await expect(part).toBeVisible();

@@ -93,6 +93,16 @@ describe("the toolbar", () => {
     expect(screen.getByRole("button", { name: /^Async/ })).toHaveAttribute("aria-pressed", "true");
   });
 
+  it("shows the sum of W and R only while the quorums overlap", async () => {
+    const { emit, user } = await renderApp();
+    const menu = await openClusterMenu(user);
+    expect(menu.queryByText(/overlaps/)).toBeNull();
+    await emit({ config: aConfig(5, { mode: "leaderless", writeQuorum: 3, readQuorum: 3 }) });
+    expect(menu.getByText("3 + 3 > 5: every read quorum overlaps every write quorum")).toBeVisible();
+    await emit({ config: aConfig(5, { mode: "leaderless", writeQuorum: 2, readQuorum: 3 }) });
+    expect(menu.queryByText(/overlaps/)).toBeNull();
+  });
+
   it("steps W and R within the cluster, and warns in words", async () => {
     const { emit, session, user } = await renderApp();
     await openClusterMenu(user);

@@ -38,13 +38,18 @@ function useSides(
   members: Participants,
   presets: readonly PartitionPreset[],
   isPuzzle: boolean,
-): readonly [Sides, (choice: Sides | string) => void] {
+): readonly [sides: Sides, presetId: string | undefined, choose: (choice: Sides | string) => void] {
   const groups = useView((state) => state.groups);
   const [choice, setChoice] = useState<Sides | string>();
-  if (typeof choice === "object") return [fitSidesToMembers(choice, members), setChoice];
   const findSides = (wanted: string | undefined): Sides | undefined => presets.find(({ id }) => id === wanted)?.sides;
   const suggested = groups.length > 0 || isPuzzle ? undefined : findSides(DEFAULT_PRESET_ID);
-  return [findSides(choice) ?? suggested ?? groupsToSides(groups, members), setChoice];
+  const sides =
+    typeof choice === "object"
+      ? fitSidesToMembers(choice, members)
+      : (findSides(choice) ?? suggested ?? groupsToSides(groups, members));
+  // In a small cluster, several presets have the same sides.
+  const matching = presets.filter((preset) => isSameSides(preset.sides, sides)).map(({ id }) => id);
+  return [sides, matching.find((id) => id === (choice ?? DEFAULT_PRESET_ID)) ?? matching[0], setChoice];
 }
 
 interface RowProps {
@@ -149,7 +154,7 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
     ...buildRegionPresets(members, cluster?.regions ?? [], cluster?.controller?.region),
     ...buildPartitionPresets(members),
   ];
-  const [sides, setSides] = useSides(members, presets, isPuzzle);
+  const [sides, presetId, setSides] = useSides(members, presets, isPuzzle);
   // Puzzles have no presets, so clients follow their replica, as they do when a partition is drawn on the stage.
   const choose = (next: Sides) => setSides(isPuzzle ? moveClientsWithReplicas(sides, next, members) : next);
   const groups = sidesToGroups(sides);
@@ -174,7 +179,7 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
             <Button
               key={preset.id}
               className="inverts"
-              aria-pressed={isSameSides(preset.sides, sides)}
+              aria-pressed={preset.id === presetId}
               onClick={() => setSides(preset.id)}
             >
               {preset.name}

@@ -29,7 +29,7 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
 import { ModeSelector } from "./ModeSelector.tsx";
-import { QuorumSteppers, QuorumWarningList } from "./QuorumSteppers.tsx";
+import { QuorumNotes, QuorumSteppers } from "./QuorumSteppers.tsx";
 import { ShardOptions } from "./ShardOptions.tsx";
 
 const FAILOVERS: readonly SegmentedChoice<Failover>[] = [
@@ -82,14 +82,14 @@ function Choice({ ref, name, words, digit, isChosen, unavailable, onChoose, chil
       <button
         ref={ref}
         type="button"
-        className="mode-choice inverts row gap-4 wide round pad-y-2 pad-x-4"
+        className="mode-choice inverts row gap-4 wide round pad-y-1 pad-x-2"
         aria-pressed={isChosen}
         {...ariaButtonProps(unavailable === undefined, onChoose)}
       >
         {children}
         <span className="grow">
-          <strong className="large bold block">{name}</strong>
-          <span className="mode-choice-words">{unavailable ?? words}</span>
+          <strong className="bold block">{name}</strong>
+          <span className="block small">{unavailable ?? words}</span>
         </span>
         <kbd className="medium">{digit}</kbd>
       </button>
@@ -155,22 +155,25 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
     onOpen(false);
     void performAction(actionById(id), services);
   };
+  // Anchored to the toolbar's left end, the menu covers the story instead of the cluster that it changes.
+  const getToolbar = (): HTMLElement | null => anchor.current?.closest("header") ?? null;
   return (
     <Popover.Root open={isOpen} onOpenChange={onOpen}>
-      <Popover.Portal container={anchor.current?.closest("header")}>
-        <Popover.Positioner className="popup-positioner" anchor={anchor} sideOffset={6} align="start">
+      <Popover.Portal container={getToolbar()}>
+        <Popover.Positioner className="popup-positioner" anchor={getToolbar} align="start">
           <Popover.Popup
             className="popup mode-list pad-y-2 pad-x-2"
+            data-wide={shards === undefined ? undefined : ""}
             initialFocus={chosen}
             finalFocus={anchor}
             onKeyDown={onKeyDown}
           >
             <Popover.Title className="only-read">Cluster</Popover.Title>
-            <div className="rows line-below pad-y-2 pad-x-4">
+            <div className="rows line-below pad-y-2 pad-x-2">
               <div className="mode-quorums row wrap">
                 <QuorumSteppers cluster={cluster} />
               </div>
-              <QuorumWarningList cluster={cluster} />
+              <QuorumNotes cluster={cluster} />
             </div>
             <ul className="pad-y-2">
               {MODE_DISPLAY_ORDER.map((kind, at) => (
@@ -198,13 +201,13 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
               </ShardedChoice>
             </ul>
             {shards === undefined ? null : (
-              <div className="mode-shards row wrap pad-y-2 pad-x-4">
+              <div className="mode-shards row wrap pad-y-2 pad-x-2">
                 <span aria-hidden="true">In each shard</span>
                 <ModeSelector label="In each shard" cluster={cluster} />
               </div>
             )}
             {isPuzzle ? null : (
-              <div className="mode-shards row wrap pad-y-2 pad-x-4">
+              <div className="mode-shards row wrap pad-y-2 pad-x-2">
                 {hasLeader(cluster) ? (
                   <>
                     <span aria-hidden="true">Failover</span>
@@ -222,7 +225,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
               </div>
             )}
             {shards === undefined ? null : <ShardOptions shards={shards} />}
-            <div className="row gap-4 wrap pad-y-2 pad-x-4">
+            <div className="mode-links row wrap pad-y-2 pad-x-2">
               <LinkButton onPress={() => open("settings")}>Settings</LinkButton>
               {canCompare ? <LinkButton onPress={() => open("view-compare")}>Compare modes</LinkButton> : null}
               <LinkButton onPress={() => open("databases")}>Equivalent database settings</LinkButton>

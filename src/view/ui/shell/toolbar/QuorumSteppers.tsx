@@ -1,6 +1,6 @@
 /** Controls for the replica count (N), write quorum (W) and read quorum (R), with their warnings. */
 
-import { Minus, Plus, TriangleAlert } from "lucide-react";
+import { Check, Minus, Plus, TriangleAlert } from "lucide-react";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import {
   metadataOf,
@@ -174,14 +174,21 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
   );
 }
 
-/** Warnings when the write quorum W or the read quorum R is unsafe; empty otherwise. */
-export function QuorumWarningList({ cluster }: { readonly cluster: ClusterConfig }) {
+/** Says whether the quorums overlap, and warns if W or R is unsafe. */
+export function QuorumNotes({ cluster }: { readonly cluster: ClusterConfig }) {
   const shard = useView(({ sharded }) => sharded?.shown);
   const { loss, overlap } = getQuorumWarnings(shard === undefined ? cluster : { ...cluster, shard });
   const warnings = [loss, overlap].filter((warning) => warning !== undefined);
-  if (warnings.length === 0) return null;
+  const overlaps = overlap === undefined && waitsForR(cluster);
+  if (warnings.length === 0 && !overlaps) return null;
   return (
     <div className="line small wrap" role="status">
+      {overlaps ? (
+        <p className="row strong">
+          <Check size={14} aria-hidden="true" />
+          {`${replicasToAcknowledge(cluster)} + ${cluster.readQuorum} > ${cluster.replicaCount}: every read quorum overlaps every write quorum`}
+        </p>
+      ) : null}
       {warnings.map((warning) => (
         <p key={warning} className="bar-warning row strong">
           <TriangleAlert size={14} aria-hidden="true" />

@@ -62,6 +62,7 @@ function CatalogItem({ row, startRef }: CatalogItemProps) {
         <span className="note unbroken pad-x-1">{row.length}</span>
         <Button
           ref={startRef}
+          className="catalog-start"
           kind={startRef === undefined ? undefined : "main"}
           aria-label={`${verb}: ${row.title}`}
           aria-describedby={summaryId}
